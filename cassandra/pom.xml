@@ -99,7 +99,7 @@
             <testInclude>io/kodama/core/store/cassandra/**</testInclude>
             <testInclude>io/kodama/LocalhostCertificate.java</testInclude>
             <testInclude>io/kodama/core/store/*StoreContractTest.java</testInclude>
-            <testInclude>io/kodama/core/store/AnswersContractTest.java</testInclude>
+            <testInclude>io/kodama/core/store/RepliesContractTest.java</testInclude>
             <testInclude>io/kodama/core/store/postgres/RemoteDifferenceIT.java</testInclude>
             <testInclude>io/kodama/core/store/postgres/StoreFixture.java</testInclude>
             <testInclude>io/kodama/core/store/MemoryRemoteMessageStore.java</testInclude>

@@ -5,5 +5,5 @@
 c.seq, c.rev, c.edited_at, c.pinned_at, c.reactions, c.quote_seq, c.thread_seq, c.in_room, c.quiet, c.mentions, c.replies, c.files, c.buttons
 
 -- name: file
--- The columns of a file row "f", in the order that FileRow reads them.
+-- The columns of a file row "f", in the order that AttachmentColumns reads them.
 f.file_id, f.name, f.content_type, f.size, f.width, f.height, f.duration_ms, f.previews

@@ -28,7 +28,7 @@ public final class Fuzz {
   /** For a case that blocks without using the CPU. */
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   private Fuzz() {}
@@ -49,10 +49,10 @@ public final class Fuzz {
   }
 
   /** Checks a property for each seed under the caps. A failure names its seed. */
-  public static void seeds(Property property) {
+  public static void forEachSeed(Property property) {
     for (long seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-      capped("seed " + seed, () -> property.check(random));
+      runCapped("seed " + seed, () -> property.check(random));
     }
   }
 
@@ -60,16 +60,16 @@ public final class Fuzz {
    * Feeds the target the shapes that expose backtracking and recursion: each token repeated to
    * {@code length} characters, both alone and between two letters.
    */
-  public static void repetitions(List<String> tokens, int length, Target target) {
+  public static void forEachRepetition(List<String> tokens, int length, Target target) {
     for (String token : tokens) {
       String run = token.repeat(length / token.length());
-      capped("'%s' repeated".formatted(token), () -> target.accept(run));
-      capped("'%s' repeated in a text".formatted(token), () -> target.accept("a" + run + "b"));
+      runCapped("'%s' repeated".formatted(token), () -> target.accept(run));
+      runCapped("'%s' repeated in a text".formatted(token), () -> target.accept("a" + run + "b"));
     }
   }
 
   /** Returns up to {@code maxTokens} randomly chosen tokens, concatenated. */
-  public static String text(Random random, List<String> tokens, int maxTokens) {
+  public static String randomText(Random random, List<String> tokens, int maxTokens) {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(maxTokens + 1); i > 0; i--) {
       text.append(pick(random, tokens));
@@ -83,7 +83,7 @@ public final class Fuzz {
   }
 
   /** Runs one case under the caps. Any exception or error, including a stack overflow, fails it. */
-  public static void capped(String name, Case test) {
+  public static void runCapped(String name, Case test) {
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     Runnable body =
         () -> {
@@ -110,7 +110,7 @@ public final class Fuzz {
   }
 
   private static void await(Thread thread) throws InterruptedException {
-    for (long polls = MAX_WAIT.dividedBy(POLL); !thread.join(POLL); polls--) {
+    for (long polls = MAX_WAIT.dividedBy(POLL_INTERVAL); !thread.join(POLL_INTERVAL); polls--) {
       checkCaps(thread);
       if (polls == 0) {
         throw new AssertionError("still blocked after " + MAX_WAIT);

@@ -13,7 +13,9 @@ class FuzzTest {
   @Test
   void shouldReportAStackOverflow() {
     assertThatThrownBy(
-            () -> Fuzz.repetitions(List.of("ab"), 20_000, t -> assertThat(t).matches("(?:a|b)*")))
+            () ->
+                Fuzz.forEachRepetition(
+                    List.of("ab"), 20_000, t -> assertThat(t).matches("(?:a|b)*")))
         .hasMessageContaining("'ab' repeated")
         .hasCauseInstanceOf(StackOverflowError.class);
   }
@@ -27,7 +29,8 @@ class FuzzTest {
           }
         };
 
-    assertThatThrownBy(() -> Fuzz.capped("wasteful", wasteful)).hasMessageContaining("allocated");
+    assertThatThrownBy(() -> Fuzz.runCapped("wasteful", wasteful))
+        .hasMessageContaining("allocated");
   }
 
   @Test
@@ -37,6 +40,6 @@ class FuzzTest {
           throw new IOException("wrong");
         };
 
-    assertThatThrownBy(() -> Fuzz.seeds(failing)).hasMessageContainingAll("seed 0", "wrong");
+    assertThatThrownBy(() -> Fuzz.forEachSeed(failing)).hasMessageContainingAll("seed 0", "wrong");
   }
 }

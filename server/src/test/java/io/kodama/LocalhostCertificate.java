@@ -24,9 +24,9 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
   public static final String PASSWORD = "changeit";
 
   /** Creates a certificate in the given file, with an EC key and a validity of 90 days. */
-  public static LocalhostCertificate make(Path store)
+  public static LocalhostCertificate create(Path store)
       throws IOException, InterruptedException, GeneralSecurityException {
-    return make(store, "EC", "+0d", 90);
+    return create(store, "EC", "+0d", 90);
   }
 
   /**
@@ -35,7 +35,7 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
    * @param algorithm the key algorithm, as keytool names it
    * @param begin the start of its validity relative to now, such as {@code -10d}
    */
-  public static LocalhostCertificate make(Path store, String algorithm, String begin, int days)
+  public static LocalhostCertificate create(Path store, String algorithm, String begin, int days)
       throws IOException, InterruptedException, GeneralSecurityException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
@@ -61,7 +61,7 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
   }
 
   /** Returns a client context that trusts only this certificate. */
-  public SSLContext trusting() throws GeneralSecurityException {
+  public SSLContext clientContext() throws GeneralSecurityException {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(keys);
     SSLContext context = SSLContext.getInstance("TLS");
@@ -70,7 +70,7 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
   }
 
   /** Returns a server context that presents this certificate. */
-  public SSLContext serving() throws GeneralSecurityException {
+  public SSLContext serverContext() throws GeneralSecurityException {
     KeyManagerFactory own = KeyManagerFactory.getInstance("PKIX");
     own.init(keys, PASSWORD.toCharArray());
     SSLContext context = SSLContext.getInstance("TLS");
@@ -80,22 +80,22 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
 
   /** Writes the certificate and the key as PEM files. */
   public void write(Path certificate, Path key) throws IOException, GeneralSecurityException {
-    Files.writeString(certificate, certificate());
-    Files.writeString(key, key());
+    Files.writeString(certificate, certificatePem());
+    Files.writeString(key, keyPem());
   }
 
   /** Returns the certificate as PEM. */
-  public String certificate() throws GeneralSecurityException {
-    return pem("CERTIFICATE", keys.getCertificate("server").getEncoded());
+  public String certificatePem() throws GeneralSecurityException {
+    return toPem("CERTIFICATE", keys.getCertificate("server").getEncoded());
   }
 
   /** Returns the key as PKCS #8 in PEM. */
-  public String key() throws GeneralSecurityException {
-    return pem("PRIVATE KEY", keys.getKey("server", PASSWORD.toCharArray()).getEncoded());
+  public String keyPem() throws GeneralSecurityException {
+    return toPem("PRIVATE KEY", keys.getKey("server", PASSWORD.toCharArray()).getEncoded());
   }
 
   /** Encodes content as PEM (RFC 7468). */
-  public static String pem(String label, byte[] content) {
+  public static String toPem(String label, byte[] content) {
     String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, lines, label);
   }

@@ -1,7 +1,7 @@
 package io.kodama.bench;
 
-import io.kodama.bench.report.Comparison;
-import io.kodama.bench.report.Result;
+import io.kodama.bench.report.BenchmarkResult;
+import io.kodama.bench.report.ResultComparison;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -30,9 +30,10 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Comparison comparison = new Comparison(Result.read(before), Result.read(after));
+    ResultComparison comparison =
+        new ResultComparison(BenchmarkResult.read(before), BenchmarkResult.read(after));
     PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.print(comparison.text());
+    out.print(comparison.toText());
     out.flush();
     return 0;
   }

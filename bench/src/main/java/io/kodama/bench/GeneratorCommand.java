@@ -1,9 +1,9 @@
 package io.kodama.bench;
 
-import io.kodama.bench.scenario.CrowdHost;
-import io.kodama.bench.scenario.CrowdPlan;
-import io.kodama.bench.scenario.LocalCrowd;
-import io.kodama.bench.scenario.Run;
+import io.kodama.bench.scenario.LocalUserGroup;
+import io.kodama.bench.scenario.ScenarioContext;
+import io.kodama.bench.scenario.UserGroupConfig;
+import io.kodama.bench.scenario.UserGroupHost;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,10 +26,10 @@ final class GeneratorCommand implements Callable<Integer> {
     if (line == null) {
       return 1;
     }
-    CrowdPlan plan = CrowdPlan.parse(line);
-    try (Run run = plan.run()) {
+    UserGroupConfig plan = UserGroupConfig.parse(line);
+    try (ScenarioContext run = plan.createContext()) {
       Runnable end = () -> Runtime.getRuntime().halt(0);
-      new CrowdHost(new LocalCrowd(run, plan.users()), in, System.out, end).serve();
+      new UserGroupHost(new LocalUserGroup(run, plan.users()), in, System.out, end).serve();
     }
     return 0;
   }

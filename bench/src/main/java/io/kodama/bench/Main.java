@@ -11,12 +11,12 @@ import io.kodama.bench.scenario.HistoryScenario;
 import io.kodama.bench.scenario.LatencyScenario;
 import io.kodama.bench.scenario.OverloadScenario;
 import io.kodama.bench.scenario.Scenario;
-import io.kodama.bench.scenario.ScenarioFailure;
+import io.kodama.bench.scenario.ScenarioException;
 import io.kodama.bench.scenario.SearchScenario;
 import io.kodama.bench.scenario.SoakScenario;
 import io.kodama.bench.scenario.StormScenario;
-import io.kodama.local.FirstLook;
-import io.kodama.local.LocalFailure;
+import io.kodama.local.LocalClusterException;
+import io.kodama.local.ParseOnlyMode;
 import java.time.InstantSource;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -67,31 +67,38 @@ public final class Main implements Runnable {
   public static void main(String[] args) {
     System.setProperty("java.awt.headless", "true"); // charts are rendered without a display
     CommandLine line = commandLine();
-    FirstLook.applyTo(line);
+    ParseOnlyMode.applyTo(line);
     System.exit(line.execute(args));
   }
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
-    add(line, "latency", "percentiles by rate", new LatencyScenario());
-    add(line, "capacity", "the highest rate that holds", new CapacityScenario());
-    add(line, "burst", "100,000 messages at once, until all is delivered", new BurstScenario());
-    add(line, "overload", "four times what it can take, for a minute", new OverloadScenario());
-    add(line, "connections", "many who only listen: rate, memory", new ConnectionsScenario());
-    add(line, "fanout", "one room with everybody in it", new FanoutScenario());
-    add(line, "events", "live events, beside other servers where installed", new EventsScenario());
-    add(line, "storm", "a server is killed, everybody comes back", new StormScenario());
-    add(line, "soak", "a day in small, for as long as asked", new SoakScenario());
-    add(line, "history", "pages out of a long past", new HistoryScenario());
-    add(line, "search", "words out of a long past, and how soon new ones", new SearchScenario());
-    add(line, "changes", "edits that everybody hears of, beside messages", new ChangesScenario());
-    add(line, "files", "a hundred at once, down and up, beside messages", new FilesScenario());
+    addScenario(line, "latency", "percentiles by rate", new LatencyScenario());
+    addScenario(line, "capacity", "the highest rate that holds", new CapacityScenario());
+    addScenario(
+        line, "burst", "100,000 messages at once, until all is delivered", new BurstScenario());
+    addScenario(
+        line, "overload", "four times what it can take, for a minute", new OverloadScenario());
+    addScenario(
+        line, "connections", "many who only listen: rate, memory", new ConnectionsScenario());
+    addScenario(line, "fanout", "one room with everybody in it", new FanoutScenario());
+    addScenario(
+        line, "events", "live events, beside other servers where installed", new EventsScenario());
+    addScenario(line, "storm", "a server is killed, everybody comes back", new StormScenario());
+    addScenario(line, "soak", "a day in small, for as long as asked", new SoakScenario());
+    addScenario(line, "history", "pages out of a long past", new HistoryScenario());
+    addScenario(
+        line, "search", "words out of a long past, and how soon new ones", new SearchScenario());
+    addScenario(
+        line, "changes", "edits that everybody hears of, beside messages", new ChangesScenario());
+    addScenario(
+        line, "files", "a hundred at once, down and up, beside messages", new FilesScenario());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new ViewersCommand());
     line.setCaseInsensitiveEnumValuesAllowed(true); // applies to the subcommands added above
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
-          if (failure instanceof LocalFailure || failure instanceof ScenarioFailure) {
+          if (failure instanceof LocalClusterException || failure instanceof ScenarioException) {
             command.getErr().println(failure.getMessage());
           } else {
             failure.printStackTrace(command.getErr());
@@ -101,12 +108,13 @@ public final class Main implements Runnable {
     return line;
   }
 
-  private static void add(CommandLine line, String name, String does, Scenario scenario) {
+  private static void addScenario(
+      CommandLine line, String name, String description, Scenario scenario) {
     line.addSubcommand(name, new ScenarioCommand(name, scenario, InstantSource.system()));
     Objects.requireNonNull(line.getSubcommands().get(name))
         .getCommandSpec()
         .usageMessage()
-        .description(does);
+        .description(description);
   }
 
   /** Prints the usage when no scenario is given. */

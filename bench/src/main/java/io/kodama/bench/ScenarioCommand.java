@@ -1,13 +1,13 @@
 package io.kodama.bench;
 
-import io.kodama.bench.report.Result;
-import io.kodama.bench.scenario.Options;
-import io.kodama.bench.scenario.Outcome;
-import io.kodama.bench.scenario.Run;
+import io.kodama.bench.report.BenchmarkResult;
 import io.kodama.bench.scenario.Scenario;
-import io.kodama.bench.target.Machine;
-import io.kodama.bench.target.Target;
-import io.kodama.bench.target.Workplace;
+import io.kodama.bench.scenario.ScenarioContext;
+import io.kodama.bench.scenario.ScenarioOptions;
+import io.kodama.bench.scenario.ScenarioResult;
+import io.kodama.bench.target.MachineInfo;
+import io.kodama.bench.target.ServerUnderTest;
+import io.kodama.bench.target.TempWorkspace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -107,89 +107,90 @@ final class ScenarioCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Options options = options();
-    Machine machine = Machine.now();
+    ScenarioOptions options = options();
+    MachineInfo machine = MachineInfo.capture();
     Instant start = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Path results =
         out == null
             ? Path.of("bench-results", name + "-" + start.toString().replaceAll("[:.]", ""))
             : out;
-    Terminal terminal = Terminal.standardError();
-    Result result;
-    try (Workplace place = Workplace.open()) {
-      Target target = place.add(targetOptions.target(place.folder()));
-      terminal.say("starting the server");
+    TerminalProgress terminal = TerminalProgress.standardError();
+    BenchmarkResult result;
+    try (TempWorkspace workspace = TempWorkspace.open()) {
+      ServerUnderTest target = workspace.register(targetOptions.target(workspace.folder()));
+      terminal.report("starting the server");
       target.start();
-      try (Run run = new Run(target, options, terminal)) {
-        Outcome outcome = scenario.run(run);
+      try (ScenarioContext run = new ScenarioContext(target, options, terminal)) {
+        ScenarioResult outcome = scenario.run(run);
         result = result(target, machine, start, outcome);
       }
-      terminal.say("stopping the server");
+      terminal.report("stopping the server");
     } finally {
-      terminal.end();
+      terminal.clear();
     }
     result
         .write(results)
-        .ifPresent(why -> System.err.println("there are no pictures of the charts: " + why));
+        .ifPresent(reason -> System.err.println("there are no pictures of the charts: " + reason));
     PrintWriter writer = Objects.requireNonNull(spec).commandLine().getOut();
     result.reconciliation().problems().forEach(writer::println);
     writer.println(results.resolve("report.html"));
-    writer.println(result.line());
+    writer.println(result.summary());
     writer.flush();
     return result.held() ? 0 : 1;
   }
 
-  private Options options() {
+  private ScenarioOptions options() {
     if (size < 1 || size > 4000) {
       throw new ParameterException(
           Objects.requireNonNull(spec).commandLine(), "--size must be 1 to 4000, not " + size);
     }
     Integer loops = threads;
-    return new Options(
-        optional("--users", users, 2),
+    return new ScenarioOptions(
+        optionalAtLeast("--users", users, 2),
         rates,
-        optional("--seconds", seconds, 1),
-        optional("--warm-up", warmUp, 0),
-        optional("--messages", messages, 1),
+        optionalAtLeast("--seconds", seconds, 1),
+        optionalAtLeast("--warm-up", warmUp, 0),
+        optionalAtLeast("--messages", messages, 1),
         size,
-        loops == null ? scenario.threads(Runtime.getRuntime().availableProcessors()) : loops,
-        optional("--processes", processes, 1),
+        loops == null ? scenario.defaultThreads(Runtime.getRuntime().availableProcessors()) : loops,
+        optionalAtLeast("--processes", processes, 1),
         oneRoom);
   }
 
-  private OptionalInt optional(String flag, @Nullable Integer value, int least) {
+  private OptionalInt optionalAtLeast(String flag, @Nullable Integer value, int min) {
     if (value == null) {
       return OptionalInt.empty();
     }
-    if (value < least) {
+    if (value < min) {
       throw new ParameterException(
           Objects.requireNonNull(spec).commandLine(),
-          flag + " must be at least " + least + ", not " + value);
+          flag + " must be at least " + min + ", not " + value);
     }
     return OptionalInt.of(value);
   }
 
-  private Result result(Target target, Machine machine, Instant start, Outcome outcome) {
+  private BenchmarkResult result(
+      ServerUnderTest target, MachineInfo machine, Instant start, ScenarioResult outcome) {
     List<String> notes = new ArrayList<>(outcome.problems());
     notes.addAll(outcome.notes());
     notes.addAll(NOTES);
     List<String> arguments =
         Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs();
-    return new Result(
+    return new BenchmarkResult(
         name,
         target.name(),
-        "./kodama bench " + withoutSecrets(arguments),
+        "./kodama bench " + redactSecrets(arguments),
         start.toString(),
-        outcome.held(),
+        outcome.passed(),
         machine,
-        outcome.figures(),
+        outcome.metrics(),
         outcome.tables(),
         outcome.charts(),
         outcome.reconciliation(),
         notes);
   }
 
-  private static String withoutSecrets(List<String> arguments) {
+  private static String redactSecrets(List<String> arguments) {
     return String.join(" ", arguments).replaceAll("kdm_\\S+", "kdm_…");
   }
 }

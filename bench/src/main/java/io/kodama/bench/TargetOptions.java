@@ -1,7 +1,7 @@
 package io.kodama.bench;
 
-import io.kodama.bench.target.Target;
-import io.kodama.local.HistoryStore;
+import io.kodama.bench.target.ServerUnderTest;
+import io.kodama.local.MessageStoreType;
 import io.kodama.local.ServerProgram;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
  */
 final class TargetOptions {
 
-  private static final int GATEWAYS = 2;
+  private static final int DEFAULT_GATEWAYS = 2;
 
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
@@ -39,7 +39,7 @@ final class TargetOptions {
       names = "--store",
       paramLabel = "postgres|cassandra",
       description = "With --cluster: what keeps the messages; default: postgres.")
-  private @Nullable HistoryStore store;
+  private @Nullable MessageStoreType store;
 
   @Option(names = "--url", description = "Measure a server that runs: http://HOST:PORT.")
   private @Nullable URI url;
@@ -61,35 +61,35 @@ final class TargetOptions {
    *
    * @param folder the data directory for processes that the tool starts
    */
-  Target target(Path folder) {
+  ServerUnderTest target(Path folder) {
     URI address = url;
     if ((embedded ? 1 : 0) + (cluster ? 1 : 0) + (address == null ? 0 : 1) > 1) {
-      throw usage("--embedded, --cluster and --url exclude each other");
+      throw usageError("--embedded, --cluster and --url exclude each other");
     }
     if (address != null) {
       String key = apiKey;
       if (key == null || key.isEmpty()) {
-        throw usage("--url needs --api-key, made by ./kodama apikey create bench");
+        throw usageError("--url needs --api-key, made by ./kodama apikey create bench");
       }
-      return Target.at(address, key);
+      return ServerUnderTest.at(address, key);
     }
     ServerProgram program = ServerProgram.jar(jar);
     if (!cluster) {
       if (nginx || gateways != null || store != null) {
-        throw usage("--nginx, --gateways and --store are of a --cluster");
+        throw usageError("--nginx, --gateways and --store are of a --cluster");
       }
-      return Target.embedded(folder, program);
+      return ServerUnderTest.embedded(folder, program);
     }
-    Integer asked = gateways;
-    return Target.cluster(
+    Integer requestedGateways = gateways;
+    return ServerUnderTest.cluster(
         folder,
         program,
-        asked == null ? GATEWAYS : asked,
-        Objects.requireNonNullElse(store, HistoryStore.POSTGRES),
+        requestedGateways == null ? DEFAULT_GATEWAYS : requestedGateways,
+        Objects.requireNonNullElse(store, MessageStoreType.POSTGRES),
         nginx);
   }
 
-  private ParameterException usage(String message) {
+  private ParameterException usageError(String message) {
     return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
   }
 }

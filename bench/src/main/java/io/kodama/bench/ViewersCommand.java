@@ -1,8 +1,8 @@
 package io.kodama.bench;
 
-import io.kodama.bench.live.Crowds;
-import io.kodama.bench.live.Crowds.Shape;
-import io.kodama.bench.live.LiveCrowd;
+import io.kodama.bench.live.LiveClientGroup;
+import io.kodama.bench.live.LiveClientGroups;
+import io.kodama.bench.live.LiveClientGroups.Topology;
 import io.kodama.client.http.AdminApi;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.NewEvent;
@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
     description = "a crowd that watches a channel and sends hearts")
 final class ViewersCommand implements Callable<Integer> {
 
-  private static final int AT_ONCE = 2_000;
-  private static final Duration BETWEEN_HEARTS = Duration.ofMillis(200);
+  private static final int BATCH_SIZE = 2_000;
+  private static final Duration HEART_INTERVAL = Duration.ofMillis(200);
 
   @Option(names = "--url", required = true, description = "The server: http://HOST:PORT.")
   private URI url = URI.create("http://localhost:8080");
@@ -56,24 +56,25 @@ final class ViewersCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     AdminApi admin = KodamaApi.at(url).as(apiKey).admin();
     List<String> tokens = new ArrayList<>(users);
-    for (int from = 0; from < users; from += AT_ONCE) {
-      List<NewUser> wanted =
-          IntStream.range(from, Math.min(users, from + AT_ONCE))
+    for (int from = 0; from < users; from += BATCH_SIZE) {
+      List<NewUser> newUsers =
+          IntStream.range(from, Math.min(users, from + BATCH_SIZE))
               .mapToObj(i -> new NewUser("viewer-" + i, null))
               .toList();
-      List<String> ids = admin.createUsers(wanted).stream().map(User::userId).toList();
+      List<String> ids = admin.createUsers(newUsers).stream().map(User::userId).toList();
       admin.createTokens(ids, Duration.ofSeconds(seconds + 600L)).stream()
           .map(UserToken::accessToken)
           .forEach(tokens::add);
     }
-    try (LiveCrowd _ = Crowds.kodama(1, url, Shape.one(users), tokens, List.of(room))) {
+    try (LiveClientGroup _ =
+        LiveClientGroups.kodama(1, url, Topology.singleRoom(users), tokens, List.of(room))) {
       System.out.printf(Locale.ROOT, "%,d viewers for %d s%n", users, seconds);
       long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
       while (System.nanoTime() - end < 0) {
         double x = ThreadLocalRandom.current().nextDouble();
         admin.sendEvents(
             List.of(NewEvent.of(room, "heart", String.format(Locale.ROOT, "{\"x\":%.2f}", x))));
-        Thread.sleep(BETWEEN_HEARTS);
+        Thread.sleep(HEART_INTERVAL);
       }
     }
     return 0;

@@ -1,11 +1,11 @@
 package io.kodama.bench;
 
-import static io.kodama.bench.BenchRun.figure;
+import static io.kodama.bench.BenchRunner.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.bench.report.Result;
-import io.kodama.bench.target.Target;
+import io.kodama.bench.report.BenchmarkResult;
+import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
 import java.io.PrintWriter;
@@ -35,10 +35,14 @@ class BenchIT {
 
   @BeforeAll
   static void startServer() {
-    assertThat(BenchRun.JAR).as("the server's jar, built by: mvn -pl server -am package").exists();
+    assertThat(BenchRunner.JAR)
+        .as("the server's jar, built by: mvn -pl server -am package")
+        .exists();
     server =
         KodamaProcess.embedded(
-            folder.resolve("server"), ServerProgram.jar(BenchRun.JAR), Target.settings(KEY));
+            folder.resolve("server"),
+            ServerProgram.jar(BenchRunner.JAR),
+            ServerUnderTest.settings(KEY));
     server.start();
   }
 
@@ -51,8 +55,8 @@ class BenchIT {
     return List.of("--url", server.url().orElseThrow(), "--api-key", KEY);
   }
 
-  private static Result run(String scenario, String... flags) throws Exception {
-    Result result = BenchRun.run(folder, target(), scenario, flags);
+  private static BenchmarkResult run(String scenario, String... flags) throws Exception {
+    BenchmarkResult result = BenchRunner.run(folder, target(), scenario, flags);
     assertThat(result.command())
         .startsWith("./kodama bench " + scenario + " --")
         .doesNotContain(KEY);
@@ -61,25 +65,25 @@ class BenchIT {
 
   @Test
   void shouldMeasureLatencyByRate() throws Exception {
-    Result result = run("latency", "--users", "20", "--rates", "50,100", "--seconds", "1");
+    BenchmarkResult result = run("latency", "--users", "20", "--rates", "50,100", "--seconds", "1");
 
     assertThat(result.reconciliation().sent()).isPositive();
     assertThat(result.reconciliation().history()).isEqualTo(result.reconciliation().sent());
     assertThat(result.reconciliation().copiesDelivered())
         .isEqualTo(2 * result.reconciliation().sent());
-    assertThat(figure(result, "delivered_p99_at_100")).isPositive();
+    assertThat(metric(result, "delivered_p99_at_100")).isPositive();
   }
 
   @Test
   void shouldReportCapacityWithoutLosingMessages() throws Exception {
-    Result result =
-        BenchRun.measure(
+    BenchmarkResult result =
+        BenchRunner.measure(
             folder, target(), "capacity", "--users", "20", "--rates", "50,100", "--seconds", "1");
 
     assertThat(result.command()).startsWith("./kodama bench capacity --").doesNotContain(KEY);
     assertThat(result.reconciliation().sent()).isPositive();
-    assertThat(figure(result, "capacity")).isBetween(0.0, 100.0);
-    assertThat(result.held()).isEqualTo(figure(result, "capacity") > 0);
+    assertThat(metric(result, "capacity")).isBetween(0.0, 100.0);
+    assertThat(result.held()).isEqualTo(metric(result, "capacity") > 0);
   }
 
   /**
@@ -87,55 +91,57 @@ class BenchIT {
    */
   @Test
   @Tag("long")
-  void shouldFindARateThatHolds() throws Exception {
-    Result result = run("capacity", "--users", "20", "--rates", "50,100", "--seconds", "1");
+  void shouldFindSustainableRate() throws Exception {
+    BenchmarkResult result =
+        run("capacity", "--users", "20", "--rates", "50,100", "--seconds", "1");
 
-    assertThat(figure(result, "capacity")).isPositive();
+    assertThat(metric(result, "capacity")).isPositive();
   }
 
   @Test
-  void shouldDrainABurst() throws Exception {
-    Result result = run("burst", "--users", "20", "--messages", "2000");
+  void shouldDrainBurst() throws Exception {
+    BenchmarkResult result = run("burst", "--users", "20", "--messages", "2000");
 
     assertThat(result.reconciliation().sent()).isGreaterThanOrEqualTo(2000);
-    assertThat(figure(result, "drain_seconds")).isPositive();
+    assertThat(metric(result, "drain_seconds")).isPositive();
     assertThat(compare("burst", "burst")).containsPattern("2000 messages drained in .* s +1\\R");
   }
 
   private static String compare(String before, String after) {
     StringWriter text = new StringWriter();
-    String[] places = {
+    String[] arguments = {
       "compare", folder.resolve(before).toString(), folder.resolve(after).toString()
     };
 
-    int status = Main.commandLine().setOut(new PrintWriter(text)).execute(places);
+    int status = Main.commandLine().setOut(new PrintWriter(text)).execute(arguments);
 
     assertThat(status).isZero();
     return text.toString();
   }
 
   @Test
-  void shouldKeepConnectionsInSeveralProcessesAndReachAll() throws Exception {
-    Result result = run("connections", "--users", "350", "--processes", "2", "--seconds", "1");
+  void shouldDeliverToConnectionsOfSeveralGeneratorProcesses() throws Exception {
+    BenchmarkResult result =
+        run("connections", "--users", "350", "--processes", "2", "--seconds", "1");
     int all = 350;
 
-    assertThat(figure(result, "online")).isEqualTo(all);
-    assertThat(figure(result, "success")).isEqualTo(100);
+    assertThat(metric(result, "online")).isEqualTo(all);
+    assertThat(metric(result, "success")).isEqualTo(100);
     assertThat(result.reconciliation().copiesDelivered()).isEqualTo(all);
   }
 
   @Test
-  void shouldReachAWholeRoom() throws Exception {
-    Result result = run("fanout", "--users", "200", "--messages", "50");
+  void shouldFanOutToAllRoomMembers() throws Exception {
+    BenchmarkResult result = run("fanout", "--users", "200", "--messages", "50");
 
-    assertThat(figure(result, "last_p99")).isPositive();
+    assertThat(metric(result, "last_p99")).isPositive();
     assertThat(result.reconciliation().copiesDelivered())
         .isEqualTo(200 * result.reconciliation().sent());
   }
 
   @Test
-  void shouldCountEveryLiveEventOfEveryServer() throws Exception {
-    Result result = run("events", "--users", "20", "--seconds", "1", "--warm-up", "0");
+  void shouldCountLiveEventsForEveryServer() throws Exception {
+    BenchmarkResult result = run("events", "--users", "20", "--seconds", "1", "--warm-up", "0");
 
     List<List<String>> rows = result.tables().getFirst().rows();
     assertThat(rows).map(List::getFirst).contains("Kodama", "a bare loop");
@@ -144,36 +150,36 @@ class BenchIT {
   }
 
   @Test
-  void shouldLiveADayInSmall() throws Exception {
-    Result result = run("soak", "--users", "30", "--seconds", "2");
+  void shouldRunSoakScenario() throws Exception {
+    BenchmarkResult result = run("soak", "--users", "30", "--seconds", "2");
 
     assertThat(result.reconciliation().events()).containsKey("lost connections");
   }
 
   @Test
-  void shouldEndItsChildrenWhenItIsKilled() throws Exception {
-    Path place = Files.createDirectory(folder.resolve("killed"));
+  void shouldStopChildProcessesWhenKilled() throws Exception {
+    Path directory = Files.createDirectory(folder.resolve("killed"));
     List<String> arguments = new ArrayList<>(List.of("connections", "--seconds", "600"));
     arguments.addAll(target());
     arguments.addAll(List.of("--users", "20", "--processes", "2"));
-    Process tool = BenchRun.start(place, arguments);
+    Process tool = BenchRunner.start(directory, arguments);
     try {
       await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> Files.readString(place.resolve("output.txt")).contains("all asked"));
-      List<ProcessHandle> children = BenchRun.started(tool);
+          .until(() -> Files.readString(directory.resolve("output.txt")).contains("all asked"));
+      List<ProcessHandle> children = BenchRunner.liveDescendants(tool);
       assertThat(children).hasSize(2);
 
       tool.destroyForcibly(); // SIGKILL: no shutdown hook runs
 
       await().until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
     } finally {
-      BenchRun.end(tool);
+      BenchRunner.kill(tool);
     }
   }
 
   @Test
-  void shouldSayWhatThereIs() {
+  void shouldListScenariosInUsage() {
     StringWriter text = new StringWriter();
 
     int status = Main.commandLine().setOut(new PrintWriter(text)).execute();

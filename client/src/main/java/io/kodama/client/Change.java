@@ -149,7 +149,7 @@ public final class Change {
   }
 
   /** Sends the change. Returns the updated message if the response includes it, otherwise null. */
-  @Nullable Post make(PostApi api) {
+  @Nullable Post send(PostApi api) {
     switch (kind) {
       case EDIT -> {
         return edit(api);
@@ -169,17 +169,17 @@ public final class Change {
       try {
         return api.edit(roomId, seq, text, state);
       } catch (ProblemException e) {
-        Post present = e.present();
-        if (present == null) {
+        Post current = e.present();
+        if (current == null) {
           throw e;
         }
-        if (written(present).equals(present.message())) {
-          return present; // an earlier attempt succeeded but its response was lost
+        if (applyEdit(current).equals(current.message())) {
+          return current; // an earlier attempt succeeded but its response was lost
         }
-        if (!present.message().content().equals(before)) {
+        if (!current.message().content().equals(before)) {
           throw e;
         }
-        state = present.rev(); // only the revision changed, for example by a reaction
+        state = current.rev(); // only the revision changed, for example by a reaction
       }
     }
   }
@@ -196,35 +196,37 @@ public final class Change {
     Instant madeAt = Instant.ofEpochMilli(madeAtMs);
     return switch (kind) {
       case EDIT ->
-          post.toBuilder().message(written(post)).editedAt(madeAt).mentions(List.of()).build();
+          post.toBuilder().message(applyEdit(post)).editedAt(madeAt).mentions(List.of()).build();
       case DELETE ->
-          Post.of(with(post.message(), Post.DELETED_CONTENT, Post.DELETED_TYPE))
+          Post.of(withContent(post.message(), Post.DELETED_CONTENT, Post.DELETED_TYPE))
               .rev(post.rev())
               .threadSeq(post.threadSeq())
               .inRoom(post.inRoom())
               .replies(post.replies())
               .build();
       case REACT, UNREACT ->
-          post.toBuilder().reactions(reactions(post.reactions(), me, kind == Kind.REACT)).build();
+          post.toBuilder()
+              .reactions(applyReaction(post.reactions(), me, kind == Kind.REACT))
+              .build();
       case PIN -> post.pinnedAt() != null ? post : post.toBuilder().pinnedAt(madeAt).build();
       case UNPIN -> post.toBuilder().pinnedAt(null).build();
     };
   }
 
   /** Returns the message after this edit. A message with files and no text shows the file names. */
-  private Message written(Post post) {
+  private Message applyEdit(Post post) {
     Message message = post.message();
     if (text.isEmpty() && !post.files().isEmpty()) {
-      return with(
+      return withContent(
           message,
           String.join("\n", post.files().stream().map(Attachment::name).toList()),
           Post.FILE_TYPE);
     }
     boolean isFile = message.messageType().equals(Post.FILE_TYPE);
-    return with(message, text, isFile ? "text" : message.messageType());
+    return withContent(message, text, isFile ? "text" : message.messageType());
   }
 
-  private static Message with(Message message, String content, String type) {
+  private static Message withContent(Message message, String content, String type) {
     return new Message(
         message.roomId(),
         message.seq(),
@@ -236,17 +238,17 @@ public final class Change {
         message.timestamp());
   }
 
-  private List<Reaction> reactions(List<Reaction> before, String me, boolean on) {
+  private List<Reaction> applyReaction(List<Reaction> before, String me, boolean on) {
     List<Reaction> after = new ArrayList<>();
     boolean isNew = on;
     for (Reaction one : before) {
-      boolean isMeant = bare(one.reaction()).equals(bare(text));
+      boolean matches = normalize(one.reaction()).equals(normalize(text));
       boolean isMine = Boolean.TRUE.equals(one.mine());
-      isNew &= !isMeant;
-      if (!isMeant || isMine == on) {
+      isNew &= !matches;
+      if (!matches || isMine == on) {
         after.add(one);
       } else if (on || one.count() > 1) {
-        after.add(mine(one, me, on));
+        after.add(withOwnReaction(one, me, on));
       }
     }
     if (isNew) {
@@ -256,12 +258,12 @@ public final class Change {
   }
 
   /** Normalizes a reaction, because the server may add or remove the emoji variation selector. */
-  private static String bare(String reaction) {
+  private static String normalize(String reaction) {
     return Normalizer.normalize(reaction, Normalizer.Form.NFC).replace("\ufe0f", "");
   }
 
   /** Adds or removes the user's reaction. Keeps the three most recent users, newest first. */
-  private static Reaction mine(Reaction one, String me, boolean on) {
+  private static Reaction withOwnReaction(Reaction one, String me, boolean on) {
     List<String> users = new ArrayList<>(one.userIds());
     users.remove(me);
     if (on) {

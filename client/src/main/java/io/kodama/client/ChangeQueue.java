@@ -26,25 +26,26 @@ import org.jspecify.annotations.Nullable;
 final class ChangeQueue {
 
   /** Backoff while the server cannot accept changes. */
-  private static final Backoff REPEAT = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+  private static final Backoff RETRY_BACKOFF =
+      new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
   /** A change and the future returned to its caller. */
   static final class Entry {
     final Change change;
-    final CompletableFuture<Void> promise;
+    final CompletableFuture<Void> future;
     private int failures;
     private long notBefore;
 
-    Entry(Change change, CompletableFuture<Void> promise) {
+    Entry(Change change, CompletableFuture<Void> future) {
       this.change = change;
-      this.promise = promise;
+      this.future = future;
     }
   }
 
-  private record Place(String roomId, long seq) {
+  private record MessagePosition(String roomId, long seq) {
 
-    static Place of(Change change) {
-      return new Place(change.roomId(), change.seq());
+    static MessagePosition of(Change change) {
+      return new MessagePosition(change.roomId(), change.seq());
     }
   }
 
@@ -52,7 +53,7 @@ final class ChangeQueue {
   private final Condition changed = lock.newCondition();
 
   /** Guards the store so that its order matches the queue. Acquired before {@link #lock}. */
-  private final ReentrantLock storing = new ReentrantLock();
+  private final ReentrantLock storeLock = new ReentrantLock();
 
   private final ChangeStore store;
   private final int maxPending;
@@ -60,11 +61,11 @@ final class ChangeQueue {
   private final Map<UUID, Entry> entries = new LinkedHashMap<>();
 
   /** Messages that have a change in flight. */
-  private final Set<Place> busy = new HashSet<>();
+  private final Set<MessagePosition> inFlight = new HashSet<>();
 
-  private boolean allHeld;
-  private long allHeldUntil;
-  private @Nullable KodamaException over;
+  private boolean paused;
+  private long pausedUntil;
+  private @Nullable KodamaException stopReason;
 
   ChangeQueue(ChangeStore store, int maxPending, RandomGenerator random) {
     this.store = store;
@@ -82,51 +83,51 @@ final class ChangeQueue {
    * it.
    */
   CompletionStage<Void> add(Change change) {
-    CompletableFuture<Void> promise = new CompletableFuture<>();
-    storing.lock();
+    CompletableFuture<Void> future = new CompletableFuture<>();
+    storeLock.lock();
     try {
-      RuntimeException refused = refusal();
-      if (refused == null) {
+      RuntimeException failure = checkAccepting();
+      if (failure == null) {
         store.add(change);
-        refused = keep(new Entry(change, promise));
+        failure = enqueue(new Entry(change, future));
       }
-      if (refused != null) {
-        promise.completeExceptionally(refused);
+      if (failure != null) {
+        future.completeExceptionally(failure);
       }
     } catch (RuntimeException e) {
-      promise.completeExceptionally(e);
+      future.completeExceptionally(e);
     } finally {
-      storing.unlock();
+      storeLock.unlock();
     }
-    return promise.minimalCompletionStage();
+    return future.minimalCompletionStage();
   }
 
-  private @Nullable RuntimeException refusal() {
+  private @Nullable RuntimeException checkAccepting() {
     lock.lock();
     try {
-      return over == null && entries.size() >= maxPending
+      return stopReason == null && entries.size() >= maxPending
           ? new OutboxFullException(entries.size() + " changes wait for the server")
-          : over;
+          : stopReason;
     } finally {
       lock.unlock();
     }
   }
 
-  private @Nullable RuntimeException keep(Entry entry) {
+  private @Nullable RuntimeException enqueue(Entry entry) {
     lock.lock();
     try {
-      if (over == null) {
+      if (stopReason == null) {
         put(entry);
         changed.signalAll();
       }
-      return over;
+      return stopReason;
     } finally {
       lock.unlock();
     }
   }
 
   /** Returns the pending changes of a room, in order. */
-  List<Change> of(String roomId) {
+  List<Change> pendingIn(String roomId) {
     lock.lock();
     try {
       return entries.values().stream()
@@ -145,15 +146,15 @@ final class ChangeQueue {
       while (true) {
         long now = System.nanoTime();
         long wait = TimeUnit.HOURS.toNanos(1);
-        Set<Place> passed = new HashSet<>(busy);
+        Set<MessagePosition> seen = new HashSet<>(inFlight);
         for (Entry entry : entries.values()) {
-          if (passed.add(Place.of(entry.change))) {
-            long held = heldFor(entry, now);
-            if (held <= 0) {
-              busy.add(Place.of(entry.change));
+          if (seen.add(MessagePosition.of(entry.change))) {
+            long delay = remainingDelay(entry, now);
+            if (delay <= 0) {
+              inFlight.add(MessagePosition.of(entry.change));
               return entry;
             }
-            wait = Math.min(wait, held);
+            wait = Math.min(wait, delay);
           }
         }
         changed.awaitNanos(wait);
@@ -163,10 +164,10 @@ final class ChangeQueue {
     }
   }
 
-  private long heldFor(Entry entry, long now) {
-    allHeld &= allHeldUntil - now > 0;
-    long itself = entry.failures > 0 ? entry.notBefore - now : 0;
-    return allHeld ? Math.max(itself, allHeldUntil - now) : itself;
+  private long remainingDelay(Entry entry, long now) {
+    paused &= pausedUntil - now > 0;
+    long retryDelay = entry.failures > 0 ? entry.notBefore - now : 0;
+    return paused ? Math.max(retryDelay, pausedUntil - now) : retryDelay;
   }
 
   /**
@@ -177,12 +178,12 @@ final class ChangeQueue {
   void postpone(Entry entry, Duration retryAfter) {
     lock.lock();
     try {
-      busy.remove(Place.of(entry.change));
+      inFlight.remove(MessagePosition.of(entry.change));
       long now = System.nanoTime();
-      entry.notBefore = now + REPEAT.wait(entry.failures++, random).toNanos();
+      entry.notBefore = now + RETRY_BACKOFF.wait(entry.failures++, random).toNanos();
       if (retryAfter.isPositive()) {
-        allHeld = true;
-        allHeldUntil = now + retryAfter.toNanos();
+        paused = true;
+        pausedUntil = now + retryAfter.toNanos();
       }
       changed.signalAll();
     } finally {
@@ -194,25 +195,25 @@ final class ChangeQueue {
   void remove(Entry entry) {
     lock.lock();
     try {
-      busy.remove(Place.of(entry.change));
+      inFlight.remove(MessagePosition.of(entry.change));
       entries.remove(entry.change.id());
       changed.signalAll();
     } finally {
       lock.unlock();
     }
-    storing.lock();
+    storeLock.lock();
     try {
       store.remove(entry.change.id());
     } finally {
-      storing.unlock();
+      storeLock.unlock();
     }
   }
 
   /** Requeues in-flight changes after a disconnect. Repeating a change is idempotent. */
-  void disconnected() {
+  void onDisconnected() {
     lock.lock();
     try {
-      busy.clear();
+      inFlight.clear();
       entries.values().forEach(entry -> entry.failures = 0);
     } finally {
       lock.unlock();
@@ -224,18 +225,18 @@ final class ChangeQueue {
     List<Entry> left;
     lock.lock();
     try {
-      over = reason;
+      stopReason = reason;
       left = new ArrayList<>(entries.values());
       entries.clear();
     } finally {
       lock.unlock();
     }
-    storing.lock();
+    storeLock.lock();
     try {
       store.close();
     } finally {
-      storing.unlock();
-      left.forEach(entry -> entry.promise.completeExceptionally(reason));
+      storeLock.unlock();
+      left.forEach(entry -> entry.future.completeExceptionally(reason));
     }
   }
 }

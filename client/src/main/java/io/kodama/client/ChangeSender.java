@@ -20,63 +20,63 @@ final class ChangeSender implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeSender.class);
 
   /** Handles responses on the client thread. */
-  interface Outcome {
+  interface Callback {
 
     /**
-     * @param present the current message, or null if no timeline shows it
+     * @param current the current message, or null if no timeline shows it
      */
-    void made(Entry entry, @Nullable Post present);
+    void onChangeApplied(Entry entry, @Nullable Post current);
 
-    void refused(Entry entry, ProblemException reason);
+    void onChangeRejected(Entry entry, ProblemException reason);
   }
 
   private final ChangeQueue queue;
   private final Supplier<PostApi> api;
   private final Predicate<Change> isShown;
-  private final Arrivals arrivals;
-  private final Outcome outcome;
+  private final ClientThreadExecutor clientThread;
+  private final Callback callback;
 
   ChangeSender(
       ChangeQueue queue,
       Supplier<PostApi> api,
       Predicate<Change> isShown,
-      Arrivals arrivals,
-      Outcome outcome) {
+      ClientThreadExecutor clientThread,
+      Callback callback) {
     this.queue = queue;
     this.api = api;
     this.isShown = isShown;
-    this.arrivals = arrivals;
-    this.outcome = outcome;
+    this.clientThread = clientThread;
+    this.callback = callback;
   }
 
   @Override
   public void run() {
     try {
       while (true) {
-        make(queue.next());
+        send(queue.next());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the connection has closed
     }
   }
 
-  private void make(Entry entry) throws InterruptedException {
+  private void send(Entry entry) throws InterruptedException {
     Change change = entry.change;
     try {
-      Post made = change.make(api.get());
-      Post present =
-          made == null && isShown.test(change)
+      Post updated = change.send(api.get());
+      Post current =
+          updated == null && isShown.test(change)
               ? api.get().get(change.roomId(), change.seq())
-              : made;
-      arrivals.hand(() -> outcome.made(entry, present));
+              : updated;
+      clientThread.executeAndWait(() -> callback.onChangeApplied(entry, current));
     } catch (ProblemException e) {
       if (isTemporary(e.status())) {
-        later(entry, e, e.retryAfter());
+        retryLater(entry, e, e.retryAfter());
       } else {
-        arrivals.hand(() -> outcome.refused(entry, e));
+        clientThread.executeAndWait(() -> callback.onChangeRejected(entry, e));
       }
     } catch (RuntimeException e) {
-      later(entry, e, null);
+      retryLater(entry, e, null);
     }
   }
 
@@ -85,7 +85,7 @@ final class ChangeSender implements Runnable {
     return status >= 500 || status == 429 || status == 408 || status == 401;
   }
 
-  private void later(Entry entry, RuntimeException reason, @Nullable Duration retryAfter) {
+  private void retryLater(Entry entry, RuntimeException reason, @Nullable Duration retryAfter) {
     LOG.atDebug()
         .addKeyValue("roomId", entry.change.roomId())
         .log("a change could not be made yet: {}", reason.toString());

@@ -11,7 +11,7 @@ public interface ChangeStore extends AutoCloseable {
 
   /** Returns a store that does not survive a restart. */
   static ChangeStore inMemory() {
-    return new MemoryChanges();
+    return new MemoryChangeStore();
   }
 
   /** Returns the pending changes in the order added. Called once at startup. */

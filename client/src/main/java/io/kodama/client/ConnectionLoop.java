@@ -44,37 +44,41 @@ final class ConnectionLoop implements Runnable {
    * This many consecutive server-requested reconnects skip the backoff, as in a rolling upgrade.
    * After that, normal backoff applies, so that a cluster that keeps redirecting is not flooded.
    */
-  private static final int MAX_MOVES = 3;
+  private static final int MAX_IMMEDIATE_RECONNECTS = 3;
 
-  private final Settings settings;
-  private final Outbound outbound;
-  private final RoomNews news;
-  private final Audience audience;
-  private final Tokens tokens;
-  private final HttpLink http;
+  private final ClientSettings settings;
+  private final OutboundQueue outbound;
+  private final RoomEventDispatcher roomEvents;
+  private final ListenerDispatcher dispatcher;
+  private final TokenFetcher tokens;
+  private final LazyHttpApi http;
   private final FrameCodec codec = new FrameCodec();
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile ConnectionState state;
   private volatile int maxContent = DEFAULT_MAX_CONTENT;
   private volatile CompletableFuture<Welcome> online = new CompletableFuture<>();
   private volatile @Nullable WebSocket socket;
-  private volatile @Nullable Connection connection;
+  private volatile @Nullable ClientConnection connection;
   private Need need = Need.CONNECT;
-  private int server;
+  private int serverIndex;
   private int failures;
-  private int moves;
+  private int requestedReconnects;
 
   /** The error message that the server sent instead of a welcome. */
-  private String refusal = "";
+  private String rejectionMessage = "";
 
-  ConnectionLoop(Settings settings, Outbound outbound, RoomNews news, Audience audience) {
+  ConnectionLoop(
+      ClientSettings settings,
+      OutboundQueue outbound,
+      RoomEventDispatcher roomEvents,
+      ListenerDispatcher dispatcher) {
     this.settings = settings;
     this.outbound = outbound;
-    this.news = news;
-    this.audience = audience;
+    this.roomEvents = roomEvents;
+    this.dispatcher = dispatcher;
     this.tokens =
-        new Tokens(settings.tokens(), settings.network().answerTimeout(), settings.time());
-    this.http = new HttpLink(tokens::newest);
+        new TokenFetcher(settings.tokens(), settings.network().responseTimeout(), settings.time());
+    this.http = new LazyHttpApi(tokens::latestToken);
     this.state = new ConnectionState.Connecting(settings.network().targets().getFirst().server());
   }
 
@@ -90,20 +94,20 @@ final class ConnectionLoop implements Runnable {
   void close() {
     closing.countDown();
     tokens.stop();
-    Connection open = connection;
-    WebSocket half = socket;
+    ClientConnection open = connection;
+    WebSocket openSocket = socket;
     if (open != null) {
-      open.leave();
-    } else if (half != null) {
-      half.close();
+      open.closeGracefully();
+    } else if (openSocket != null) {
+      openSocket.close();
     }
   }
 
   /** Closes the socket without waiting for the server's close frame. Thread-safe. */
   void abort() {
-    WebSocket half = socket;
-    if (half != null) {
-      half.close();
+    WebSocket openSocket = socket;
+    if (openSocket != null) {
+      openSocket.close();
     }
   }
 
@@ -120,116 +124,120 @@ final class ConnectionLoop implements Runnable {
 
   @Override
   public void run() {
-    Ending.Over over;
+    ConnectionOutcome.Stopped stopped;
     try {
-      over = untilOver();
+      stopped = runUntilStopped();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      over = new Ending.Over(Reason.CLOSED, "the client's thread was interrupted");
+      stopped = new ConnectionOutcome.Stopped(Reason.CLOSED, "the client's thread was interrupted");
     } catch (RuntimeException | Error e) {
       LOG.atError().setCause(e).log("the client failed");
-      over = new Ending.Over(Reason.FAILED, e.toString());
+      stopped = new ConnectionOutcome.Stopped(Reason.FAILED, e.toString());
     }
-    stop(over);
+    stop(stopped);
   }
 
-  private Ending.Over untilOver() throws InterruptedException {
+  private ConnectionOutcome.Stopped runUntilStopped() throws InterruptedException {
     while (!isClosing()) {
-      Target target = settings.network().targets().get(server);
-      tell(new ConnectionState.Connecting(target.server()));
+      Target target = settings.network().targets().get(serverIndex);
+      publishState(new ConnectionState.Connecting(target.server()));
       switch (attempt(target)) {
-        case Ending.Over over -> {
-          return over;
+        case ConnectionOutcome.Stopped stopped -> {
+          return stopped;
         }
-        case Ending.Sent(int code, Duration delay) -> {
+        case ConnectionOutcome.ReconnectRequested(int code, Duration delay) -> {
           Duration backoff =
-              ++moves <= MAX_MOVES
+              ++requestedReconnects <= MAX_IMMEDIATE_RECONNECTS
                   ? Duration.ZERO
                   : settings.backoff().wait(failures++, settings.random());
-          await(
+          backOff(
               new ConnectionState.Waiting(
                   delay.plus(backoff), code, "the server asked to reconnect"));
         }
-        case Ending.Lost lost -> {
-          need = lost.freshToken() ? Need.FRESH : need;
-          if (lost.closeCode() == CloseCode.FRAME_TOO_LARGE && outbound.forgetWatched()) {
-            audience.failed(
+        case ConnectionOutcome.Lost lost -> {
+          need = lost.needsFreshToken() ? Need.FRESH : need;
+          if (lost.closeCode() == CloseCode.FRAME_TOO_LARGE
+              && outbound.clearPresenceSubscription()) {
+            dispatcher.reportError(
                 new RefusedException(ErrorCode.TOO_LARGE, "too many users to watch at once"));
           }
           Duration backoff = settings.backoff().wait(failures++, settings.random());
-          await(
+          backOff(
               new ConnectionState.Waiting(
-                  lost.atLeast().plus(backoff), lost.closeCode(), lost.cause()));
+                  lost.minDelay().plus(backoff), lost.closeCode(), lost.cause()));
         }
       }
-      server = (server + 1) % settings.network().targets().size();
+      serverIndex = (serverIndex + 1) % settings.network().targets().size();
     }
     return closed();
   }
 
-  private void await(ConnectionState.Waiting waiting) throws InterruptedException {
-    tell(waiting);
+  private void backOff(ConnectionState.Waiting waiting) throws InterruptedException {
+    publishState(waiting);
     if (closing.await(waiting.delay().toNanos(), TimeUnit.NANOSECONDS)) {
       LOG.debug("closed while waiting to reconnect");
     }
   }
 
-  private static Ending.Over closed() {
-    return new Ending.Over(Reason.CLOSED, "closed by the application");
+  private static ConnectionOutcome.Stopped closed() {
+    return new ConnectionOutcome.Stopped(Reason.CLOSED, "closed by the application");
   }
 
   // --- connection attempt
 
-  private Ending attempt(Target target) throws InterruptedException {
+  private ConnectionOutcome attempt(Target target) throws InterruptedException {
     AccessToken token;
     try {
-      token = tokens.token(need);
+      token = tokens.fetch(need);
       need = Need.CONNECT;
     } catch (UnauthenticatedException e) {
-      return new Ending.Over(Reason.UNAUTHENTICATED, String.valueOf(e.getMessage()));
+      return new ConnectionOutcome.Stopped(Reason.UNAUTHENTICATED, String.valueOf(e.getMessage()));
     } catch (InterruptedException | CancellationException e) {
       if (isClosing()) {
         return closed();
       }
-      return Ending.lost("no token: " + e);
+      return ConnectionOutcome.lost("no token: " + e);
     } catch (TimeoutException e) {
-      return Ending.lost("no token in time");
+      return ConnectionOutcome.lost("no token in time");
     } catch (ProblemException e) {
-      Duration atLeast = e.retryAfter() == null ? Duration.ZERO : e.retryAfter();
-      return new Ending.Lost(CloseCode.ABNORMAL, "no token: " + e.getMessage(), atLeast, false);
+      Duration minDelay = e.retryAfter() == null ? Duration.ZERO : e.retryAfter();
+      return new ConnectionOutcome.Lost(
+          CloseCode.ABNORMAL, "no token: " + e.getMessage(), minDelay, false);
     } catch (Exception e) {
-      return Ending.lost("no token: " + e);
+      return ConnectionOutcome.lost("no token: " + e);
     }
-    Ending ending = connect(target, token);
-    return isClosing() ? closed() : ending;
+    ConnectionOutcome outcome = connect(target, token);
+    return isClosing() ? closed() : outcome;
   }
 
-  private Ending connect(Target target, AccessToken token) throws InterruptedException {
+  private ConnectionOutcome connect(Target target, AccessToken token) throws InterruptedException {
     try (WebSocket opened = newSocket(target)) {
       socket = opened;
       if (isClosing()) {
         return closed();
       }
       opened.open();
-      opened.send(settings.hello(token).utf8(codec));
+      opened.send(settings.hello(token).encode(codec));
       opened.flush();
-      Greeting greeting = greeting(opened);
+      WelcomeCollector greeting = readGreeting(opened);
       Welcome welcome = greeting.welcome();
       return welcome == null
-          ? Ending.lost("something came before the welcome")
+          ? ConnectionOutcome.lost("something came before the welcome")
           : serve(target, opened, token, welcome, greeting);
     } catch (ClosedByPeerException e) {
-      return Ending.closed(e.code(), refusal.isEmpty() ? e.reason() : refusal);
+      return ConnectionOutcome.fromCloseCode(
+          e.code(), rejectionMessage.isEmpty() ? e.reason() : rejectionMessage);
     } catch (HandshakeException e) {
-      Duration atLeast = e.retryAfter() == null ? Duration.ZERO : e.retryAfter();
-      return new Ending.Lost(CloseCode.ABNORMAL, String.valueOf(e.getMessage()), atLeast, false);
+      Duration minDelay = e.retryAfter() == null ? Duration.ZERO : e.retryAfter();
+      return new ConnectionOutcome.Lost(
+          CloseCode.ABNORMAL, String.valueOf(e.getMessage()), minDelay, false);
     } catch (SocketTimeoutException e) {
-      return Ending.lost("no welcome in time: " + e.getMessage());
+      return ConnectionOutcome.lost("no welcome in time: " + e.getMessage());
     } catch (IOException e) {
-      return Ending.lost(e.toString());
+      return ConnectionOutcome.lost(e.toString());
     } catch (FrameException e) {
-      audience.failed(e);
-      return Ending.lost(e.toString());
+      dispatcher.reportError(e);
+      return ConnectionOutcome.lost(e.toString());
     } finally {
       socket = null;
     }
@@ -243,16 +251,17 @@ final class ConnectionLoop implements Runnable {
   }
 
   /** Reads until a message contains a welcome or any frame other than an error. */
-  private Greeting greeting(WebSocket opened) throws IOException {
-    Greeting greeting = new Greeting();
-    opened.readTimeout(settings.time().realTime(settings.network().answerTimeout()));
-    refusal = "";
-    while (!greeting.isOver()) {
+  private WelcomeCollector readGreeting(WebSocket opened) throws IOException {
+    WelcomeCollector greeting = new WelcomeCollector();
+    opened.readTimeout(settings.time().realTime(settings.network().responseTimeout()));
+    rejectionMessage = "";
+    while (!greeting.isComplete()) {
       codec.parsePosts(opened.receive(new WebSocket.Watcher() {}), greeting);
-      for (ServerFrame.Refusal refused : greeting.takeRefusals()) {
-        refusal = refused.message();
-        audience.failed(
-            Outbound.refusal(refused)); // the close code that follows determines the next step
+      for (ServerFrame.Refusal error : greeting.drainErrors()) {
+        rejectionMessage = error.message();
+        dispatcher.reportError(
+            OutboundQueue.toException(
+                error)); // the close code that follows determines the next step
       }
     }
     opened.readTimeout(Duration.ZERO);
@@ -261,85 +270,92 @@ final class ConnectionLoop implements Runnable {
 
   // --- established connection
 
-  private Ending serve(
-      Target target, WebSocket opened, AccessToken token, Welcome welcome, Greeting greeting)
+  private ConnectionOutcome serve(
+      Target target,
+      WebSocket opened,
+      AccessToken token,
+      Welcome welcome,
+      WelcomeCollector greeting)
       throws InterruptedException {
     long since = System.nanoTime();
-    Connection served =
-        new Connection(
-            opened, outbound, welcome, settings.network().answerTimeout(), settings.time());
-    Renewal renewal = new Renewal(token, tokens, outbound, settings, InstantSource.system());
-    Reception reception =
-        new Reception(outbound, news, audience, renewal::welcomed, served::moveAfter);
-    Arrivals arrivals = new Arrivals(outbound::ping);
+    ClientConnection established =
+        new ClientConnection(
+            opened, outbound, welcome, settings.network().responseTimeout(), settings.time());
+    TokenRenewer renewal =
+        new TokenRenewer(token, tokens, outbound, settings, InstantSource.system());
+    InboundHandler inbound =
+        new InboundHandler(
+            outbound, roomEvents, dispatcher, renewal::onAccepted, established::reconnectAfter);
+    ClientThreadExecutor clientThread = new ClientThreadExecutor(outbound::ping);
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kodama-beside-", 1).factory());
-    connection = served;
+    connection = established;
     if (isClosing()) {
-      served.leave();
+      established.closeGracefully();
     }
     maxContent = welcome.maxContent() > 0 ? welcome.maxContent() : DEFAULT_MAX_CONTENT;
-    outbound.connected(welcome);
-    served.start();
+    outbound.onConnected(welcome);
+    established.start();
     try {
-      tell(new ConnectionState.Online(welcome));
+      publishState(new ConnectionState.Online(welcome));
       online.complete(welcome);
-      reception.welcome(welcome, greeting.revs());
+      inbound.onFirstWelcome(welcome, greeting.revs());
       if (token.expiresAt() != null) {
         threads.execute(renewal);
       }
-      workBeside(target, welcome, arrivals, threads);
-      greeting.replay(reception);
-      return served.read(
-          reception,
+      startBackgroundTasks(target, welcome, clientThread, threads);
+      greeting.replay(inbound);
+      return established.read(
+          inbound,
           () -> {
-            arrivals.take();
-            reception.greet();
+            clientThread.runPending();
+            inbound.deliverInitialValues();
           });
     } catch (FrameException e) {
-      audience.failed(e);
-      return Ending.lost(e.toString());
+      dispatcher.reportError(e);
+      return ConnectionOutcome.lost(e.toString());
     } finally {
       connection = null;
       threads.shutdownNow();
-      served.end();
+      established.shutdown();
       if (online.isDone()) {
         online = new CompletableFuture<>();
       }
-      outbound.disconnected(served.unanswered());
-      news.disconnected();
+      outbound.onDisconnected(established.responseTimedOut());
+      roomEvents.onDisconnected();
       if (System.nanoTime() - since >= settings.backoff().cap().toNanos()) {
         failures = 0;
-        moves = 0;
+        requestedReconnects = 0;
       }
     }
   }
 
   /** Starts the HTTP tasks that run for the lifetime of the connection. */
-  private void workBeside(Target target, Welcome welcome, Arrivals arrivals, Executor threads) {
+  private void startBackgroundTasks(
+      Target target, Welcome welcome, ClientThreadExecutor clientThread, Executor threads) {
     Supplier<PostApi> api = () -> http.api(target).posts();
-    news.workBeside(api, arrivals, threads);
+    roomEvents.startBackgroundTasks(api, clientThread, threads);
     if (welcome.moreRooms()) {
-      threads.execute(new RoomDirectory(api, news, outbound, settings.random()));
+      threads.execute(new RoomListLoader(api, roomEvents, outbound, settings.random()));
     }
   }
 
   // --- shutdown
 
-  private void stop(Ending.Over over) {
+  private void stop(ConnectionOutcome.Stopped stopped) {
     KodamaException reason =
-        over.reason() == Reason.UNAUTHENTICATED
-            ? new UnauthenticatedException(over.cause())
-            : new ClosedException(over.reason() + ": " + over.cause());
-    audience.attempt(() -> outbound.stop(reason));
-    news.stop(reason);
+        stopped.reason() == Reason.UNAUTHENTICATED
+            ? new UnauthenticatedException(stopped.cause())
+            : new ClosedException(stopped.reason() + ": " + stopped.cause());
+    dispatcher.runSafely(() -> outbound.stop(reason));
+    roomEvents.stop(reason);
     http.close();
     online.completeExceptionally(reason);
-    tell(new ConnectionState.Stopped(over.reason(), over.cause()));
+    publishState(new ConnectionState.Stopped(stopped.reason(), stopped.cause()));
   }
 
-  private void tell(ConnectionState next) {
+  private void publishState(ConnectionState next) {
     state = next;
-    audience.tell(listener -> listener.onState(next));
+    dispatcher.dispatch(listener -> listener.onState(next));
   }
 }

@@ -32,45 +32,53 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KodamaClient implements AutoCloseable {
 
-  private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   /** Exceeds a page of 200 messages of 4,000 characters with worst-case escaping. */
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
-  private static final int MAX_WATCHED = 1_000;
-  private static final int MAX_NAME = 64;
+  private static final int MAX_PRESENCE_USERS = 1_000;
+  private static final int MAX_NAME_LENGTH = 64;
 
   /** Maximum length of an event's JSON data, in characters. The server's limit is lower. */
-  private static final int MAX_DATA = 64 * 1024;
+  private static final int MAX_EVENT_DATA_LENGTH = 64 * 1024;
 
-  private final Outbound outbound;
-  private final ChangeQueue wanted;
-  private final Timelines timelines;
-  private final boolean hearsChanges;
+  private final OutboundQueue outbound;
+  private final ChangeQueue changeQueue;
+  private final TimelineRegistry timelines;
+  private final boolean changesEnabled;
   private final ConnectionLoop loop;
   private final Thread thread;
   private final TimeSource time;
 
-  private KodamaClient(Settings settings, Builder parts) {
-    this.outbound = new Outbound(parts.outbox, settings.bounds(), settings.random());
-    this.wanted =
-        new ChangeQueue(parts.changeStore, settings.bounds().maxPending(), settings.random());
-    this.timelines = new Timelines(wanted, settings.random());
-    this.hearsChanges = settings.changes();
+  private KodamaClient(ClientSettings settings, Builder builder) {
+    this.outbound = new OutboundQueue(builder.outbox, settings.limits(), settings.random());
+    this.changeQueue =
+        new ChangeQueue(builder.changeStore, settings.limits().maxPending(), settings.random());
+    this.timelines = new TimelineRegistry(changeQueue, settings.random());
+    this.changesEnabled = settings.changes();
     this.time = settings.time();
-    Audience audience = new Audience(parts.listener);
-    RoomFeeds feeds =
-        new RoomFeeds(settings.start(), settings.bounds().maxAhead(), parts.cursors, outbound::ask);
-    ChangeFeeds changeFeeds =
-        new ChangeFeeds(
+    ListenerDispatcher dispatcher = new ListenerDispatcher(builder.listener);
+    MessageSequencer sequencer =
+        new MessageSequencer(
+            settings.start(), settings.limits().maxAhead(), builder.cursors, outbound::requestSync);
+    ChangeTracker changeTracker =
+        new ChangeTracker(
             settings.changes(),
-            feeds.stored(),
-            parts.cursors,
-            room -> Math.min(parts.firstKept.applyAsLong(room), timelines.firstKept(room)),
+            sequencer.storedRoomIds(),
+            builder.cursors,
+            room -> Math.min(builder.firstKept.applyAsLong(room), timelines.firstRetainedSeq(room)),
             settings.random());
-    RoomNews news =
-        new RoomNews(feeds, changeFeeds, wanted, timelines, parts.cursors, outbound, audience);
-    this.loop = new ConnectionLoop(settings, outbound, news, audience);
+    RoomEventDispatcher roomEvents =
+        new RoomEventDispatcher(
+            sequencer,
+            changeTracker,
+            changeQueue,
+            timelines,
+            builder.cursors,
+            outbound,
+            dispatcher);
+    this.loop = new ConnectionLoop(settings, outbound, roomEvents, dispatcher);
     this.thread = Thread.ofVirtual().name("kodama-client-" + settings.deviceId()).unstarted(loop);
   }
 
@@ -109,15 +117,15 @@ public final class KodamaClient implements AutoCloseable {
 
   /** Sends a message with options, such as a reply, a thread or no notification. */
   public CompletionStage<Ack> send(NewPost post) {
-    RefusedException refused = verdict(post);
-    return refused == null ? outbound.send(post) : CompletableFuture.failedStage(refused);
+    RefusedException rejection = validate(post);
+    return rejection == null ? outbound.send(post) : CompletableFuture.failedStage(rejection);
   }
 
   /**
    * Checks for errors that the server could not report per message. An oversized frame would close
    * this connection and every later one, and a lone surrogate would arrive altered.
    */
-  private @Nullable RefusedException verdict(String content) {
+  private @Nullable RefusedException validate(String content) {
     if (content.codePointCount(0, content.length()) > loop.maxContent()) {
       return new RefusedException(
           ErrorCode.TOO_LARGE, "content is longer than " + loop.maxContent() + " characters");
@@ -128,11 +136,11 @@ public final class KodamaClient implements AutoCloseable {
     return null;
   }
 
-  private @Nullable RefusedException verdict(NewPost post) {
-    if (post.roomId().length() > MAX_NAME || post.messageType().length() > MAX_NAME) {
+  private @Nullable RefusedException validate(NewPost post) {
+    if (post.roomId().length() > MAX_NAME_LENGTH || post.messageType().length() > MAX_NAME_LENGTH) {
       return new RefusedException(ErrorCode.BAD_REQUEST, "no room or type has such a long name");
     }
-    return verdict(post.content());
+    return validate(post.content());
   }
 
   /**
@@ -144,13 +152,13 @@ public final class KodamaClient implements AutoCloseable {
    *     described for {@link #send}.
    */
   public CompletionStage<Void> change(Change change) {
-    RefusedException refused = verdict(change.text());
-    if (refused != null) {
-      return CompletableFuture.failedStage(refused);
+    RefusedException rejection = validate(change.text());
+    if (rejection != null) {
+      return CompletableFuture.failedStage(rejection);
     }
-    CompletionStage<Void> made = wanted.add(change);
+    CompletionStage<Void> applied = changeQueue.add(change);
     timelines.update(change.roomId(), List.of());
-    return made;
+    return applied;
   }
 
   /**
@@ -162,7 +170,7 @@ public final class KodamaClient implements AutoCloseable {
    *     changes enabled}
    */
   public Timeline timeline(String roomId, Runnable listener) {
-    if (!hearsChanges) {
+    if (!changesEnabled) {
       throw new IllegalStateException("a timeline needs a client that was built with changes()");
     }
     return timelines.open(roomId, listener);
@@ -183,7 +191,7 @@ public final class KodamaClient implements AutoCloseable {
    *     or the exception that stopped the client
    */
   public CompletionStage<ServerFrame.SyncPage> history(String roomId, long afterSeq, int limit) {
-    if (afterSeq < 0 || limit < 1 || limit > Questions.MAX_PAGE) {
+    if (afterSeq < 0 || limit < 1 || limit > PendingSyncs.MAX_PAGE_SIZE) {
       throw new IllegalArgumentException(
           "need afterSeq >= 0 and limit 1 to 200, not " + afterSeq + " and " + limit);
     }
@@ -194,7 +202,7 @@ public final class KodamaClient implements AutoCloseable {
    * Moves the user's read marker forward. Resent after a reconnect until the server confirms it.
    */
   public void read(String roomId, long seq) {
-    outbound.signal(signals -> signals.mark(roomId, seq));
+    outbound.updateSignals(signals -> signals.markRead(roomId, seq));
   }
 
   /** Sends a typing indicator. Dropped while disconnected. */
@@ -209,11 +217,11 @@ public final class KodamaClient implements AutoCloseable {
    * @param userIds at most 1,000
    */
   public void watchPresence(List<String> userIds) {
-    if (userIds.size() > MAX_WATCHED) {
+    if (userIds.size() > MAX_PRESENCE_USERS) {
       throw new IllegalArgumentException("at most 1,000 users, not " + userIds.size());
     }
     List<String> copy = List.copyOf(userIds);
-    outbound.signal(signals -> signals.watch(copy));
+    outbound.updateSignals(signals -> signals.watchPresence(copy));
   }
 
   /**
@@ -225,8 +233,12 @@ public final class KodamaClient implements AutoCloseable {
    */
   public Watch watch(String roomId, LiveEventListener listener) {
     checkName(roomId);
-    Watch watch = new Watch(roomId, listener, ended -> outbound.watched(rooms -> rooms.end(ended)));
-    if (outbound.watched(rooms -> rooms.begin(watch))) {
+    Watch watch =
+        new Watch(
+            roomId,
+            listener,
+            ended -> outbound.withSubscriptions(rooms -> rooms.unsubscribe(ended)));
+    if (outbound.withSubscriptions(rooms -> rooms.subscribe(watch))) {
       outbound.ping(); // the pong wakes the client thread, which calls the listener
     }
     return watch;
@@ -253,15 +265,15 @@ public final class KodamaClient implements AutoCloseable {
     checkName(roomId);
     checkName(name);
     ClientFrame.Event event = new ClientFrame.Event(roomId, name, data, keep);
-    if (event.data().length() > MAX_DATA) {
+    if (event.data().length() > MAX_EVENT_DATA_LENGTH) {
       throw new IllegalArgumentException("data of " + event.data().length() + " characters");
     }
-    return outbound.event(event);
+    return outbound.sendEvent(event);
   }
 
   /** Rejects long names, because an oversized frame would close the connection. */
   private static void checkName(String name) {
-    if (name.length() > MAX_NAME) {
+    if (name.length() > MAX_NAME_LENGTH) {
       throw new IllegalArgumentException("no room or event has such a long name: " + name);
     }
   }
@@ -286,9 +298,9 @@ public final class KodamaClient implements AutoCloseable {
     loop.close();
     if (Thread.currentThread() != thread) {
       try {
-        if (!thread.join(time.realTime(CLOSE_WAIT))) {
+        if (!thread.join(time.realTime(CLOSE_TIMEOUT))) {
           loop.abort();
-          thread.join(time.realTime(CLOSE_WAIT));
+          thread.join(time.realTime(CLOSE_TIMEOUT));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -307,10 +319,10 @@ public final class KodamaClient implements AutoCloseable {
     private ChangeStore changeStore = ChangeStore.inMemory();
     private Cursors cursors = Cursors.inMemory();
     private boolean changes;
-    private ToLongFunction<String> firstKept = room -> ChangeFeeds.NOTHING;
+    private ToLongFunction<String> firstKept = room -> ChangeTracker.NONE_RETAINED;
     private Start start = Start.LATEST;
     private Backoff backoff = Backoff.DEFAULT;
-    private Settings.Bounds bounds = Settings.Bounds.DEFAULT;
+    private ClientSettings.Limits limits = ClientSettings.Limits.DEFAULT;
     private Duration connectTimeout = Duration.ofSeconds(10);
     private Duration answerTimeout = Duration.ofSeconds(30);
     private RandomGenerator random = new SecureRandom();
@@ -395,9 +407,9 @@ public final class KodamaClient implements AutoCloseable {
 
     /** Sets the outbox capacity, beyond which sends are rejected. The default is 1,000. */
     public Builder maxPending(int messages) {
-      this.bounds =
-          new Settings.Bounds(
-              messages, bounds.maxInFlight(), bounds.maxInFlightPerRoom(), bounds.maxAhead());
+      this.limits =
+          new ClientSettings.Limits(
+              messages, limits.maxInFlight(), limits.maxInFlightPerRoom(), limits.maxAhead());
       return this;
     }
 
@@ -405,9 +417,9 @@ public final class KodamaClient implements AutoCloseable {
      * Sets the maximum number of unacked messages in flight, across all rooms. The default is 64.
      */
     public Builder maxInFlight(int messages) {
-      this.bounds =
-          new Settings.Bounds(
-              bounds.maxPending(), messages, bounds.maxInFlightPerRoom(), bounds.maxAhead());
+      this.limits =
+          new ClientSettings.Limits(
+              limits.maxPending(), messages, limits.maxInFlightPerRoom(), limits.maxAhead());
       return this;
     }
 
@@ -416,9 +428,9 @@ public final class KodamaClient implements AutoCloseable {
      * guarantees order: with more, a message rejected as busy may be retried after a later one.
      */
     public Builder maxInFlightPerRoom(int messages) {
-      this.bounds =
-          new Settings.Bounds(
-              bounds.maxPending(), bounds.maxInFlight(), messages, bounds.maxAhead());
+      this.limits =
+          new ClientSettings.Limits(
+              limits.maxPending(), limits.maxInFlight(), messages, limits.maxAhead());
       return this;
     }
 
@@ -427,9 +439,9 @@ public final class KodamaClient implements AutoCloseable {
      * 1,024.
      */
     public Builder maxAhead(int messages) {
-      this.bounds =
-          new Settings.Bounds(
-              bounds.maxPending(), bounds.maxInFlight(), bounds.maxInFlightPerRoom(), messages);
+      this.limits =
+          new ClientSettings.Limits(
+              limits.maxPending(), limits.maxInFlight(), limits.maxInFlightPerRoom(), messages);
       return this;
     }
 
@@ -484,15 +496,15 @@ public final class KodamaClient implements AutoCloseable {
           servers.stream()
               .map(server -> new Target(server, from, tls, connectTimeout, MAX_MESSAGE_BYTES))
               .toList();
-      Settings settings =
-          new Settings(
-              new Settings.Network(targets, answerTimeout),
+      ClientSettings settings =
+          new ClientSettings(
+              new ClientSettings.Network(targets, answerTimeout),
               deviceId,
               changes,
               tokens,
               start,
               backoff,
-              bounds,
+              limits,
               random,
               time);
       KodamaClient client = new KodamaClient(settings, this);

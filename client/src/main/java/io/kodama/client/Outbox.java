@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * rejected message returns to its position, and its room pauses until the retry is due. Across
  * rooms, the oldest message goes first.
  *
- * <p>Callers pass times from {@link System#nanoTime}. Not thread-safe: guarded by {@link Outbound}.
+ * <p>Callers pass times from {@link System#nanoTime}. Not thread-safe: guarded by {@link
+ * OutboundQueue}.
  */
 final class Outbox {
 
@@ -31,21 +32,22 @@ final class Outbox {
   static final long NEVER = Long.MAX_VALUE;
 
   /** Backoff added to the retry delay that the server requests. */
-  private static final Backoff REPEAT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
+  private static final Backoff RETRY_BACKOFF =
+      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
   /**
    * A message and the future returned to its sender.
    *
    * @param loaded whether the message was loaded from a previous run and therefore has no caller
    */
-  record Entry(NewPost message, CompletableFuture<Ack> promise, boolean loaded, long ordinal) {}
+  record Entry(NewPost message, CompletableFuture<Ack> future, boolean loaded, long ordinal) {}
 
   private static final class RoomQueue {
     final TreeMap<Long, Entry> waiting = new TreeMap<>();
     int inFlight;
-    int refusals;
-    boolean held;
-    long heldUntil;
+    int rejections;
+    boolean paused;
+    long pausedUntil;
 
     long head() {
       return waiting.isEmpty() ? NEVER : waiting.firstKey();
@@ -64,21 +66,21 @@ final class Outbox {
 
   private final TreeSet<RoomQueue> held =
       new TreeSet<>(
-          Comparator.<RoomQueue>comparingLong(room -> room.heldUntil)
+          Comparator.<RoomQueue>comparingLong(room -> room.pausedUntil)
               .thenComparingLong(RoomQueue::head));
 
   /** Messages in flight in send order, each with its send ID. */
   private final LinkedHashMap<UUID, Long> inFlight = new LinkedHashMap<>();
 
   private long added;
-  private long sendings;
-  private boolean allHeld;
-  private long allHeldUntil;
+  private long lastSendId;
+  private boolean allPaused;
+  private long allPausedUntil;
 
-  Outbox(Settings.Bounds bounds, RandomGenerator random) {
-    this.maxPending = bounds.maxPending();
-    this.maxInFlight = bounds.maxInFlight();
-    this.maxInFlightPerRoom = bounds.maxInFlightPerRoom();
+  Outbox(ClientSettings.Limits limits, RandomGenerator random) {
+    this.maxPending = limits.maxPending();
+    this.maxInFlight = limits.maxInFlight();
+    this.maxInFlightPerRoom = limits.maxInFlightPerRoom();
     this.random = random;
   }
 
@@ -95,8 +97,8 @@ final class Outbox {
   }
 
   /** Appends a message to its room's queue. The caller must check {@link #isFull} first. */
-  void add(NewPost message, CompletableFuture<Ack> promise) {
-    add(new Entry(message, promise, false, added++));
+  void add(NewPost message, CompletableFuture<Ack> future) {
+    add(new Entry(message, future, false, added++));
   }
 
   /** Appends a message from a previous run, even if that exceeds the capacity. */
@@ -108,35 +110,35 @@ final class Outbox {
     NewPost message = entry.message;
     entries.put(message.clientId(), entry);
     RoomQueue room = rooms.computeIfAbsent(message.roomId(), id -> new RoomQueue());
-    unlist(room);
+    unindex(room);
     room.waiting.put(entry.ordinal, entry);
-    list(room);
+    index(room);
   }
 
   /** Returns the next message to send and marks it in flight, or returns null if none is due. */
   @Nullable NewPost next(long now) {
-    release(now);
-    if (allHeld || ready.isEmpty() || inFlight.size() >= maxInFlight) {
+    resumeDueRooms(now);
+    if (allPaused || ready.isEmpty() || inFlight.size() >= maxInFlight) {
       return null;
     }
     RoomQueue room = ready.firstEntry().getValue();
-    unlist(room);
+    unindex(room);
     Entry entry = room.waiting.pollFirstEntry().getValue();
     room.inFlight++;
-    inFlight.put(entry.message.clientId(), ++sendings);
-    list(room);
+    inFlight.put(entry.message.clientId(), ++lastSendId);
+    index(room);
     return entry.message;
   }
 
-  private void release(long now) {
-    if (allHeld && allHeldUntil <= now) {
-      allHeld = false;
+  private void resumeDueRooms(long now) {
+    if (allPaused && allPausedUntil <= now) {
+      allPaused = false;
     }
-    while (!held.isEmpty() && held.first().heldUntil <= now) {
+    while (!held.isEmpty() && held.first().pausedUntil <= now) {
       RoomQueue room = held.first();
-      unlist(room);
-      room.held = false;
-      list(room);
+      unindex(room);
+      room.paused = false;
+      index(room);
     }
   }
 
@@ -145,14 +147,14 @@ final class Outbox {
     if (inFlight.size() >= maxInFlight) {
       return NEVER;
     }
-    if (allHeld) {
-      return entries.size() > inFlight.size() ? allHeldUntil : NEVER;
+    if (allPaused) {
+      return entries.size() > inFlight.size() ? allPausedUntil : NEVER;
     }
-    return held.isEmpty() ? NEVER : held.first().heldUntil;
+    return held.isEmpty() ? NEVER : held.first().pausedUntil;
   }
 
   /** Returns the send ID of the oldest unacked message, or 0 if there is none. */
-  long oldestSending() {
+  long oldestSendId() {
     return inFlight.isEmpty() ? 0 : inFlight.firstEntry().getValue();
   }
 
@@ -166,20 +168,20 @@ final class Outbox {
       return null;
     }
     RoomQueue room = room(entry);
-    unlist(room);
+    unindex(room);
     if (inFlight.remove(clientId) == null) {
       room.waiting.remove(entry.ordinal);
     } else {
       room.inFlight--;
     }
-    room.refusals = 0;
+    room.rejections = 0;
     if (room.waiting.isEmpty()) {
-      room.held = false;
+      room.paused = false;
     }
     if (room.inFlight == 0 && room.waiting.isEmpty()) {
       rooms.remove(entry.message.roomId());
     } else {
-      list(room);
+      index(room);
     }
     return entry;
   }
@@ -188,42 +190,42 @@ final class Outbox {
    * Requeues a temporarily rejected message for a retry after {@code retryAfter} plus a growing
    * random backoff.
    *
-   * @param everything whether to pause all rooms instead of only this one
+   * @param allRooms whether to pause all rooms instead of only this one
    */
-  void postpone(UUID clientId, Duration retryAfter, boolean everything, long now) {
+  void postpone(UUID clientId, Duration retryAfter, boolean allRooms, long now) {
     Entry entry = entries.get(clientId);
     if (entry == null || inFlight.remove(clientId) == null) {
       return;
     }
     RoomQueue room = room(entry);
-    unlist(room);
+    unindex(room);
     room.inFlight--;
     room.waiting.put(entry.ordinal, entry);
-    long until = now + retryAfter.plus(REPEAT.wait(room.refusals++, random)).toNanos();
-    if (everything) {
-      allHeldUntil = allHeld ? Math.max(allHeldUntil, until) : until;
-      allHeld = true;
+    long until = now + retryAfter.plus(RETRY_BACKOFF.wait(room.rejections++, random)).toNanos();
+    if (allRooms) {
+      allPausedUntil = allPaused ? Math.max(allPausedUntil, until) : until;
+      allPaused = true;
     } else {
-      room.heldUntil = room.held ? Math.max(room.heldUntil, until) : until;
-      room.held = true;
+      room.pausedUntil = room.paused ? Math.max(room.pausedUntil, until) : until;
+      room.paused = true;
     }
-    list(room);
+    index(room);
   }
 
   /** Requeues all in-flight messages after a disconnect. */
-  void disconnected() {
+  void onDisconnected() {
     for (UUID clientId : inFlight.keySet()) {
       Entry entry = entries.get(clientId);
       if (entry != null) {
         RoomQueue room = room(entry);
-        unlist(room);
+        unindex(room);
         room.inFlight--;
         room.waiting.put(entry.ordinal, entry);
-        list(room);
+        index(room);
       }
     }
     inFlight.clear();
-    allHeld = false;
+    allPaused = false;
   }
 
   /** Removes and returns all entries, in the order added. */
@@ -247,22 +249,22 @@ final class Outbox {
   }
 
   /**
-   * Removes a room from the indexes. Call before changing its sort keys, and call {@link #list}
+   * Removes a room from the indexes. Call before changing its sort keys, and call {@link #index}
    * afterwards.
    */
-  private void unlist(RoomQueue room) {
-    if (room.held) {
+  private void unindex(RoomQueue room) {
+    if (room.paused) {
       held.remove(room);
     } else {
       ready.remove(room.head(), room);
     }
   }
 
-  private void list(RoomQueue room) {
+  private void index(RoomQueue room) {
     if (room.waiting.isEmpty()) {
       return;
     }
-    if (room.held) {
+    if (room.paused) {
       held.add(room);
     } else if (room.inFlight < maxInFlightPerRoom) {
       ready.put(room.head(), room);

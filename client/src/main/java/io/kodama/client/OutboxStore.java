@@ -26,7 +26,7 @@ public interface OutboxStore extends AutoCloseable {
 
   /** Returns a store that does not survive a restart. */
   static OutboxStore inMemory() {
-    return new MemoryOutbox();
+    return new MemoryOutboxStore();
   }
 
   /** Returns the pending messages in the order added. Called once at startup. */

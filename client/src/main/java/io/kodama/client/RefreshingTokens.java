@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
 
   /** An access token is renewed this long before it expires. */
-  private static final Duration MARGIN = Duration.ofSeconds(30);
+  private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(30);
 
   /**
    * A refresh that fails within this time is retried immediately, because the caller has not waited
    * long.
    */
-  private static final Duration SOON = Duration.ofSeconds(4);
+  private static final Duration IMMEDIATE_RETRY_WINDOW = Duration.ofSeconds(4);
 
   /** Server error codes that are not worth retrying. */
-  private static final Set<String> FINAL =
+  private static final Set<String> PERMANENT_ERROR_CODES =
       Set.of("invalid_refresh_token", "wrong_credentials", "not_allowed", "invalid");
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -50,7 +50,7 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
   private final InstantSource clock;
   private @Nullable Session session;
   private Instant expiresAt = Instant.MIN;
-  private Instant margin = Instant.MIN;
+  private Instant refreshAt = Instant.MIN;
 
   RefreshingTokens(
       KodamaApi api,
@@ -63,7 +63,7 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
     this.rotated = rotated;
     this.clock = clock;
     if (session != null) {
-      keep(session);
+      setSession(session);
     }
   }
 
@@ -106,8 +106,8 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
     lock.lock();
     try {
       Session current = session;
-      if (current == null || need == Need.FRESH || !clock.instant().isBefore(margin)) {
-        current = renewed(current);
+      if (current == null || need == Need.FRESH || !clock.instant().isBefore(refreshAt)) {
+        current = renew(current);
       }
       return new AccessToken(current.accessToken(), expiresAt);
     } finally {
@@ -121,12 +121,12 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
     return token(Need.CONNECT).value();
   }
 
-  private Session renewed(@Nullable Session current) {
+  private Session renew(@Nullable Session current) {
     if (current != null) {
       try {
-        return take(exchanged(current.refreshToken()));
+        return rotate(exchange(current.refreshToken()));
       } catch (ProblemException e) {
-        if (!isFinal(e)) {
+        if (!isPermanent(e)) {
           throw e;
         }
         if (signIn == null) {
@@ -140,61 +140,62 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
       throw new UnauthenticatedException("there is neither a session nor a password");
     }
     try {
-      return take(checked(signIn.get()));
+      return rotate(validate(signIn.get()));
     } catch (ProblemException e) {
-      throw isFinal(e)
+      throw isPermanent(e)
           ? new UnauthenticatedException("the server does not sign in: " + e.getMessage())
           : e;
     }
   }
 
   /** Exchanges the refresh token, retrying once if the first response may have been lost. */
-  private Session exchanged(String refreshToken) {
+  private Session exchange(String refreshToken) {
     Instant since = clock.instant();
     try {
-      return checked(api.refresh(refreshToken));
+      return validate(api.refresh(refreshToken));
     } catch (ProblemException | UncheckedIOException e) {
       boolean lost = !(e instanceof ProblemException problem) || problem.code().isEmpty();
       if (!lost
           || Thread.currentThread().isInterrupted()
-          || clock.instant().isAfter(since.plus(SOON))) {
+          || clock.instant().isAfter(since.plus(IMMEDIATE_RETRY_WINDOW))) {
         throw e;
       }
-      return checked(api.refresh(refreshToken));
+      return validate(api.refresh(refreshToken));
     }
   }
 
   /** Validates the response, because a proxy may return an unrelated document. */
-  private static Session checked(@Nullable Session answer) {
-    if (answer == null
-        || isMissing(answer.accessToken())
-        || isMissing(answer.refreshToken())
-        || answer.expiresIn() <= 0) {
+  private static Session validate(@Nullable Session response) {
+    if (response == null
+        || isMissing(response.accessToken())
+        || isMissing(response.refreshToken())
+        || response.expiresIn() <= 0) {
       throw new ProblemException(200, "", "somebody else than the server has answered", null);
     }
-    return answer;
+    return response;
   }
 
   private static boolean isMissing(@Nullable String token) {
     return token == null || token.isEmpty();
   }
 
-  private static boolean isFinal(ProblemException e) {
-    return FINAL.contains(e.code());
+  private static boolean isPermanent(ProblemException e) {
+    return PERMANENT_ERROR_CODES.contains(e.code());
   }
 
-  private Session take(Session next) {
-    keep(next);
+  private Session rotate(Session next) {
+    setSession(next);
     rotated.accept(next);
     return next;
   }
 
-  private void keep(Session next) {
+  private void setSession(Session next) {
     Instant now = clock.instant();
-    Duration life = Duration.ofSeconds(next.expiresIn());
-    Duration kept = life.dividedBy(2).compareTo(MARGIN) < 0 ? life.dividedBy(2) : MARGIN;
+    Duration lifetime = Duration.ofSeconds(next.expiresIn());
+    Duration expiryMargin =
+        lifetime.dividedBy(2).compareTo(EXPIRY_MARGIN) < 0 ? lifetime.dividedBy(2) : EXPIRY_MARGIN;
     session = next;
-    expiresAt = now.plus(life);
-    margin = expiresAt.minus(kept);
+    expiresAt = now.plus(lifetime);
+    refreshAt = expiresAt.minus(expiryMargin);
   }
 }

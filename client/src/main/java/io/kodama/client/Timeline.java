@@ -17,8 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class Timeline implements AutoCloseable {
 
-  private static final int PAGE = 100;
-  private static final int MAX_KEPT = 10_000;
+  private static final int PAGE_SIZE = 100;
+  private static final int MAX_MESSAGES = 10_000;
 
   /** Denotes the end of the room. */
   private static final long NEWEST = Long.MAX_VALUE;
@@ -33,20 +33,20 @@ public final class Timeline implements AutoCloseable {
     List<Post> preview(String roomId, List<Post> posts);
 
     /** Reports that the timeline now holds messages that were read at this revision. */
-    void joined(String roomId, long rev);
+    void onPageLoaded(String roomId, long rev);
 
-    void closed(Timeline timeline);
+    void onClosed(Timeline timeline);
   }
 
   private final String roomId;
   private final Source source;
   private final Runnable listener;
   private final ReentrantLock lock = new ReentrantLock();
-  private final TreeMap<Long, Post> kept = new TreeMap<>();
+  private final TreeMap<Long, Post> retained = new TreeMap<>();
   private volatile boolean hasPage;
 
   /** Whether the room has older messages than those held. */
-  private boolean isCut;
+  private boolean hasOlder;
 
   private volatile boolean hasBefore;
   private volatile List<Post> posts = List.of();
@@ -76,61 +76,62 @@ public final class Timeline implements AutoCloseable {
    * DisconnectedException} before the first connection.
    */
   public void loadBefore() {
-    long first = firstKept();
+    long first = firstRetainedSeq();
     if (hasBefore) {
-      PostPage page = source.api().read(roomId, PostRange.before(first).limit(PAGE));
-      join(page, first);
+      PostPage page = source.api().read(roomId, PostRange.before(first).limit(PAGE_SIZE));
+      mergePage(page, first);
     }
   }
 
   /** Loads the newest page, unless it is already loaded. */
   void load() {
     if (!hasPage) {
-      join(source.api().read(roomId, PostRange.newest().limit(PAGE)), NEWEST);
+      mergePage(source.api().read(roomId, PostRange.newest().limit(PAGE_SIZE)), NEWEST);
     }
   }
 
   /**
    * @param before the {@code seq} that the page ends before, or {@link #NEWEST}
    */
-  private void join(PostPage page, long before) {
+  private void mergePage(PostPage page, long before) {
     lock.lock();
     try {
-      if (before == NEWEST ? hasPage : kept.isEmpty() || kept.firstKey() != before) {
+      if (before == NEWEST ? hasPage : retained.isEmpty() || retained.firstKey() != before) {
         return; // the page is obsolete
       }
       if (before == NEWEST && !page.posts().isEmpty()) {
-        kept.headMap(page.posts().getFirst().seq())
+        retained
+            .headMap(page.posts().getFirst().seq())
             .clear(); // drop messages from before a long disconnect
       }
       hasPage = true;
-      isCut = page.hasMore();
-      page.posts().forEach(this::keep);
-      show();
+      hasOlder = page.hasMore();
+      page.posts().forEach(this::store);
+      refreshSnapshot();
     } finally {
       lock.unlock();
     }
-    source.joined(roomId, page.rev());
+    source.onPageLoaded(roomId, page.rev());
     listener.run();
   }
 
-  private void keep(Post post) {
-    kept.merge(post.seq(), post, Post::updated);
+  private void store(Post post) {
+    retained.merge(post.seq(), post, Post::updated);
   }
 
   /** Appends the room's next message. */
   void add(Post post) {
     lock.lock();
     try {
-      if (hasPage && !kept.isEmpty() && post.seq() < kept.firstKey()) {
+      if (hasPage && !retained.isEmpty() && post.seq() < retained.firstKey()) {
         return;
       }
-      keep(post);
-      if (kept.size() > MAX_KEPT) {
-        kept.pollFirstEntry();
-        isCut = true;
+      store(post);
+      if (retained.size() > MAX_MESSAGES) {
+        retained.pollFirstEntry();
+        hasOlder = true;
       }
-      show();
+      refreshSnapshot();
     } finally {
       lock.unlock();
     }
@@ -142,9 +143,9 @@ public final class Timeline implements AutoCloseable {
     lock.lock();
     try {
       for (Post state : states) {
-        kept.computeIfPresent(state.seq(), (seq, post) -> post.updated(state));
+        retained.computeIfPresent(state.seq(), (seq, post) -> post.updated(state));
       }
-      show();
+      refreshSnapshot();
     } finally {
       lock.unlock();
     }
@@ -155,26 +156,28 @@ public final class Timeline implements AutoCloseable {
   void clear() {
     lock.lock();
     try {
-      kept.clear();
+      retained.clear();
       hasPage = false;
-      isCut = false;
-      show();
+      hasOlder = false;
+      refreshSnapshot();
     } finally {
       lock.unlock();
     }
     listener.run();
   }
 
-  private void show() {
-    hasBefore = hasPage && isCut && kept.size() + PAGE <= MAX_KEPT;
-    posts = hasPage ? source.preview(roomId, List.copyOf(kept.values())) : List.of();
+  private void refreshSnapshot() {
+    hasBefore = hasPage && hasOlder && retained.size() + PAGE_SIZE <= MAX_MESSAGES;
+    posts = hasPage ? source.preview(roomId, List.copyOf(retained.values())) : List.of();
   }
 
-  /** Returns the oldest {@code seq} held, or {@link ChangeFeeds#NOTHING} if there is none. */
-  long firstKept() {
+  /**
+   * Returns the oldest {@code seq} held, or {@link ChangeTracker#NONE_RETAINED} if there is none.
+   */
+  long firstRetainedSeq() {
     lock.lock();
     try {
-      return kept.isEmpty() ? ChangeFeeds.NOTHING : kept.firstKey();
+      return retained.isEmpty() ? ChangeTracker.NONE_RETAINED : retained.firstKey();
     } finally {
       lock.unlock();
     }
@@ -183,6 +186,6 @@ public final class Timeline implements AutoCloseable {
   /** Stops updating this timeline. */
   @Override
   public void close() {
-    source.closed(this);
+    source.onClosed(this);
   }
 }

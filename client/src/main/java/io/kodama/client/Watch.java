@@ -9,21 +9,21 @@ public final class Watch implements AutoCloseable {
 
   private final String roomId;
   private final LiveEventListener listener;
-  private final Consumer<Watch> end;
-  private volatile boolean ended;
+  private final Consumer<Watch> onClose;
+  private volatile boolean closed;
 
-  Watch(String roomId, LiveEventListener listener, Consumer<Watch> end) {
+  Watch(String roomId, LiveEventListener listener, Consumer<Watch> onClose) {
     this.roomId = roomId;
     this.listener = listener;
-    this.end = end;
+    this.onClose = onClose;
   }
 
   public String roomId() {
     return roomId;
   }
 
-  void tell(LiveEvent event) {
-    if (!ended) {
+  void deliver(LiveEvent event) {
+    if (!closed) {
       listener.onEvent(event);
     }
   }
@@ -31,8 +31,8 @@ public final class Watch implements AutoCloseable {
   /**
    * @param name the event name, or null if the subscription was rejected
    */
-  void refuse(@Nullable String name, RefusedException reason) {
-    if (!ended) {
+  void deliverRejection(@Nullable String name, RefusedException reason) {
+    if (!closed) {
       listener.onRefused(roomId, name, reason);
     }
   }
@@ -40,7 +40,7 @@ public final class Watch implements AutoCloseable {
   /** Cancels this subscription without affecting other listeners of the room. Idempotent. */
   @Override
   public void close() {
-    ended = true;
-    end.accept(this);
+    closed = true;
+    onClose.accept(this);
   }
 }

@@ -14,15 +14,15 @@ class BackoffTest {
   private final Random random = new Random(1);
 
   @Test
-  void shouldSpreadOverAllOfACeilingThatDoublesUpToTheCap() {
+  void shouldJitterUpToCeilingThatDoublesUntilCap() {
     Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1));
 
-    assertThat(longest(backoff, 0)).isBetween(90L, 100L);
-    assertThat(longest(backoff, 1)).isBetween(180L, 200L);
-    assertThat(longest(backoff, 3)).isBetween(720L, 800L);
-    assertThat(longest(backoff, 4)).isBetween(900L, 1000L);
-    assertThat(longest(backoff, Integer.MAX_VALUE)).isBetween(900L, 1000L);
-    assertThat(waits(backoff, 4).min().orElseThrow()).isBetween(1L, 100L);
+    assertThat(maxDelay(backoff, 0)).isBetween(90L, 100L);
+    assertThat(maxDelay(backoff, 1)).isBetween(180L, 200L);
+    assertThat(maxDelay(backoff, 3)).isBetween(720L, 800L);
+    assertThat(maxDelay(backoff, 4)).isBetween(900L, 1000L);
+    assertThat(maxDelay(backoff, Integer.MAX_VALUE)).isBetween(900L, 1000L);
+    assertThat(delays(backoff, 4).min().orElseThrow()).isBetween(1L, 100L);
   }
 
   @Test
@@ -33,18 +33,18 @@ class BackoffTest {
   }
 
   @Test
-  void shouldRefuseACapBelowTheBase() {
+  void shouldRejectInvalidBaseOrCap() {
     assertThatThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Backoff(Duration.ZERO, Duration.ofSeconds(1)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  private long longest(Backoff backoff, int failures) {
-    return waits(backoff, failures).max().orElseThrow();
+  private long maxDelay(Backoff backoff, int failures) {
+    return delays(backoff, failures).max().orElseThrow();
   }
 
-  private LongStream waits(Backoff backoff, int failures) {
+  private LongStream delays(Backoff backoff, int failures) {
     return IntStream.range(0, 500).mapToLong(i -> backoff.wait(failures, random).toMillis());
   }
 }

@@ -22,14 +22,14 @@ class ChangeTest {
   }
 
   @Test
-  void shouldShowTheFilesAloneWhereTheTextIsTakenAway() {
+  void shouldShowOnlyFilesWhenEditRemovesText() {
     Post before = post("Here it is", "text");
 
-    Message bare = Change.edit(before, "").preview(before, "ann").message();
+    Message withoutText = Change.edit(before, "").preview(before, "ann").message();
     Post files = post("plan.txt", Post.FILE_TYPE);
-    Message written = Change.edit(files, "Here").preview(files, "ann").message();
+    Message withText = Change.edit(files, "Here").preview(files, "ann").message();
 
-    assertThat(bare).isEqualTo(files.message());
-    assertThat(written).isEqualTo(post("Here", "text").message());
+    assertThat(withoutText).isEqualTo(files.message());
+    assertThat(withText).isEqualTo(post("Here", "text").message());
   }
 }

@@ -3,8 +3,8 @@ package io.kodama.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.client.ConnectionState.Waiting;
-import io.kodama.client.fake.Behaviour;
 import io.kodama.client.fake.FakeConnection;
+import io.kodama.client.fake.FakeServerBehaviour;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.ServerFrame;
@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Verifies that the client distinguishes a dead server from an idle one and from a slow listener.
  */
-class HeartbeatIT extends LiveClientFixture {
+class HeartbeatIT extends ClientFixture {
 
   private static final Duration HEARTBEAT = Duration.ofMillis(40);
 
   private int pings() {
-    return server.heard(ClientFrame.Ping.class).size();
+    return server.receivedFrames(ClientFrame.Ping.class).size();
   }
 
   /** Advances the clock by one heartbeat at a time, and waits for the ping that each one causes. */
-  private void passHeartbeats(int count) {
+  private void advanceHeartbeats(int count) {
     for (int i = 0; i < count; i++) {
       int before = pings();
       time.advance(HEARTBEAT);
@@ -42,30 +42,30 @@ class HeartbeatIT extends LiveClientFixture {
   }
 
   @Test
-  void shouldGiveUpAServerThatIsSilentForTwoHeartbeats() {
+  void shouldReconnectWhenServerIsSilentForTwoHeartbeats() {
     server.heartbeat(HEARTBEAT.toMillis());
     time.expireNext(HEARTBEAT.multipliedBy(2), () -> pings() > 0);
-    online(builder());
-    behave(deaf());
+    connectAndAwaitOnline(builder());
+    setBehaviour(unresponsive());
     time.advance(HEARTBEAT);
     awaitConnections(2);
 
-    assertThat(server.connections().getFirst().heard(ClientFrame.Ping.class)).isNotEmpty();
-    assertThat(heard.states(Waiting.class).getFirst().cause()).contains("silent");
+    assertThat(server.connections().getFirst().receivedFrames(ClientFrame.Ping.class)).isNotEmpty();
+    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("silent");
   }
 
   @Test
-  void shouldKeepAnIdleConnection() {
+  void shouldKeepIdleConnectionOpen() {
     server.heartbeat(HEARTBEAT.toMillis());
-    online(builder());
+    connectAndAwaitOnline(builder());
 
-    passHeartbeats(5);
+    advanceHeartbeats(5);
     assertThat(server.connections()).hasSize(1);
   }
 
   @Test
-  void shouldAnswerPings() {
-    online(builder());
+  void shouldRespondToPings() {
+    connectAndAwaitOnline(builder());
     server.connection().ping("payload");
 
     await().untilAsserted(() -> assertThat(server.connection().pongs()).hasSize(1));
@@ -74,64 +74,65 @@ class HeartbeatIT extends LiveClientFixture {
   }
 
   @Test
-  void shouldNotBlameTheServerForASlowListener() throws InterruptedException {
+  void shouldNotTimeOutBecauseOfSlowListener() throws InterruptedException {
     server.heartbeat(HEARTBEAT.toMillis());
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    Heard slow =
-        new Heard() {
+    RecordingListener slow =
+        new RecordingListener() {
           @Override
           public void onMessage(Message message) {
             entered.countDown();
             try {
-              assertThat(release.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+              assertThat(release.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }
             super.onMessage(message);
           }
         };
-    KodamaClient client = online(builder().listener(slow).answerTimeout(HEARTBEAT.multipliedBy(2)));
+    KodamaClient client =
+        connectAndAwaitOnline(builder().listener(slow).answerTimeout(HEARTBEAT.multipliedBy(2)));
     server.post("a", "slow to take");
-    assertThat(entered.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(entered.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     CompletionStage<Ack> ack = client.send("b", "its ack lies unread");
-    await().until(() -> !server.heard(ClientFrame.Send.class).isEmpty());
+    await().until(() -> !server.receivedFrames(ClientFrame.Send.class).isEmpty());
     // Five heartbeats exceed the response timeout. The client must keep sending pings.
-    passHeartbeats(5);
+    advanceHeartbeats(5);
     // Once this marker arrives, no write that began before the last advance is still in progress.
     client.typing("b", true);
-    await().until(() -> !server.heard(ClientFrame.Typing.class).isEmpty());
+    await().until(() -> !server.receivedFrames(ClientFrame.Typing.class).isEmpty());
     release.countDown();
 
-    done(ack);
+    awaitResult(ack);
     assertThat(server.connections()).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldGiveUpAServerThatTakesNothing(boolean talking) throws InterruptedException {
-    CountDownLatch over = new CountDownLatch(1);
+  void shouldReconnectWhenServerStopsReading(boolean talking) throws InterruptedException {
+    CountDownLatch finished = new CountDownLatch(1);
     server.heartbeat(300);
-    server.behaving(
-        new Behaviour() {
+    server.withBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public Fate send(FakeConnection connection, ClientFrame.Send send) {
-            while (connection.number() == 1 && over.getCount() > 0) {
+          public SendOutcome onSend(FakeConnection connection, ClientFrame.Send send) {
+            while (connection.number() == 1 && finished.getCount() > 0) {
               try {
-                if (!over.await(50, TimeUnit.MILLISECONDS) && talking) {
-                  connection.say(new ServerFrame.Typing("a", "other", true));
+                if (!finished.await(50, TimeUnit.MILLISECONDS) && talking) {
+                  connection.send(new ServerFrame.Typing("a", "other", true));
                 }
               } catch (InterruptedException | UncheckedIOException e) {
-                return Fate.DROP;
+                return SendOutcome.DROP;
               }
             }
-            return Fate.ACK;
+            return SendOutcome.ACK;
           }
         });
     Duration answerTimeout = Duration.ofSeconds(30);
     // Time that passes inside the listener counts against a blocked write, but not against an ack.
-    Heard listener =
-        new Heard() {
+    RecordingListener listener =
+        new RecordingListener() {
           @Override
           public void onTyping(ServerFrame.Typing typing) {
             time.advance(answerTimeout);
@@ -142,7 +143,8 @@ class HeartbeatIT extends LiveClientFixture {
       time.expireNext(Duration.ofMillis(2 * 300), queued::get);
     }
     KodamaClient client =
-        online(builder().listener(listener).maxInFlight(1_000).answerTimeout(answerTimeout));
+        connectAndAwaitOnline(
+            builder().listener(listener).maxInFlight(1_000).answerTimeout(answerTimeout));
     List<CompletionStage<Ack>> acks = new ArrayList<>();
     for (int i = 0; i < 450; i++) {
       acks.add(
@@ -151,30 +153,30 @@ class HeartbeatIT extends LiveClientFixture {
     queued.set(true);
 
     awaitConnections(2);
-    over.countDown();
+    finished.countDown();
 
-    acks.forEach(LiveClientFixture::done);
+    acks.forEach(ClientFixture::awaitResult);
     assertThat(listener.states(Waiting.class).getFirst().cause())
         .contains(talking ? "takes nothing" : "silent");
   }
 
   @Test
-  void shouldGiveUpAServerThatOwesAnAck() {
-    behave(
-        new Behaviour() {
+  void shouldReconnectWhenAckTimesOut() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public Fate send(FakeConnection connection, ClientFrame.Send send) {
-            return connection.number() == 1 ? Fate.SWALLOW : Fate.ACK;
+          public SendOutcome onSend(FakeConnection connection, ClientFrame.Send send) {
+            return connection.number() == 1 ? SendOutcome.SWALLOW : SendOutcome.ACK;
           }
         });
     Duration answerTimeout = Duration.ofMillis(40);
-    KodamaClient client = online(builder().answerTimeout(answerTimeout));
+    KodamaClient client = connectAndAwaitOnline(builder().answerTimeout(answerTimeout));
     CompletionStage<Ack> ack = client.send("a", "x");
 
-    time.advanceUntil(answerTimeout.dividedBy(2), () -> !heard.states(Waiting.class).isEmpty());
+    time.advanceUntil(answerTimeout.dividedBy(2), () -> !recorder.states(Waiting.class).isEmpty());
 
     awaitConnections(2);
-    done(ack);
-    assertThat(heard.states(Waiting.class).getFirst().cause()).contains("no ack");
+    awaitResult(ack);
+    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("no ack");
   }
 }

@@ -3,8 +3,8 @@ package io.kodama.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.client.fake.Behaviour;
 import io.kodama.client.fake.FakeConnection;
+import io.kodama.client.fake.FakeServerBehaviour;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.Keep;
@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class LiveEventsIT extends LiveClientFixture {
+class LiveEventsIT extends ClientFixture {
 
   /** Records live events, except watcher counts. */
-  private static final class Ear implements LiveEventListener {
+  private static final class RecordingEventListener implements LiveEventListener {
 
     final List<LiveEvent> events = new CopyOnWriteArrayList<>();
-    final List<String> refusals = new CopyOnWriteArrayList<>();
+    final List<String> rejections = new CopyOnWriteArrayList<>();
 
     @Override
     public void onEvent(LiveEvent event) {
@@ -33,15 +33,15 @@ class LiveEventsIT extends LiveClientFixture {
 
     @Override
     public void onRefused(String roomId, @Nullable String name, RefusedException reason) {
-      refusals.add(roomId + " " + name + " " + reason.code());
+      rejections.add(roomId + " " + name + " " + reason.code());
     }
 
-    List<String> heard() {
+    List<String> received() {
       return events.stream().map(event -> event.name() + " " + event.data()).toList();
     }
 
-    void awaitHeard(String... expected) {
-      await().untilAsserted(() -> assertThat(heard()).containsExactly(expected));
+    void awaitReceived(String... expected) {
+      await().untilAsserted(() -> assertThat(received()).containsExactly(expected));
     }
   }
 
@@ -53,29 +53,29 @@ class LiveEventsIT extends LiveClientFixture {
   }
 
   @Test
-  void shouldHearWhatIsSentToTheRoomAndWhoSentIt() {
-    KodamaClient client = online(builder());
-    Ear ear = new Ear();
-    client.watch("a", ear);
+  void shouldReceiveRoomEventsWithSender() {
+    KodamaClient client = connectAndAwaitOnline(builder());
+    RecordingEventListener listener = new RecordingEventListener();
+    client.watch("a", listener);
     awaitWatched("a");
 
     assertThat(client.sendEvent("a", "heart", " {\"x_y\": [0.25, null, \"桜\"]} ")).isTrue();
     client.sendEvent("b", "heart", "1");
-    await().untilAsserted(() -> assertThat(ear.events).hasSize(1));
-    server.events().tell("a", "price", "101.5", Keep.LAST);
+    await().untilAsserted(() -> assertThat(listener.events).hasSize(1));
+    server.events().publish("a", "price", "101.5", Keep.LAST);
 
-    ear.awaitHeard("heart {\"x_y\":[0.25,null,\"桜\"]}", "price 101.5");
-    assertThat(ear.events.getFirst().from()).isEqualTo("session-1");
-    assertThat(ear.events.getFirst().userId()).isEqualTo("me");
-    assertThat(ear.events.getLast().userId()).isNull();
-    assertThat(ear.events.getLast().keep()).isEqualTo(Keep.LAST);
+    listener.awaitReceived("heart {\"x_y\":[0.25,null,\"桜\"]}", "price 101.5");
+    assertThat(listener.events.getFirst().from()).isEqualTo("session-1");
+    assertThat(listener.events.getFirst().userId()).isEqualTo("me");
+    assertThat(listener.events.getLast().userId()).isNull();
+    assertThat(listener.events.getLast().keep()).isEqualTo(Keep.LAST);
   }
 
   @Test
-  void shouldShareOneListAmongAllListeners() {
-    KodamaClient client = online(builder());
-    Ear one = new Ear();
-    Ear other = new Ear();
+  void shouldShareOneSubscriptionAmongListeners() {
+    KodamaClient client = connectAndAwaitOnline(builder());
+    RecordingEventListener one = new RecordingEventListener();
+    RecordingEventListener other = new RecordingEventListener();
     Watch watch = client.watch("a", one);
     Watch second = client.watch("a", other);
     client.watch("b", one);
@@ -83,83 +83,83 @@ class LiveEventsIT extends LiveClientFixture {
 
     watch.close();
     watch.close();
-    server.events().tell("a", "goal", "1", null);
-    server.events().tell("b", "goal", "2", null);
-    other.awaitHeard("goal 1");
-    one.awaitHeard("goal 2");
+    server.events().publish("a", "goal", "1", null);
+    server.events().publish("b", "goal", "2", null);
+    other.awaitReceived("goal 1");
+    one.awaitReceived("goal 2");
 
     second.close();
     awaitWatched("b");
   }
 
   @Test
-  void shouldTellALaterListenerWhatIsKeptAndNothingElse() {
-    KodamaClient client = online(builder());
-    Ear first = new Ear();
+  void shouldDeliverOnlyRetainedValuesToLateListener() {
+    KodamaClient client = connectAndAwaitOnline(builder());
+    RecordingEventListener first = new RecordingEventListener();
     Watch watch = client.watch("a", first);
     awaitWatched("a");
-    server.events().tell("a", "price", "1", Keep.LAST);
-    server.events().tell("a", "heart", "1", null);
-    server.events().tell("a", "price", "2", Keep.LAST);
-    first.awaitHeard("price 1", "heart 1", "price 2");
+    server.events().publish("a", "price", "1", Keep.LAST);
+    server.events().publish("a", "heart", "1", null);
+    server.events().publish("a", "price", "2", Keep.LAST);
+    first.awaitReceived("price 1", "heart 1", "price 2");
 
-    Ear later = new Ear();
+    RecordingEventListener later = new RecordingEventListener();
     client.watch("a", later);
-    later.awaitHeard("price 2");
+    later.awaitReceived("price 2");
     watch.close();
-    Ear last = new Ear();
+    RecordingEventListener last = new RecordingEventListener();
     client.watch("a", last);
-    last.awaitHeard("price 2");
-    assertThat(server.heard(ClientFrame.Watch.class)).hasSize(1);
+    last.awaitReceived("price 2");
+    assertThat(server.receivedFrames(ClientFrame.Watch.class)).hasSize(1);
 
     client.watch("b", last);
     awaitWatched("a", "b");
     client.sendEvent("b", "end", "0");
-    last.awaitHeard("price 2", "end 0");
+    last.awaitReceived("price 2", "end 0");
   }
 
   @Test
-  void shouldGoOnAfterALostConnection() {
-    KodamaClient client = online(builder());
-    Ear ear = new Ear();
-    client.watch("a", ear);
+  void shouldRestoreSubscriptionsAndValuesAfterReconnect() {
+    KodamaClient client = connectAndAwaitOnline(builder());
+    RecordingEventListener listener = new RecordingEventListener();
+    client.watch("a", listener);
     awaitWatched("a");
     client.sendEvent("a", "cursor", "7", Keep.HERE);
-    ear.awaitHeard("cursor 7");
-    server.events().tell("a", "price", "1", Keep.LAST);
-    ear.awaitHeard("cursor 7", "price 1");
+    listener.awaitReceived("cursor 7");
+    server.events().publish("a", "price", "1", Keep.LAST);
+    listener.awaitReceived("cursor 7", "price 1");
 
-    server.events().forget();
+    server.events().expireRetained();
     server.connection().drop();
 
     await()
         .untilAsserted(
             () ->
-                assertThat(ear.heard().subList(2, ear.heard().size()))
+                assertThat(listener.received().subList(2, listener.received().size()))
                     .containsExactlyInAnyOrder("cursor null", "price null", "cursor 7"));
-    assertThat(ear.events.getLast().from()).isEqualTo("session-2");
+    assertThat(listener.events.getLast().from()).isEqualTo("session-2");
   }
 
   @Test
-  void shouldSayWhyNot() {
+  void shouldReportRejectedSubscriptionsAndEvents() {
     // Connect after both calls, so that the server receives and rejects the unknown room once.
     CompletableFuture<AccessToken> token = new CompletableFuture<>();
     KodamaClient client = connect(builder(need -> token.get()));
-    Ear ear = new Ear();
-    client.watch("elsewhere", ear);
-    client.watch("a", ear);
+    RecordingEventListener listener = new RecordingEventListener();
+    client.watch("elsewhere", listener);
+    client.watch("a", listener);
     token.complete(new AccessToken("token", null));
-    await().untilAsserted(() -> assertThat(ear.refusals).hasSize(1));
+    await().untilAsserted(() -> assertThat(listener.rejections).hasSize(1));
     awaitWatched("a");
 
-    behave(
-        new Behaviour() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           private final AtomicInteger events = new AtomicInteger();
 
           @Override
-          public boolean frame(FakeConnection connection, ClientFrame frame) {
+          public boolean onFrame(FakeConnection connection, ClientFrame frame) {
             if (frame instanceof ClientFrame.Event event && events.incrementAndGet() <= 3) {
-              connection.say(
+              connection.send(
                   FakeConnection.frame("error")
                       .put("code", event.keep() == null ? "not_allowed" : "rate_limited")
                       .put("room_id", event.roomId())
@@ -174,9 +174,10 @@ class LiveEventsIT extends LiveClientFixture {
     client.sendEvent("b", "heart", "1");
     client.sendEvent("a", "cursor", "1", Keep.HERE);
 
-    ear.awaitHeard("cursor 1");
-    assertThat(ear.refusals).containsExactly("elsewhere null NOT_FOUND", "a heart NOT_ALLOWED");
-    assertThat(heard.errors)
+    listener.awaitReceived("cursor 1");
+    assertThat(listener.rejections)
+        .containsExactly("elsewhere null NOT_FOUND", "a heart NOT_ALLOWED");
+    assertThat(recorder.errors)
         .singleElement()
         .isInstanceOfSatisfying(
             RefusedException.class,
@@ -187,23 +188,23 @@ class LiveEventsIT extends LiveClientFixture {
   }
 
   @Test
-  void shouldRefuseByItselfWhatNoServerCouldTake() {
-    KodamaClient client = online(builder());
+  void shouldRejectInvalidEventsAndTooManyRoomsLocally() {
+    KodamaClient client = connectAndAwaitOnline(builder());
     for (String data : List.of("", "{", "1 2", "{}}", "a", "\"" + "a".repeat(70_000) + "\"")) {
       assertThatThrownBy(() -> client.sendEvent("a", "cursor", data, Keep.HERE))
           .isInstanceOf(IllegalArgumentException.class);
     }
     for (int i = 0; i < 100; i++) {
-      client.watch("room" + i, new Ear());
+      client.watch("room" + i, new RecordingEventListener());
     }
-    assertThatThrownBy(() -> client.watch("a", new Ear()))
+    assertThatThrownBy(() -> client.watch("a", new RecordingEventListener()))
         .isInstanceOf(IllegalStateException.class);
-    assertThat(server.heard(ClientFrame.Event.class)).isEmpty();
+    assertThat(server.receivedFrames(ClientFrame.Event.class)).isEmpty();
   }
 
   @Test
-  void shouldTellTheClientsListenerWhatAListenerThrows() {
-    KodamaClient client = online(builder());
+  void shouldReportEventListenerExceptionToClientListener() {
+    KodamaClient client = connectAndAwaitOnline(builder());
     client.watch(
         "a",
         event -> {
@@ -213,7 +214,7 @@ class LiveEventsIT extends LiveClientFixture {
     await()
         .untilAsserted(
             () ->
-                assertThat(heard.errors)
+                assertThat(recorder.errors)
                     .singleElement()
                     .extracting(Throwable::getMessage)
                     .isEqualTo("cannot take watchers"));

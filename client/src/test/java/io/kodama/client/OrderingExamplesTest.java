@@ -19,13 +19,13 @@ class OrderingExamplesTest {
 
   private static final String ROOM = "18236051738700";
 
-  private final List<Long> asked = new ArrayList<>();
-  private final RoomFeeds feeds =
-      new RoomFeeds(
+  private final List<Long> syncRequests = new ArrayList<>();
+  private final MessageSequencer sequencer =
+      new MessageSequencer(
           Start.LATEST,
           100,
           new MemoryCursors(),
-          (roomId, afterSeq, failures, notBefore) -> asked.add(afterSeq));
+          (roomId, afterSeq, failures, notBefore) -> syncRequests.add(afterSeq));
 
   static Stream<JsonNode> scenarios() {
     return WireExamples.of("ordering.json");
@@ -33,34 +33,35 @@ class OrderingExamplesTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  void shouldShowWhatTheScenarioSays(JsonNode scenario) {
+  void shouldDeliverMessagesAsScenarioSpecifies(JsonNode scenario) {
     for (JsonNode step : scenario.get("steps")) {
-      asked.clear();
+      syncRequests.clear();
 
-      List<Post> shown = take(step);
+      List<Post> shown = applyStep(step);
 
       assertThat(shown).as(step.toString()).extracting(Post::seq).isEqualTo(seqs(step, "shows"));
-      assertThat(asked).as(step.toString()).isEqualTo(seqs(step, "asks"));
+      assertThat(syncRequests).as(step.toString()).isEqualTo(seqs(step, "asks"));
     }
   }
 
-  private List<Post> take(JsonNode step) {
+  private List<Post> applyStep(JsonNode step) {
     if (step.has("message")) {
-      return feeds.live(message(step.get("message").longValue()));
+      return sequencer.onLiveMessage(message(step.get("message").longValue()));
     }
     if (step.has("sync")) {
       List<Post> page = seqs(step, "sync").stream().map(OrderingExamplesTest::message).toList();
-      return feeds.page(ROOM, new PostPage(page, 0, step.path("more").asBoolean(), false, false));
+      return sequencer.onPage(
+          ROOM, new PostPage(page, 0, step.path("more").asBoolean(), false, false));
     }
     if (step.has("welcome")) {
-      boolean goesOn = feeds.resume(ROOM, step.get("welcome").longValue());
+      boolean goesOn = sequencer.resume(ROOM, step.get("welcome").longValue());
       assertThat(goesOn).as(step.toString()).isNotEqualTo(step.path("restored").asBoolean());
     } else if (step.has("renewed")) {
-      feeds.locate(ROOM, step.get("renewed").longValue());
+      sequencer.updateLatestSeq(ROOM, step.get("renewed").longValue());
     } else if (step.has("lost")) {
-      feeds.disconnected();
+      sequencer.onDisconnected();
     } else if (step.has("left")) {
-      feeds.leave(ROOM);
+      sequencer.leave(ROOM);
     } else {
       throw new AssertionError("unknown step " + step);
     }

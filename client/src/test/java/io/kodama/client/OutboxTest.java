@@ -25,7 +25,7 @@ class OutboxTest {
   private Outbox outbox = outbox(1_000, 64, 1);
 
   @Test
-  void shouldSendOneOfARoomAtATime() {
+  void shouldSendOneMessagePerRoomAtATime() {
     UUID first = add("a", "1");
     UUID second = add("a", "2");
 
@@ -37,7 +37,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldSendTheOldestOfAllRoomsFirst() {
+  void shouldSendOldestMessageAcrossRoomsFirst() {
     UUID a1 = add("a", "1");
     UUID b1 = add("b", "1");
     UUID a2 = add("a", "2");
@@ -51,7 +51,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldKeepTheWindow() {
+  void shouldRespectInFlightLimit() {
     outbox = outbox(1_000, 2, 1);
     UUID first = add("a", "1");
     add("b", "1");
@@ -67,7 +67,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldHoldTheRoomOfABusyMessageForAtLeastAsLongAsAsked() {
+  void shouldPauseRoomForRequestedDelayWhenBusy() {
     UUID a1 = add("a", "1");
     UUID a2 = add("a", "2");
     UUID b1 = add("b", "1");
@@ -83,7 +83,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldHoldAllRoomsWhenTheRateIsTheConnections() {
+  void shouldPauseAllRoomsWhenRateLimited() {
     UUID a1 = add("a", "1");
     UUID b1 = add("b", "1");
     take(0);
@@ -94,7 +94,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldWaitLongerTheMoreOftenItIsRefused() {
+  void shouldIncreaseBackoffWithEachRejection() {
     UUID id = add("a", "1");
     long now = 0;
     long longest = 0;
@@ -109,7 +109,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldSendAllAgainInOrderAfterALostConnection() {
+  void shouldResendInOrderAfterDisconnect() {
     outbox = outbox(1_000, 64, 3);
     List<UUID> ids = new ArrayList<>();
     for (int i = 0; i < 9; i++) {
@@ -119,7 +119,7 @@ class OutboxTest {
       take(0);
     }
     outbox.remove(ids.get(2));
-    outbox.disconnected();
+    outbox.onDisconnected();
 
     List<UUID> again = new ArrayList<>();
     for (UUID id = next(0); id != null; id = next(0)) {
@@ -131,7 +131,7 @@ class OutboxTest {
   }
 
   @Test
-  void shouldTakeAnAckForWhatItIsAboutToRepeat() {
+  void shouldAcceptAckForMessageAwaitingRetry() {
     UUID a1 = add("a", "1");
     UUID a2 = add("a", "2");
     take(0);
@@ -147,20 +147,20 @@ class OutboxTest {
   }
 
   @Test
-  void shouldNumberEachSendingAnew() {
+  void shouldAssignNewSendIdToEachAttempt() {
     UUID id = add("a", "1");
-    assertThat(outbox.oldestSending()).isZero();
+    assertThat(outbox.oldestSendId()).isZero();
     take(0);
-    long first = outbox.oldestSending();
+    long first = outbox.oldestSendId();
     outbox.postpone(id, Duration.ZERO, false, 0);
-    assertThat(outbox.oldestSending()).isZero();
+    assertThat(outbox.oldestSendId()).isZero();
     take(SECOND);
 
-    assertThat(outbox.oldestSending()).isGreaterThan(first);
+    assertThat(outbox.oldestSendId()).isGreaterThan(first);
   }
 
   @Test
-  void shouldBeFullAtItsBoundAndTakeLoadedOnesBeyond() {
+  void shouldAcceptLoadedMessagesBeyondCapacity() {
     outbox = outbox(2, 64, 1);
     outbox.addLoaded(NewPost.to("a", "old"));
     assertThat(outbox.isFull()).isFalse();
@@ -175,46 +175,50 @@ class OutboxTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})
-  void shouldKeepTheOrderOfEveryRoomWhateverHappens(long seed) {
-    Random dice = new Random(seed);
-    outbox = outbox(1_000, 1 + dice.nextInt(6), 1);
+  void shouldPreserveRoomOrderUnderRandomFaults(long seed) {
+    Random faultRandom = new Random(seed);
+    outbox = outbox(1_000, 1 + faultRandom.nextInt(6), 1);
     Map<String, List<UUID>> added = new HashMap<>();
     Map<String, List<UUID>> acked = new HashMap<>();
-    List<NewPost> onTheWay = new ArrayList<>();
+    List<NewPost> inFlight = new ArrayList<>();
     long now = 0;
     int toAdd = 200;
     while (toAdd > 0 || outbox.size() > 0) {
-      if (toAdd > 0 && dice.nextInt(3) == 0) {
-        String room = "r" + dice.nextInt(5);
+      if (toAdd > 0 && faultRandom.nextInt(3) == 0) {
+        String room = "r" + faultRandom.nextInt(5);
         added.computeIfAbsent(room, r -> new ArrayList<>()).add(add(room, "" + toAdd--));
       }
       NewPost next = outbox.next(now);
       if (next != null) {
-        assertThat(onTheWay).noneMatch(other -> other.roomId().equals(next.roomId()));
-        onTheWay.add(next);
+        assertThat(inFlight).noneMatch(other -> other.roomId().equals(next.roomId()));
+        inFlight.add(next);
       }
-      if (!onTheWay.isEmpty() && dice.nextInt(2) == 0) {
-        NewPost answered = onTheWay.remove(dice.nextInt(onTheWay.size()));
-        if (dice.nextInt(3) == 0) {
-          Duration after = Duration.ofMillis(dice.nextInt(500));
-          outbox.postpone(answered.clientId(), after, dice.nextInt(4) == 0, now);
+      if (!inFlight.isEmpty() && faultRandom.nextInt(2) == 0) {
+        NewPost answered = inFlight.remove(faultRandom.nextInt(inFlight.size()));
+        if (faultRandom.nextInt(3) == 0) {
+          Duration after = Duration.ofMillis(faultRandom.nextInt(500));
+          outbox.postpone(answered.clientId(), after, faultRandom.nextInt(4) == 0, now);
         } else {
           outbox.remove(answered.clientId());
           acked.computeIfAbsent(answered.roomId(), r -> new ArrayList<>()).add(answered.clientId());
         }
       }
-      if (dice.nextInt(50) == 0) {
-        onTheWay.clear();
-        outbox.disconnected();
+      if (faultRandom.nextInt(50) == 0) {
+        inFlight.clear();
+        outbox.onDisconnected();
       }
       long deadline = outbox.deadline();
-      now = next == null && deadline != Outbox.NEVER && dice.nextBoolean() ? deadline : now + 1000;
+      now =
+          next == null && deadline != Outbox.NEVER && faultRandom.nextBoolean()
+              ? deadline
+              : now + 1000;
     }
     assertThat(acked).isEqualTo(added);
   }
 
   private Outbox outbox(int maxPending, int maxInFlight, int maxInFlightPerRoom) {
-    return new Outbox(new Settings.Bounds(maxPending, maxInFlight, maxInFlightPerRoom, 1), random);
+    return new Outbox(
+        new ClientSettings.Limits(maxPending, maxInFlight, maxInFlightPerRoom, 1), random);
   }
 
   private UUID add(String roomId, String content) {

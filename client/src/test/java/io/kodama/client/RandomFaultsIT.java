@@ -2,9 +2,9 @@ package io.kodama.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.client.fake.Behaviour;
 import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.fake.FakeServer;
+import io.kodama.client.fake.FakeServerBehaviour;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.Message;
 import java.io.UncheckedIOException;
@@ -27,28 +27,28 @@ import org.junit.jupiter.params.provider.ValueSource;
  * stored once in send order, and that the listener received each message once and in order. Add any
  * seed that fails to the list.
  */
-class RandomFaultsIT extends LiveClientFixture {
+class RandomFaultsIT extends ClientFixture {
 
   private static final List<String> ROOMS = List.of("a", "b", "c");
   private static final int SENT = 100;
   private static final int POSTED = 100;
-  private static final int UPGRADES_REFUSED = 6;
+  private static final int MAX_REJECTED_UPGRADES = 6;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void shouldLoseAndDoubleNothing(long seed) {
-    Random dice = new Random(seed);
+  void shouldNotLoseOrDuplicateMessages(long seed) {
+    Random random = new Random(seed);
     Faults faults = new Faults(new Random(seed + 1000));
     ROOMS.forEach(server::room);
-    server.heartbeat(80).pages(dice.nextInt(4), 2).behaving(faults);
+    server.heartbeat(80).pages(random.nextInt(4), 2).withBehaviour(faults);
     // The timeouts are real: one that expires by accident is another fault to recover from.
     KodamaClient client =
         connect(
             builder()
                 .time(TimeSource.SYSTEM)
                 .start(Start.FIRST)
-                .maxAhead(1 + dice.nextInt(20))
-                .maxInFlight(1 + dice.nextInt(8))
+                .maxAhead(1 + random.nextInt(20))
+                .maxInFlight(1 + random.nextInt(8))
                 .connectTimeout(Duration.ofMillis(100))
                 .answerTimeout(Duration.ofMillis(100))
                 .random(new Random(seed + 2000)));
@@ -56,7 +56,7 @@ class RandomFaultsIT extends LiveClientFixture {
     Map<String, List<String>> sent = new HashMap<>();
     List<CompletableFuture<Ack>> acks = new ArrayList<>();
     for (int i = 0; i < SENT + POSTED; i++) {
-      String room = ROOMS.get(dice.nextInt(ROOMS.size()));
+      String room = ROOMS.get(random.nextInt(ROOMS.size()));
       if (i % 2 == 0) {
         UUID id = new UUID(seed, i);
         sent.computeIfAbsent(room, r -> new ArrayList<>()).add(id.toString());
@@ -64,13 +64,13 @@ class RandomFaultsIT extends LiveClientFixture {
       } else {
         server.post(room, "from another " + i);
       }
-      LockSupport.parkNanos(dice.nextLong(2_000_000));
-      if (dice.nextInt(40) == 0) {
+      LockSupport.parkNanos(random.nextLong(2_000_000));
+      if (random.nextInt(40) == 0) {
         faults.endConnection(server);
       }
     }
     await().untilAsserted(() -> assertThat(acks).allMatch(CompletableFuture::isDone));
-    acks.forEach(LiveClientFixture::done);
+    acks.forEach(ClientFixture::awaitResult);
     faults.stop();
     server.connections().forEach(FakeConnection::drop);
 
@@ -83,22 +83,22 @@ class RandomFaultsIT extends LiveClientFixture {
       await()
           .untilAsserted(
               () ->
-                  assertThat(heard.seqs(room))
+                  assertThat(recorder.seqs(room))
                       .isEqualTo(LongStream.rangeClosed(1, log.size()).boxed().toList()));
     }
-    assertThat(heard.messages).hasSize(SENT + POSTED);
+    assertThat(recorder.messages).hasSize(SENT + POSTED);
     assertThat(client.pending()).isZero();
   }
 
   /** Injects each kind of fault with a small probability, until stopped. */
-  private static final class Faults implements Behaviour {
+  private static final class Faults implements FakeServerBehaviour {
 
-    private final Random dice;
-    private final AtomicInteger refusable = new AtomicInteger(UPGRADES_REFUSED);
+    private final Random random;
+    private final AtomicInteger remainingRejections = new AtomicInteger(MAX_REJECTED_UPGRADES);
     private volatile boolean stopped;
 
-    Faults(Random dice) {
-      this.dice = dice;
+    Faults(Random random) {
+      this.random = random;
     }
 
     void stop() {
@@ -106,7 +106,7 @@ class RandomFaultsIT extends LiveClientFixture {
     }
 
     private int roll(int sides) {
-      return stopped ? sides - 1 : dice.nextInt(sides);
+      return stopped ? sides - 1 : random.nextInt(sides);
     }
 
     void endConnection(FakeServer server) {
@@ -120,7 +120,8 @@ class RandomFaultsIT extends LiveClientFixture {
           case 1 -> connection.close(CloseCode.TOO_SLOW);
           case 2 -> connection.close(CloseCode.NO_HEARTBEAT);
           case 3 ->
-              connection.say(FakeConnection.frame("reconnect").put("after_ms", dice.nextInt(30)));
+              connection.send(
+                  FakeConnection.frame("reconnect").put("after_ms", random.nextInt(30)));
           default -> connection.drop();
         }
       } catch (UncheckedIOException e) {
@@ -129,15 +130,15 @@ class RandomFaultsIT extends LiveClientFixture {
     }
 
     @Override
-    public int upgrade(int connection) {
-      if (roll(4) == 0 && refusable.decrementAndGet() >= 0) {
-        return dice.nextInt(4) == 0 ? 0 : 503;
+    public int onUpgrade(int connection) {
+      if (roll(4) == 0 && remainingRejections.decrementAndGet() >= 0) {
+        return random.nextInt(4) == 0 ? 0 : 503;
       }
       return 101;
     }
 
     @Override
-    public boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
+    public boolean onHello(FakeConnection connection, ClientFrame.Hello hello) {
       if (roll(20) == 0) {
         connection.drop();
         return false;
@@ -146,35 +147,35 @@ class RandomFaultsIT extends LiveClientFixture {
     }
 
     @Override
-    public Fate send(FakeConnection connection, ClientFrame.Send send) {
+    public SendOutcome onSend(FakeConnection connection, ClientFrame.Send send) {
       return switch (roll(30)) {
-        case 0 -> Fate.STORE_AND_DROP;
-        case 1 -> Fate.DROP;
-        case 2, 3, 4 -> Fate.BUSY;
-        case 5 -> Fate.RATE_LIMITED;
-        case 6 -> Fate.INTERNAL;
-        case 7, 8 -> Fate.ACK_TWICE;
-        default -> Fate.ACK;
+        case 0 -> SendOutcome.STORE_AND_DROP;
+        case 1 -> SendOutcome.DROP;
+        case 2, 3, 4 -> SendOutcome.BUSY;
+        case 5 -> SendOutcome.RATE_LIMITED;
+        case 6 -> SendOutcome.INTERNAL;
+        case 7, 8 -> SendOutcome.ACK_TWICE;
+        default -> SendOutcome.ACK;
       };
     }
 
     @Override
-    public Push push(FakeConnection connection, Message message) {
+    public PushOutcome onPush(FakeConnection connection, Message message) {
       return switch (roll(12)) {
-        case 0, 1 -> Push.LOSE;
-        case 2 -> Push.TWICE;
-        case 3, 4 -> Push.LATE;
-        default -> Push.PASS;
+        case 0, 1 -> PushOutcome.LOSE;
+        case 2 -> PushOutcome.TWICE;
+        case 3, 4 -> PushOutcome.LATE;
+        default -> PushOutcome.PASS;
       };
     }
 
     @Override
-    public boolean frame(FakeConnection connection, ClientFrame frame) {
+    public boolean onFrame(FakeConnection connection, ClientFrame frame) {
       if (roll(20) == 0) {
         LockSupport.parkNanos(5_000_000);
       }
       if (frame instanceof ClientFrame.Sync && roll(10) == 0) {
-        connection.error("busy", 5);
+        connection.sendError("busy", 5);
         return false;
       }
       return roll(400) != 0;

@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ReadmeIT extends LiveClientFixture {
+class ReadmeIT extends ClientFixture {
 
   @TempDir Path state;
 
   @Test
-  void shouldShowTheExamplesThatAreCompiled() throws IOException {
+  void shouldMatchCompiledExamples() throws IOException {
     String source = Files.readString(Path.of("src/test/java/io/kodama/client/ReadmeExample.java"));
     String greeting =
         source.substring(
@@ -31,16 +31,16 @@ class ReadmeIT extends LiveClientFixture {
   }
 
   @Test
-  void shouldDoWhatTheExampleSays() {
+  void shouldRunSendExample() {
     ReadmeExample.greet(server.uri(), "alice", "password", state);
 
     assertThat(server.log("a")).extracting(Message::content).containsExactly("こだま");
   }
 
   @Test
-  void shouldChangeMessagesAsTheExampleSays() {
-    KodamaClient client = online(builder().changes());
-    done(client.send("a", "満開です"));
+  void shouldRunChangeExample() {
+    KodamaClient client = connectAndAwaitOnline(builder().changes());
+    awaitResult(client.send("a", "満開です"));
     Timeline timeline = ReadmeExample.show(client, "a");
     await().untilAsserted(() -> assertThat(timeline.posts()).hasSize(1));
 
@@ -58,11 +58,13 @@ class ReadmeIT extends LiveClientFixture {
   }
 
   @Test
-  void shouldTellEventsAsTheExampleSays() {
-    KodamaClient client = online(builder());
+  void shouldRunLiveEventExample() {
+    KodamaClient client = connectAndAwaitOnline(builder());
 
     try (Watch watch = ReadmeExample.follow(client, "a")) {
-      await().untilAsserted(() -> assertThat(server.heard(ClientFrame.Event.class)).hasSize(3));
+      await()
+          .untilAsserted(
+              () -> assertThat(server.receivedFrames(ClientFrame.Event.class)).hasSize(3));
       assertThat(watch.roomId()).isEqualTo("a");
     }
   }

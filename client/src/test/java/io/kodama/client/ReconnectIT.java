@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.client.ConnectionState.Reason;
 import io.kodama.client.ConnectionState.Waiting;
-import io.kodama.client.fake.Behaviour;
 import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.fake.FakeServer;
+import io.kodama.client.fake.FakeServerBehaviour;
 import io.kodama.client.frame.ClientFrame;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,12 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests whether and when the client reconnects. */
-class ReconnectIT extends LiveClientFixture {
+class ReconnectIT extends ClientFixture {
 
   @ParameterizedTest
   @ValueSource(ints = {1000, 1001, 1006, 1009, 1011, 1012, 1013, 4408, 4429, 4999})
-  void shouldComeBackAfter(int code) {
-    KodamaClient client = online(builder());
+  void shouldReconnectAfterCloseCode(int code) {
+    KodamaClient client = connectAndAwaitOnline(builder());
     if (code == CloseCode.ABNORMAL) {
       server.connection().drop();
     } else {
@@ -34,23 +34,23 @@ class ReconnectIT extends LiveClientFixture {
     }
     awaitConnections(2);
 
-    done(client.send("a", "back"));
-    assertThat(heard.states(Waiting.class))
+    awaitResult(client.send("a", "back"));
+    assertThat(recorder.states(Waiting.class))
         .singleElement()
         .satisfies(waiting -> assertThat(waiting.closeCode()).isEqualTo(code));
   }
 
   @Test
-  void shouldSayWhyItIsNotWelcomeAndTryAgain() {
+  void shouldReportRejectionReasonAndRetry() {
     AtomicInteger hellos = new AtomicInteger();
-    behave(
-        new Behaviour() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
+          public boolean onHello(FakeConnection connection, ClientFrame.Hello hello) {
             if (hellos.incrementAndGet() > 1) {
               return true;
             }
-            connection.say(
+            connection.send(
                 FakeConnection.frame("error")
                     .put("code", "rate_limited")
                     .put("message", "at most 20 devices can be connected"));
@@ -58,38 +58,38 @@ class ReconnectIT extends LiveClientFixture {
             return false;
           }
         });
-    KodamaClient client = online(builder());
+    KodamaClient client = connectAndAwaitOnline(builder());
     server.connection().close(1013);
     awaitConnections(3);
-    done(client.online());
+    awaitResult(client.online());
 
-    assertThat(heard.states(Waiting.class))
+    assertThat(recorder.states(Waiting.class))
         .extracting(Waiting::cause)
         .containsExactly("at most 20 devices can be connected", "the test wants it");
   }
 
   @Test
-  void shouldNeverComeBackWhenReplaced() {
-    behave(swallowing());
-    KodamaClient client = online(builder());
+  void shouldNotReconnectWhenReplaced() {
+    setBehaviour(ignoringSends());
+    KodamaClient client = connectAndAwaitOnline(builder());
     CompletionStage<Ack> ack = client.send("a", "x");
     server.connection().close(CloseCode.REPLACED);
 
     assertThat(awaitStopped(client).reason()).isEqualTo(Reason.REPLACED);
-    assertThat(failure(ack)).isInstanceOf(ClosedException.class);
-    assertThat(failure(client.send("a", "y"))).isInstanceOf(ClosedException.class);
-    assertThat(failure(client.history("a", 0, 1))).isInstanceOf(ClosedException.class);
-    assertThat(failure(client.online())).isInstanceOf(ClosedException.class);
+    assertThat(awaitFailure(ack)).isInstanceOf(ClosedException.class);
+    assertThat(awaitFailure(client.send("a", "y"))).isInstanceOf(ClosedException.class);
+    assertThat(awaitFailure(client.history("a", 0, 1))).isInstanceOf(ClosedException.class);
+    assertThat(awaitFailure(client.online())).isInstanceOf(ClosedException.class);
     assertThat(server.upgrades()).isEqualTo(1);
   }
 
   @Test
-  void shouldComeBackWithAFreshTokenWhenTheOldOneIsRefused() {
+  void shouldReconnectWithFreshTokenWhenRejected() {
     List<TokenSupplier.Need> needs = new CopyOnWriteArrayList<>();
-    behave(
-        new Behaviour() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
+          public boolean onHello(FakeConnection connection, ClientFrame.Hello hello) {
             if (hello.token().equals("FRESH")) {
               return true;
             }
@@ -102,18 +102,18 @@ class ReconnectIT extends LiveClientFixture {
           needs.add(need);
           return new AccessToken(need.name(), null);
         };
-    online(builder(tokens));
+    connectAndAwaitOnline(builder(tokens));
 
     assertThat(needs).containsExactly(TokenSupplier.Need.CONNECT, TokenSupplier.Need.FRESH);
   }
 
   @Test
-  void shouldStopWhenThereIsNoOtherToken() {
-    behave(
-        new Behaviour() {
+  void shouldStopWhenNoOtherTokenIsAvailable() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
-            connection.say(
+          public boolean onHello(FakeConnection connection, ClientFrame.Hello hello) {
+            connection.send(
                 FakeConnection.frame("error").put("code", "bad_request").put("message", "bad"));
             connection.close(CloseCode.UNAUTHENTICATED);
             return false;
@@ -123,15 +123,15 @@ class ReconnectIT extends LiveClientFixture {
     CompletionStage<Ack> ack = client.send("a", "x");
 
     assertThat(awaitStopped(client).reason()).isEqualTo(Reason.UNAUTHENTICATED);
-    assertThat(failure(ack)).isInstanceOf(UnauthenticatedException.class);
-    assertThat(failure(client.online())).isInstanceOf(UnauthenticatedException.class);
-    assertThat(heard.errors).hasSize(1);
+    assertThat(awaitFailure(ack)).isInstanceOf(UnauthenticatedException.class);
+    assertThat(awaitFailure(client.online())).isInstanceOf(UnauthenticatedException.class);
+    assertThat(recorder.errors).hasSize(1);
   }
 
   @Test
-  void shouldTryAgainWhenTheSupplierFails() {
+  void shouldRetryWhenTokenSupplierFails() {
     AtomicInteger calls = new AtomicInteger();
-    online(
+    connectAndAwaitOnline(
         builder(
             need -> {
               if (calls.incrementAndGet() < 3) {
@@ -140,93 +140,93 @@ class ReconnectIT extends LiveClientFixture {
               return new AccessToken("t", null);
             }));
 
-    assertThat(heard.states(Waiting.class))
+    assertThat(recorder.states(Waiting.class))
         .hasSize(2)
         .allSatisfy(waiting -> assertThat(waiting.cause()).contains("no network"));
   }
 
   @Test
-  void shouldNotWaitForeverForTheSupplier() {
+  void shouldTimeOutBlockedTokenSupplier() {
     Duration answerTimeout = Duration.ofMillis(40);
     time.expireNext(answerTimeout);
-    online(
+    connectAndAwaitOnline(
         builder(
                 need -> {
-                  if (heard.states(Waiting.class).isEmpty()) {
+                  if (recorder.states(Waiting.class).isEmpty()) {
                     new CountDownLatch(1).await();
                   }
                   return new AccessToken("t", null);
                 })
             .answerTimeout(answerTimeout));
 
-    assertThat(heard.states(Waiting.class)).hasSize(1);
+    assertThat(recorder.states(Waiting.class)).hasSize(1);
   }
 
   @Test
-  void shouldLeaveTheServerInPeaceForAsLongAsItAsks() {
+  void shouldHonorRetryAfter() {
     server.retryAfter("700");
-    behave(
-        new Behaviour() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public int upgrade(int connection) {
+          public int onUpgrade(int connection) {
             return 503;
           }
         });
     connect(builder());
 
-    await().untilAsserted(() -> assertThat(heard.states(Waiting.class)).hasSize(1));
-    Waiting waiting = heard.states(Waiting.class).getFirst();
+    await().untilAsserted(() -> assertThat(recorder.states(Waiting.class)).hasSize(1));
+    Waiting waiting = recorder.states(Waiting.class).getFirst();
     assertThat(waiting.delay()).isBetween(Duration.ofSeconds(700), Duration.ofSeconds(701));
     assertThat(waiting.cause()).contains("503");
   }
 
   @Test
-  void shouldGoToTheNextServerWhenOneIsSilent() {
+  void shouldTryNextServerWhenOneIsUnresponsive() {
     Duration connectTimeout = Duration.ofMillis(100);
     Duration answerTimeout = Duration.ofMillis(40);
     time.expireNext(connectTimeout);
-    behave(
-        new Behaviour() {
+    setBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public int upgrade(int connection) {
+          public int onUpgrade(int connection) {
             return 0;
           }
         });
-    try (FakeServer deaf = new FakeServer();
+    try (FakeServer unresponsiveServer = new FakeServer();
         FakeServer good = new FakeServer()) {
-      deaf.behaving(
-          new Behaviour() {
+      unresponsiveServer.withBehaviour(
+          new FakeServerBehaviour() {
             @Override
-            public int upgrade(int connection) {
+            public int onUpgrade(int connection) {
               time.expireNext(answerTimeout);
               return 101;
             }
 
             @Override
-            public boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
+            public boolean onHello(FakeConnection connection, ClientFrame.Hello hello) {
               return false;
             }
           });
-      online(
+      connectAndAwaitOnline(
           builder()
-              .servers(List.of(server.uri(), deaf.uri(), good.uri()))
+              .servers(List.of(server.uri(), unresponsiveServer.uri(), good.uri()))
               .connectTimeout(connectTimeout)
               .answerTimeout(answerTimeout));
 
       assertThat(good.connections()).hasSize(1);
-      assertThat(heard.states(ConnectionState.Connecting.class))
+      assertThat(recorder.states(ConnectionState.Connecting.class))
           .extracting(ConnectionState.Connecting::uri)
-          .containsExactly(server.uri(), deaf.uri(), good.uri());
+          .containsExactly(server.uri(), unresponsiveServer.uri(), good.uri());
     }
   }
 
   @Test
-  void shouldReconnectWhenTheServerAsksAndServeUntilThen() {
+  void shouldKeepWorkingUntilRequestedReconnect() {
     server.heartbeat(40);
-    KodamaClient client = online(builder().backoff(new Backoff(SOON, SOON)));
+    KodamaClient client = connectAndAwaitOnline(builder().backoff(new Backoff(TIMEOUT, TIMEOUT)));
     FakeConnection first = server.connection();
-    first.say(FakeConnection.frame("reconnect").put("after_ms", 600));
-    done(client.send("a", "still here"));
+    first.send(FakeConnection.frame("reconnect").put("after_ms", 600));
+    awaitResult(client.send("a", "still here"));
     assertThat(server.connections()).hasSize(1);
 
     time.advance(Duration.ofMillis(600));
@@ -234,53 +234,55 @@ class ReconnectIT extends LiveClientFixture {
     awaitConnections(2);
 
     assertThat(first.closeCode()).isEqualTo(CloseCode.NORMAL);
-    assertThat(heard.states(Waiting.class))
+    assertThat(recorder.states(Waiting.class))
         .singleElement()
         .satisfies(waiting -> assertThat(waiting.delay()).isLessThan(Duration.ofMillis(600)));
-    done(client.send("a", "again"));
+    awaitResult(client.send("a", "again"));
   }
 
   @Test
-  void shouldNotWaitBetweenTheMovesOfAnUpgradeButBetweenThoseWithoutEnd() {
-    online(builder().backoff(new Backoff(Duration.ofHours(1), Duration.ofHours(1))));
-    for (int moves = 1; moves <= 4; moves++) {
-      int so = moves;
+  void shouldBackOffOnlyAfterRepeatedRequestedReconnects() {
+    connectAndAwaitOnline(builder().backoff(new Backoff(Duration.ofHours(1), Duration.ofHours(1))));
+    for (int reconnects = 1; reconnects <= 4; reconnects++) {
+      int expected = reconnects;
       await()
-          .untilAsserted(() -> assertThat(heard.states(ConnectionState.Online.class)).hasSize(so));
-      server.connection().say(FakeConnection.frame("reconnect").put("after_ms", 0));
-      await().untilAsserted(() -> assertThat(heard.states(Waiting.class)).hasSize(so));
+          .untilAsserted(
+              () -> assertThat(recorder.states(ConnectionState.Online.class)).hasSize(expected));
+      server.connection().send(FakeConnection.frame("reconnect").put("after_ms", 0));
+      await().untilAsserted(() -> assertThat(recorder.states(Waiting.class)).hasSize(expected));
     }
 
-    assertThat(heard.states(Waiting.class).subList(0, 3))
+    assertThat(recorder.states(Waiting.class).subList(0, 3))
         .extracting(Waiting::delay)
         .containsOnly(Duration.ZERO);
-    assertThat(heard.states(Waiting.class).getLast().delay()).isPositive();
+    assertThat(recorder.states(Waiting.class).getLast().delay()).isPositive();
   }
 
   @Test
-  void shouldKeepToTheMomentThatTheServerChoseWhenItClosesEarlier() {
+  void shouldKeepRequestedReconnectTimeWhenServerClosesEarly() {
     KodamaClient client =
-        online(builder().backoff(new Backoff(Duration.ofMillis(1), Duration.ofMillis(1))));
-    server.connection().say(FakeConnection.frame("reconnect").put("after_ms", 3_000));
-    done(client.send("a", "acknowledged after the reconnect frame"));
+        connectAndAwaitOnline(
+            builder().backoff(new Backoff(Duration.ofMillis(1), Duration.ofMillis(1))));
+    server.connection().send(FakeConnection.frame("reconnect").put("after_ms", 3_000));
+    awaitResult(client.send("a", "acknowledged after the reconnect frame"));
     time.advance(Duration.ofSeconds(1));
     server.connection().close(CloseCode.RESTARTING);
-    await().untilAsserted(() -> assertThat(heard.states(Waiting.class)).hasSize(1));
+    await().untilAsserted(() -> assertThat(recorder.states(Waiting.class)).hasSize(1));
 
-    Waiting waiting = heard.states(Waiting.class).getFirst();
+    Waiting waiting = recorder.states(Waiting.class).getFirst();
     assertThat(waiting.closeCode()).isEqualTo(CloseCode.RESTARTING);
     assertThat(waiting.delay()).isEqualTo(Duration.ofSeconds(2));
   }
 
   @Test
-  void shouldGiveUpAnOpenConnectionWhoseGoodbyeIsNotAnswered() {
-    KodamaClient client = online(builder());
+  void shouldAbortConnectionWhenCloseFrameIsUnanswered() {
+    KodamaClient client = connectAndAwaitOnline(builder());
     FakeConnection first = server.connection();
-    behave(deaf());
+    setBehaviour(unresponsive());
     first.ignoreClose();
-    first.say(FakeConnection.frame("reconnect").put("after_ms", 0));
+    first.send(FakeConnection.frame("reconnect").put("after_ms", 0));
     await().untilAsserted(() -> assertThat(first.closeCode()).isEqualTo(CloseCode.NORMAL));
-    behave(new Behaviour() {});
+    setBehaviour(new FakeServerBehaviour() {});
     time.advance(Duration.ofSeconds(2));
     try {
       first.ping("wakes the writer");
@@ -289,6 +291,6 @@ class ReconnectIT extends LiveClientFixture {
     }
 
     awaitConnections(2);
-    done(client.send("a", "back"));
+    awaitResult(client.send("a", "back"));
   }
 }

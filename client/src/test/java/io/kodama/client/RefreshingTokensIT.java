@@ -8,8 +8,8 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Session;
 import io.kodama.client.http.StubServer;
-import io.kodama.client.http.StubServer.Answer;
-import io.kodama.client.http.StubServer.Asked;
+import io.kodama.client.http.StubServer.RecordedRequest;
+import io.kodama.client.http.StubServer.StubResponse;
 import io.kodama.client.http.User;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -45,48 +45,48 @@ class RefreshingTokensIT {
   }
 
   @Test
-  void shouldUseATokenWhileItIsGood() {
-    RefreshingTokens tokens = resuming();
+  void shouldReuseTokenWhileValid() {
+    RefreshingTokens tokens = resumeSession();
 
     assertThat(tokens.token(Need.CONNECT))
         .isEqualTo(new AccessToken("access0", now.plusSeconds(900)));
     now = now.plusSeconds(869);
     assertThat(tokens.get()).isEqualTo("access0");
-    assertThat(server.asked()).isEmpty();
+    assertThat(server.requests()).isEmpty();
     assertThat(rotated).isEmpty();
   }
 
   @Test
-  void shouldRotateBeforeTheEndAndWhenAskedTo() {
-    server.answering(this::rotating);
-    RefreshingTokens tokens = resuming();
+  void shouldRefreshBeforeExpiryAndOnRequest() {
+    server.respondWith(this::issueSession);
+    RefreshingTokens tokens = resumeSession();
     now = now.plusSeconds(870);
 
     assertThat(tokens.token(Need.CONNECT))
         .isEqualTo(new AccessToken("access1", now.plusSeconds(900)));
     assertThat(tokens.token(Need.FRESH).value()).isEqualTo("access2");
     assertThat(tokens.get()).isEqualTo("access2");
-    assertThat(server.asked())
+    assertThat(server.requests())
         .extracting(request -> request.body().path("refresh_token").asText())
         .containsExactly("refresh0", "refresh1");
     assertThat(rotated).extracting(Session::refreshToken).containsExactly("refresh1", "refresh2");
   }
 
   @Test
-  void shouldUseNoRefreshTokenTwiceHoweverManyAsk() {
+  void shouldNotReuseRefreshTokenUnderConcurrency() {
     Set<String> used = new HashSet<>();
     List<String> reused = new CopyOnWriteArrayList<>();
-    server.answering(
+    server.respondWith(
         request -> {
           synchronized (used) {
             String token = request.body().path("refresh_token").asText();
             if (!used.add(token)) {
               reused.add(token);
             }
-            return rotating(request);
+            return issueSession(request);
           }
         });
-    RefreshingTokens tokens = resuming();
+    RefreshingTokens tokens = resumeSession();
     now = now.plusSeconds(5_000);
     List<CompletableFuture<String>> all = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -102,7 +102,7 @@ class RefreshingTokensIT {
   }
 
   @Test
-  void shouldTryOnceMoreWithTheSameTokenWhenTheAnswerIsLost() {
+  void shouldKeepRefreshTokenAfterTemporaryFailure() {
     URI nowhere;
     try (StubServer gone = new StubServer()) {
       nowhere = gone.uri();
@@ -112,122 +112,124 @@ class RefreshingTokensIT {
     assertThatThrownBy(() -> unreachable.token(Need.FRESH))
         .isInstanceOf(UncheckedIOException.class);
 
-    server.answering(Answer.problem(503, "busy", "2"));
-    RefreshingTokens tokens = resuming();
+    server.respondWith(StubResponse.problem(503, "busy", "2"));
+    RefreshingTokens tokens = resumeSession();
     assertThatThrownBy(() -> tokens.token(Need.FRESH)).isInstanceOf(ProblemException.class);
-    server.answering(this::rotating);
+    server.respondWith(this::issueSession);
     assertThat(tokens.token(Need.FRESH).value()).isEqualTo("access1");
-    assertThat(server.asked())
+    assertThat(server.requests())
         .extracting(request -> request.body().path("refresh_token").asText())
         .containsExactly("refresh0", "refresh0");
   }
 
-  static List<Answer> foreignAnswers() {
+  static List<StubResponse> foreignAnswers() {
     String page = "<html>Sign in to the hotel's network</html>";
     return List.of(
-        new Answer(200, "text/html", page, ""),
-        new Answer(200, "", "", ""),
-        Answer.json(200, "{\"ok\":true}"),
-        Answer.json(200, "null"),
-        Answer.json(401, "{\"code\":401}"),
-        new Answer(401, "text/html", page, ""),
-        new Answer(403, "text/html", page, ""),
-        new Answer(404, "text/html", page, ""),
-        new Answer(502, "text/html", page, ""),
-        new Answer(503, "text/html", page, "7"));
+        new StubResponse(200, "text/html", page, ""),
+        new StubResponse(200, "", "", ""),
+        StubResponse.json(200, "{\"ok\":true}"),
+        StubResponse.json(200, "null"),
+        StubResponse.json(401, "{\"code\":401}"),
+        new StubResponse(401, "text/html", page, ""),
+        new StubResponse(403, "text/html", page, ""),
+        new StubResponse(404, "text/html", page, ""),
+        new StubResponse(502, "text/html", page, ""),
+        new StubResponse(503, "text/html", page, "7"));
   }
 
   @ParameterizedTest
   @MethodSource("foreignAnswers")
-  void shouldOutliveWhatTheServerDidNotSay(Answer foreign) {
-    server.answering(foreign);
-    RefreshingTokens resuming = resuming();
+  void shouldKeepSessionAfterProxyResponse(StubResponse proxyResponse) {
+    server.respondWith(proxyResponse);
+    RefreshingTokens resuming = resumeSession();
     assertThatThrownBy(() -> resuming.token(Need.FRESH)).isInstanceOf(ProblemException.class);
     RefreshingTokens signingIn = RefreshingTokens.signingIn(api, "alice", "pw", "phone");
     assertThatThrownBy(() -> signingIn.token(Need.CONNECT)).isInstanceOf(ProblemException.class);
 
-    server.answering(this::rotating);
+    server.respondWith(this::issueSession);
     assertThat(resuming.token(Need.FRESH).value()).isEqualTo("access1");
     assertThat(signingIn.token(Need.CONNECT).value()).isEqualTo("access2");
     assertThat(rotated).extracting(Session::refreshToken).containsExactly("refresh1");
   }
 
   @Test
-  void shouldRepeatARefreshWhoseAnswerWasLost() {
+  void shouldRetryRefreshWhenResponseIsLost() {
     AtomicBoolean first = new AtomicBoolean(true);
-    server.answering(
+    server.respondWith(
         request ->
-            first.getAndSet(false) ? new Answer(502, "text/html", "", "") : rotating(request));
+            first.getAndSet(false)
+                ? new StubResponse(502, "text/html", "", "")
+                : issueSession(request));
 
-    assertThat(resuming().token(Need.FRESH).value()).isEqualTo("access1");
-    assertThat(server.asked())
+    assertThat(resumeSession().token(Need.FRESH).value()).isEqualTo("access1");
+    assertThat(server.requests())
         .extracting(request -> request.body().path("refresh_token").asText())
         .containsExactly("refresh0", "refresh0");
   }
 
   @Test
-  void shouldBeOverWhenTheRefreshTokenIsDead() {
-    server.answering(Answer.problem(401, "invalid_refresh_token", ""));
+  void shouldFailWhenRefreshTokenIsInvalid() {
+    server.respondWith(StubResponse.problem(401, "invalid_refresh_token", ""));
 
-    assertThatThrownBy(() -> resuming().token(Need.FRESH))
+    assertThatThrownBy(() -> resumeSession().token(Need.FRESH))
         .isInstanceOf(UnauthenticatedException.class)
         .hasMessageContaining("invalid_refresh_token");
   }
 
   @Test
-  void shouldSignInWhenFirstAskedAndWhenTheRefreshTokenIsDead() {
-    server.answering(
+  void shouldSignInOnFirstUseAndWhenRefreshTokenIsInvalid() {
+    server.respondWith(
         request ->
             request.target().endsWith("/refresh")
-                ? Answer.problem(401, "invalid_refresh_token", "")
-                : rotating(request));
+                ? StubResponse.problem(401, "invalid_refresh_token", "")
+                : issueSession(request));
     RefreshingTokens tokens = RefreshingTokens.signingIn(api, "alice", "pw", "phone");
 
-    assertThat(server.asked()).isEmpty();
+    assertThat(server.requests()).isEmpty();
     assertThat(tokens.token(Need.CONNECT).value()).isEqualTo("access1");
     assertThat(tokens.token(Need.FRESH).value()).isEqualTo("access2");
-    assertThat(server.asked())
-        .extracting(Asked::target)
+    assertThat(server.requests())
+        .extracting(RecordedRequest::target)
         .containsExactly(
             "POST /api/v1/auth/login", "POST /api/v1/auth/refresh", "POST /api/v1/auth/login");
-    assertThat(server.asked().getFirst().body().path("device_id").asText()).isEqualTo("phone");
+    assertThat(server.requests().getFirst().body().path("device_id").asText()).isEqualTo("phone");
   }
 
   @Test
-  void shouldTellAWrongPasswordFromABusyServer() {
+  void shouldDistinguishWrongPasswordFromRateLimit() {
     RefreshingTokens tokens = RefreshingTokens.signingIn(api, "alice", "pw", "phone");
-    server.answering(Answer.problem(429, "rate_limited", "9"));
+    server.respondWith(StubResponse.problem(429, "rate_limited", "9"));
     assertThatThrownBy(() -> tokens.token(Need.CONNECT))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e -> assertThat(e.retryAfter()).isEqualTo(Duration.ofSeconds(9)));
 
-    server.answering(Answer.problem(401, "wrong_credentials", ""));
+    server.respondWith(StubResponse.problem(401, "wrong_credentials", ""));
     assertThatThrownBy(() -> tokens.token(Need.CONNECT))
         .isInstanceOf(UnauthenticatedException.class);
   }
 
   @Test
-  void shouldServeTheApiAndTheLiveClientTogether() {
-    server.answering(
+  void shouldShareTokensBetweenHttpAndWebSocket() {
+    server.respondWith(
         request ->
             request.target().endsWith("/me")
-                ? Answer.json(200, "{\"user_id\":\"1\",\"username\":\"alice\"}")
-                : rotating(request));
+                ? StubResponse.json(200, "{\"user_id\":\"1\",\"username\":\"alice\"}")
+                : issueSession(request));
     RefreshingTokens tokens = RefreshingTokens.signingIn(api, "alice", "pw", "phone");
     String live = tokens.token(Need.CONNECT).value();
     api.as(tokens).me();
 
-    assertThat(server.asked().getLast().authorization()).isEqualTo("Bearer " + live);
+    assertThat(server.requests().getLast().authorization()).isEqualTo("Bearer " + live);
   }
 
-  private RefreshingTokens resuming() {
+  private RefreshingTokens resumeSession() {
     return new RefreshingTokens(api, FIRST, null, rotated::add, () -> now);
   }
 
-  private Answer rotating(@Nullable Asked request) {
+  private StubResponse issueSession(@Nullable RecordedRequest request) {
     int number = ++issued;
-    return Answer.json(
+    return StubResponse.json(
         200,
         "{\"user\":{\"user_id\":\"1\",\"username\":\"alice\"},\"access_token\":\"access"
             + number

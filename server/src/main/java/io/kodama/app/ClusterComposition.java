@@ -1,8 +1,8 @@
 package io.kodama.app;
 
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.balance.WorkerRoster;
-import io.kodama.core.balance.redis.RedisWorkerRoster;
+import io.kodama.core.balance.WorkerRegistry;
+import io.kodama.core.balance.redis.RedisWorkerRegistry;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.redis.RedisDelivery;
@@ -11,26 +11,26 @@ import io.kodama.core.feature.ExternalService;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.rabbit.RabbitIngestLog;
-import io.kodama.core.live.LiveBus;
-import io.kodama.core.live.redis.RedisLiveBus;
+import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.redis.RedisLiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.redis.RedisPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
-import io.kodama.core.receipts.redis.RedisReceipts;
+import io.kodama.core.receipts.redis.RedisDeliveryReceipts;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.redis.RedisNodeNumber;
-import io.kodama.platform.operations.SampleBoard;
-import io.kodama.platform.operations.redis.RedisSampleBoard;
+import io.kodama.platform.operations.ProcessSampleRegistry;
+import io.kodama.platform.operations.redis.RedisProcessSampleRegistry;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.ratelimit.redis.RedisRateLimiter;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.platform.runtime.InstanceName;
+import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.OnDemand;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,12 +40,12 @@ import java.util.function.LongSupplier;
  * The adapters of a cluster node, which shares PostgreSQL, Redis and RabbitMQ with the other nodes.
  * Waits for each service that is still starting.
  */
-final class ClusterComposition implements Ports {
+final class ClusterComposition implements ServerPorts {
 
   private static final InstantSource CLOCK = InstantSource.system();
 
   /** How long to wait for a database that starts at the same time as this process. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
   private final Config config;
   private final Metrics metrics;
@@ -55,16 +55,17 @@ final class ClusterComposition implements Ports {
   private final RedisClients redis;
   private final LongSupplier ids;
   private final CoreStores stores;
-  private final OnDemand<RedisDelivery> delivery = new OnDemand<>(this::openDelivery);
-  private final OnDemand<RedisDeliveryInbox> inbox = new OnDemand<>(this::openInbox);
-  private final OnDemand<RedisPresence> presence = new OnDemand<>(this::openPresence);
-  private final OnDemand<RedisLiveBus> live = new OnDemand<>(this::openLive);
-  private final OnDemand<RedisReceipts> receipts = new OnDemand<>(this::openReceipts);
-  private final OnDemand<RabbitIngestLog> log = new OnDemand<>(this::openLog);
+  private final LazyResource<RedisDelivery> delivery = new LazyResource<>(this::openDelivery);
+  private final LazyResource<RedisDeliveryInbox> inbox = new LazyResource<>(this::openInbox);
+  private final LazyResource<RedisPresence> presence = new LazyResource<>(this::openPresence);
+  private final LazyResource<RedisLiveEventBus> live = new LazyResource<>(this::openLive);
+  private final LazyResource<RedisDeliveryReceipts> receipts =
+      new LazyResource<>(this::openReceipts);
+  private final LazyResource<RabbitIngestLog> log = new LazyResource<>(this::openLog);
 
   private ClusterComposition(
       Config config, Metrics metrics, Readiness readiness, Lifecycle lifecycle)
-      throws StartFailure {
+      throws StartupException {
     this.config = config;
     this.metrics = metrics;
     this.readiness = readiness;
@@ -78,29 +79,29 @@ final class ClusterComposition implements Ports {
             () -> RedisClients.connect(config.redisUrl(), config.redisSentinel()));
     lifecycle.onStop("Redis", redis::close);
     readiness.add("redis", redis::isReady);
-    ids = makesIds(config) ? leasedIds() : ClusterComposition::noIds;
-    stores = DatabaseStartup.open(config.db().orElseThrow(), PATIENCE, ids);
+    ids = generatesIds(config) ? leasedIds() : ClusterComposition::noIds;
+    stores = DatabaseStartup.open(config.db().orElseThrow(), STARTUP_TIMEOUT, ids);
     lifecycle.onStop("the database pool", stores::close);
-    RemotePlace.open(config, stores, PATIENCE, metrics)
+    RemoteStoreConnector.open(config, stores, STARTUP_TIMEOUT, metrics)
         .ifPresent(cassandra -> readiness.add("cassandra", cassandra::isReady));
-    config.standby().ifPresent(standby -> stores.database().readFrom(standby, metrics));
+    config.standby().ifPresent(standby -> stores.database().useStandby(standby, metrics));
     readiness.add("database", stores.database()::isReady);
-    DatabaseStartup.keepPartitions(stores.database(), config.ingest().partitions());
+    DatabaseStartup.requirePartitionCount(stores.database(), config.ingest().partitions());
   }
 
   static ClusterComposition open(Config config, Metrics metrics, Readiness readiness)
-      throws StartFailure {
+      throws StartupException {
     Lifecycle lifecycle = new Lifecycle();
     try {
       return new ClusterComposition(config, metrics, readiness, lifecycle);
-    } catch (StartFailure | RuntimeException e) {
+    } catch (StartupException | RuntimeException e) {
       lifecycle.close();
       throw e;
     }
   }
 
   /** Workers generate message ids, and the API generates user and room ids. */
-  private static boolean makesIds(Config config) {
+  private static boolean generatesIds(Config config) {
     return config.roles().contains(ServerRole.WORKER) || config.roles().contains(ServerRole.API);
   }
 
@@ -115,7 +116,7 @@ final class ClusterComposition implements Ports {
     throw new IllegalStateException("a process that is only a gateway makes no ids");
   }
 
-  private RedisDelivery openDelivery() throws StartFailure {
+  private RedisDelivery openDelivery() throws StartupException {
     RedisDelivery opened =
         ExternalService.connect(
             "Redis", config.redisUrl(), "redis.url", () -> new RedisDelivery(redis));
@@ -123,7 +124,7 @@ final class ClusterComposition implements Ports {
     return opened;
   }
 
-  private RedisDeliveryInbox openInbox() throws StartFailure {
+  private RedisDeliveryInbox openInbox() throws StartupException {
     RedisDeliveryInbox opened =
         ExternalService.connect(
             "Redis", config.redisUrl(), "redis.url", () -> new RedisDeliveryInbox(redis, instance));
@@ -132,7 +133,7 @@ final class ClusterComposition implements Ports {
     return opened;
   }
 
-  private RedisPresence openPresence() throws StartFailure {
+  private RedisPresence openPresence() throws StartupException {
     RedisPresence opened =
         ExternalService.connect(
             "Redis",
@@ -146,8 +147,8 @@ final class ClusterComposition implements Ports {
     return opened;
   }
 
-  private RabbitIngestLog openLog() throws StartFailure {
-    LateRefusals refusals = new LateRefusals(delivery());
+  private RabbitIngestLog openLog() throws StartupException {
+    LateRejectionNotifier refusals = new LateRejectionNotifier(delivery());
     RabbitIngestLog opened =
         ExternalService.connect(
             "RabbitMQ",
@@ -177,55 +178,55 @@ final class ClusterComposition implements Ports {
   }
 
   @Override
-  public IngestLog ingest() throws StartFailure {
+  public IngestLog ingest() throws StartupException {
     return log.get();
   }
 
   @Override
-  public IngestSource source() throws StartFailure {
+  public IngestSource source() throws StartupException {
     return log.get();
   }
 
   @Override
-  public Delivery delivery() throws StartFailure {
+  public Delivery delivery() throws StartupException {
     return delivery.get();
   }
 
   @Override
-  public DeliveryInbox inbox() throws StartFailure {
+  public DeliveryInbox inbox() throws StartupException {
     return inbox.get();
   }
 
   @Override
-  public Presence presence() throws StartFailure {
+  public Presence presence() throws StartupException {
     return presence.get();
   }
 
   @Override
-  public LiveBus live() throws StartFailure {
+  public LiveEventBus live() throws StartupException {
     return live.get();
   }
 
-  private RedisLiveBus openLive() throws StartFailure {
-    RedisLiveBus opened =
+  private RedisLiveEventBus openLive() throws StartupException {
+    RedisLiveEventBus opened =
         ExternalService.connect(
             "Redis",
             config.redisUrl(),
             "redis.url",
             () ->
-                new RedisLiveBus(
+                new RedisLiveEventBus(
                     redis, instance, config.live().keptNames(), config.live().keptBytes()));
     lifecycle.onStop("live events", opened::close);
     return opened;
   }
 
   @Override
-  public DeliveryReceipts receipts() throws StartFailure {
+  public DeliveryReceipts receipts() throws StartupException {
     return receipts.get();
   }
 
-  private RedisReceipts openReceipts() {
-    RedisReceipts opened = new RedisReceipts(redis);
+  private RedisDeliveryReceipts openReceipts() {
+    RedisDeliveryReceipts opened = new RedisDeliveryReceipts(redis);
     lifecycle.onStop("receipts", opened::close);
     return opened;
   }
@@ -236,13 +237,13 @@ final class ClusterComposition implements Ports {
   }
 
   @Override
-  public WorkerRoster roster() {
-    return new RedisWorkerRoster(redis, instance, config.worker().heartbeat());
+  public WorkerRegistry workerRoster() {
+    return new RedisWorkerRegistry(redis, instance, config.worker().heartbeat());
   }
 
   @Override
-  public SampleBoard board() {
-    return new RedisSampleBoard(redis, CLOCK);
+  public ProcessSampleRegistry sampleBoard() {
+    return new RedisProcessSampleRegistry(redis, CLOCK);
   }
 
   /**
@@ -250,7 +251,7 @@ final class ClusterComposition implements Ports {
    * consume.
    */
   @Override
-  public void refuseDrafts() {
+  public void rejectDrafts() {
     RabbitIngestLog opened = log.ifOpened();
     if (opened != null) {
       opened.close();

@@ -1,13 +1,13 @@
 package io.kodama.app;
 
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.NewerSchemaException;
 import io.kodama.platform.db.OutdatedSchemaException;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -31,31 +31,31 @@ public final class DatabaseStartup {
   /**
    * Opens the database and brings its schema up to date.
    *
-   * @param patience how long to wait for a database that does not answer yet
+   * @param timeout how long to wait for a database that does not answer yet
    * @param ids ids for new messages
    */
-  public static CoreStores open(DbConfig config, Duration patience, LongSupplier ids)
-      throws StartFailure {
-    return open(config, patience, ids, schema -> {});
+  public static CoreStores open(DbConfig config, Duration timeout, LongSupplier ids)
+      throws StartupException {
+    return open(config, timeout, ids, schema -> {});
   }
 
   /** What is done before a schema changes. */
-  public interface Precaution {
+  public interface BeforeMigration {
     /**
      * @param schema the version that it has
-     * @throws StartFailure when it may not change
+     * @throws StartupException when it may not change
      */
-    void take(String schema) throws StartFailure;
+    void run(String schema) throws StartupException;
   }
 
   /** The same, with a precaution before the schema of a database that is in use changes. */
   public static CoreStores open(
-      DbConfig config, Duration patience, LongSupplier ids, Precaution precaution)
-      throws StartFailure {
-    PostgresDatabase database = new PostgresDatabase(config);
+      DbConfig config, Duration timeout, LongSupplier ids, BeforeMigration beforeMigration)
+      throws StartupException {
+    ChatDatabase database = new ChatDatabase(config);
     try {
-      migrate(database, config, patience, precaution);
-    } catch (StartFailure | RuntimeException e) {
+      migrate(database, config, timeout, beforeMigration);
+    } catch (StartupException | RuntimeException e) {
       database.close();
       throw e;
     }
@@ -63,39 +63,40 @@ public final class DatabaseStartup {
   }
 
   /** Holds the installation to the number of partitions that it began with. */
-  public static void keepPartitions(PostgresDatabase database, int partitions) throws StartFailure {
-    String kept = database.installationFact(PARTITIONS, String.valueOf(partitions));
+  public static void requirePartitionCount(ChatDatabase database, int partitions)
+      throws StartupException {
+    String kept = database.getOrSetInstallationValue(PARTITIONS, String.valueOf(partitions));
     if (!kept.equals(String.valueOf(partitions))) {
-      throw new StartFailure(
+      throw new StartupException(
           "%s is %d, but this installation began with %s, and another number would break the order of messages; set it back to %s"
               .formatted(PARTITIONS, partitions, kept, kept));
     }
   }
 
   private static void migrate(
-      PostgresDatabase database, DbConfig config, Duration patience, Precaution precaution)
-      throws StartFailure {
+      ChatDatabase database, DbConfig config, Duration timeout, BeforeMigration beforeMigration)
+      throws StartupException {
     Backoff backoff =
         new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), RandomGenerator.getDefault());
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     String awaited = "";
     while (true) {
       String what;
       try {
-        database.migrate(schema -> takeInside(precaution, schema));
+        database.migrate(schema -> runUnchecked(beforeMigration, schema));
         return;
-      } catch (Refused e) {
+      } catch (UncheckedStartFailure e) {
         throw e.failure;
       } catch (NewerSchemaException e) {
-        throw new StartFailure(String.valueOf(e.getMessage()), e);
+        throw new StartupException(String.valueOf(e.getMessage()), e);
       } catch (OutdatedSchemaException e) {
         if (System.nanoTime() - deadline > 0) {
-          throw new StartFailure(String.valueOf(e.getMessage()), e);
+          throw new StartupException(String.valueOf(e.getMessage()), e);
         }
         what = "kodama migrate on";
       } catch (StoreUnavailableException e) {
         if (System.nanoTime() - deadline > 0) {
-          throw StartFailure.unreachable(
+          throw StartupException.unreachable(
               "PostgreSQL", withoutParameters(config.url()), "db.url", e);
         }
         what = "PostgreSQL at";
@@ -104,28 +105,28 @@ public final class DatabaseStartup {
         LOG.info("waiting for {} {}", what, withoutParameters(config.url()));
         awaited = what;
       }
-      StartFailure.pause(backoff.next());
+      StartupException.pause(backoff.next());
     }
   }
 
   /** Carries a failure out of the migration. */
-  private static final class Refused extends RuntimeException {
+  private static final class UncheckedStartFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final StartFailure failure;
+    private final StartupException failure;
 
-    Refused(StartFailure failure) {
+    UncheckedStartFailure(StartupException failure) {
       super(failure);
       this.failure = failure;
     }
   }
 
-  private static void takeInside(Precaution precaution, String schema) {
+  private static void runUnchecked(BeforeMigration beforeMigration, String schema) {
     try {
-      precaution.take(schema);
-    } catch (StartFailure e) {
-      throw new Refused(e);
+      beforeMigration.run(schema);
+    } catch (StartupException e) {
+      throw new UncheckedStartFailure(e);
     }
   }
 

@@ -1,37 +1,37 @@
 package io.kodama.app;
 
-import io.kodama.app.backup.BeforeUpgrade;
+import io.kodama.app.backup.PreUpgradeBackup;
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.balance.WorkerRoster;
-import io.kodama.core.balance.memory.OnlyWorker;
+import io.kodama.core.balance.WorkerRegistry;
+import io.kodama.core.balance.memory.SingleWorkerRegistry;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
-import io.kodama.core.live.LiveBus;
-import io.kodama.core.live.memory.MemoryLiveBus;
+import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.memory.MemoryLiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
-import io.kodama.core.receipts.memory.MemoryReceipts;
+import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.db.embedded.DataFolderInUseException;
+import io.kodama.platform.db.embedded.DataDirectoryInUseException;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
-import io.kodama.platform.db.embedded.UnusableFolderException;
+import io.kodama.platform.db.embedded.UnusableDataDirectoryException;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
-import io.kodama.platform.operations.SampleBoard;
-import io.kodama.platform.operations.memory.MemorySampleBoard;
+import io.kodama.platform.operations.ProcessSampleRegistry;
+import io.kodama.platform.operations.memory.MemoryProcessSampleRegistry;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
-import io.kodama.platform.runtime.DataDisk;
+import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.InstanceName;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -43,7 +43,7 @@ import java.util.function.LongSupplier;
 /**
  * The adapters of embedded mode: in-memory services and a PostgreSQL started in the data folder.
  */
-final class EmbeddedComposition implements Ports {
+final class EmbeddedComposition implements ServerPorts {
 
   /** The embedded PostgreSQL allows 100 connections, but a larger pool would not be faster. */
   private static final int POOL_SIZE = 16;
@@ -56,11 +56,11 @@ final class EmbeddedComposition implements Ports {
   private final MemoryIngestLog log;
   private final MemoryDelivery delivery;
   private final MemoryPresence presence;
-  private final MemoryLiveBus live;
-  private final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
+  private final MemoryLiveEventBus live;
+  private final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   private final MemoryRateLimiter limiter = new MemoryRateLimiter(System::nanoTime);
-  private final OnlyWorker roster = new OnlyWorker();
-  private final MemorySampleBoard board = new MemorySampleBoard();
+  private final SingleWorkerRegistry roster = new SingleWorkerRegistry();
+  private final MemoryProcessSampleRegistry board = new MemoryProcessSampleRegistry();
 
   private EmbeddedComposition(
       Config config, Lifecycle lifecycle, CoreStores stores, LongSupplier ids, Metrics metrics) {
@@ -76,12 +76,13 @@ final class EmbeddedComposition implements Ports {
             config.presence(), config.gateway().connectionsPerUser(), InstantSource.system());
     lifecycle.onStop("presence", presence::close);
     live =
-        new MemoryLiveBus(config.live().keptNames(), config.live().keptBytes(), System::nanoTime);
+        new MemoryLiveEventBus(
+            config.live().keptNames(), config.live().keptBytes(), System::nanoTime);
     lifecycle.onStop("live events", live::close);
   }
 
   static EmbeddedComposition open(Config config, Metrics metrics, Readiness readiness)
-      throws StartFailure {
+      throws StartupException {
     Lifecycle lifecycle = new Lifecycle();
     try {
       EmbeddedPostgres postgres = startPostgres(config.dataDir());
@@ -89,30 +90,33 @@ final class EmbeddedComposition implements Ports {
       LongSupplier ids = new IdGenerator(NodeNumber.fixed(0), InstantSource.system());
       CoreStores stores =
           DatabaseStartup.open(
-              database(postgres), Duration.ZERO, ids, schema -> BeforeUpgrade.copy(config, schema));
+              database(postgres),
+              Duration.ZERO,
+              ids,
+              schema -> PreUpgradeBackup.write(config, schema));
       lifecycle.onStop("the database pool", stores::close);
-      DatabaseStartup.keepPartitions(stores.database(), config.ingest().partitions());
+      DatabaseStartup.requirePartitionCount(stores.database(), config.ingest().partitions());
       EmbeddedComposition composition =
           new EmbeddedComposition(config, lifecycle, stores, ids, metrics);
       readiness.add("database", stores.database()::isReady);
       readiness.add("ingest", composition.log::isReady);
       readiness.add("delivery", composition.delivery::isReady);
       readiness.add("presence", composition.presence::isReady);
-      DiskWatch disk = new DiskWatch(config.dataDir(), () -> DataDisk.of(config.dataDir()));
+      DiskMonitor disk = new DiskMonitor(config.dataDir(), () -> DiskSpace.of(config.dataDir()));
       lifecycle.onStop("the watch over the disk", disk::close);
       disk.start(metrics, readiness);
       return composition;
-    } catch (StartFailure e) {
+    } catch (StartupException e) {
       lifecycle.close();
-      throw DataDisk.explain(config.dataDir(), e);
+      throw DiskSpace.explain(config.dataDir(), e);
     } catch (RuntimeException e) {
       lifecycle.close();
-      DataDisk.explain(config.dataDir(), e);
+      DiskSpace.explain(config.dataDir(), e);
       throw e;
     }
   }
 
-  private static EmbeddedPostgres startPostgres(Path dataFolder) throws StartFailure {
+  private static EmbeddedPostgres startPostgres(Path dataFolder) throws StartupException {
     try {
       return EmbeddedPostgres.start(dataFolder);
     } catch (IOException e) {
@@ -120,11 +124,11 @@ final class EmbeddedComposition implements Ports {
     }
   }
 
-  static StartFailure cannotStart(Path dataFolder, IOException cause) {
-    String sentence =
+  static StartupException cannotStart(Path dataFolder, IOException cause) {
+    String message =
         switch (cause) {
-          case DataFolderInUseException inUse -> String.valueOf(inUse.getMessage());
-          case UnusableFolderException unusable -> String.valueOf(unusable.getMessage());
+          case DataDirectoryInUseException inUse -> String.valueOf(inUse.getMessage());
+          case UnusableDataDirectoryException unusable -> String.valueOf(unusable.getMessage());
           case FileSystemException unusable ->
               "the data folder %s cannot be used (%s: %s); make it writable for the user %s or choose another with --data"
                   .formatted(
@@ -134,10 +138,10 @@ final class EmbeddedComposition implements Ports {
                       System.getProperty("user.name"));
           default -> "PostgreSQL cannot be started: " + cause.getMessage();
         };
-    StartFailure failure = new StartFailure(sentence, cause);
-    return cause instanceof DataFolderInUseException
+    StartupException failure = new StartupException(message, cause);
+    return cause instanceof DataDirectoryInUseException
         ? failure
-        : DataDisk.explain(dataFolder, failure);
+        : DiskSpace.explain(dataFolder, failure);
   }
 
   private static DbConfig database(EmbeddedPostgres postgres) {
@@ -181,7 +185,7 @@ final class EmbeddedComposition implements Ports {
   }
 
   @Override
-  public LiveBus live() {
+  public LiveEventBus live() {
     return live;
   }
 
@@ -196,17 +200,17 @@ final class EmbeddedComposition implements Ports {
   }
 
   @Override
-  public SampleBoard board() {
+  public ProcessSampleRegistry sampleBoard() {
     return board;
   }
 
   @Override
-  public WorkerRoster roster() {
+  public WorkerRegistry workerRoster() {
     return roster;
   }
 
   @Override
-  public void refuseDrafts() {
+  public void rejectDrafts() {
     log.close();
   }
 

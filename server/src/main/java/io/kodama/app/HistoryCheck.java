@@ -1,12 +1,12 @@
 package io.kodama.app;
 
-import io.kodama.core.store.MessagePlace;
-import io.kodama.core.store.RemoteMoves;
-import io.kodama.core.store.RemoteMoves.Look;
-import io.kodama.core.store.postgres.PostgresRemoteMoves;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.TierMigration;
+import io.kodama.core.store.TierMigration.Verification;
+import io.kodama.core.store.postgres.PostgresTierMigration;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.StoreUnavailableException;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,98 +21,106 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryCheck {
 
-  private final RemoteMoves moves;
-  private final Progress progress;
+  private final TierMigration migration;
+  private final ProgressReporter progress;
 
-  HistoryCheck(RemoteMoves moves, Progress progress) {
-    this.moves = moves;
+  HistoryCheck(TierMigration migration, ProgressReporter progress) {
+    this.migration = migration;
     this.progress = progress;
   }
 
   /**
    * Runs the check.
    *
-   * @param toGiveUp the number of messages that the administrator confirms as lost. With the wrong
-   *     nodes or keyspace all messages appear lost, so nothing changes unless this number matches.
+   * @param confirmedLosses the number of messages that the administrator confirms as lost. With the
+   *     wrong nodes or keyspace all messages appear lost, so nothing changes unless this number
+   *     matches.
    * @return whether the full history of every room is now readable
    */
   public static boolean run(
-      Installation installation, Config config, OptionalLong toGiveUp, Consumer<String> lines)
-      throws StartFailure {
+      Installation installation,
+      Config config,
+      OptionalLong confirmedLosses,
+      Consumer<String> lines)
+      throws StartupException {
     if (config.cassandra().isEmpty()) {
-      throw new StartFailure(
+      throw new StartupException(
           "this compares PostgreSQL with cassandra.nodes, which is not set: all messages are in"
               + " PostgreSQL");
     }
     try {
       return new HistoryCheck(
-              new PostgresRemoteMoves(installation.stores().database()), new Progress(lines))
-          .run(toGiveUp, installation.ids());
+              new PostgresTierMigration(installation.stores().database()),
+              new ProgressReporter(lines))
+          .run(confirmedLosses, installation.ids());
     } catch (StoreUnavailableException e) {
-      throw new StartFailure(
-          "messages cannot be compared now (%s): try again".formatted(StartFailure.root(e)), e);
+      throw new StartupException(
+          "messages cannot be compared now (%s): try again"
+              .formatted(StartupException.rootMessage(e)),
+          e);
     }
   }
 
-  boolean run(OptionalLong toGiveUp, LongSupplier ids) {
-    Losses losses = look();
+  boolean run(OptionalLong confirmedLosses, LongSupplier ids) {
+    Losses losses = findLosses();
     long lost = losses.count();
     if (losses.outdatedRooms() > 0) {
-      progress.say(
+      progress.report(
           "Rooms in which edits, deletions or reactions are undone: %,d. Only a later backup of"
                   .formatted(losses.outdatedRooms())
               + " Cassandra has them.");
     }
     if (lost == 0) {
-      progress.say("Every message is there.");
+      progress.report("Every message is there.");
       return true;
     }
-    if (!toGiveUp.equals(OptionalLong.of(lost))) {
-      progress.say("Messages in neither place: %,d. Nothing was changed.".formatted(lost));
-      progress.say("If no backup of Cassandra has them, repeat this with --give-up " + lost + ".");
+    if (!confirmedLosses.equals(OptionalLong.of(lost))) {
+      progress.report("Messages in neither place: %,d. Nothing was changed.".formatted(lost));
+      progress.report(
+          "If no backup of Cassandra has them, repeat this with --give-up " + lost + ".");
       return false;
     }
-    long givenUp = 0;
-    for (MessagePlace first : losses.firsts()) {
-      givenUp += moves.giveUp(first, ids, Instant.now());
+    long abandoned = 0;
+    for (MessagePosition first : losses.firstPositions()) {
+      abandoned += migration.markLostAsDeleted(first, ids, Instant.now());
       if (progress.isDue()) {
-        progress.say("%,d of %,d given up".formatted(givenUp, lost));
+        progress.report("%,d of %,d given up".formatted(abandoned, lost));
       }
     }
-    progress.say("Messages given up: %,d. People see them as deleted.".formatted(givenUp));
+    progress.report("Messages given up: %,d. People see them as deleted.".formatted(abandoned));
     return true;
   }
 
   /**
-   * @param firsts the first lost position of each batch that had losses
+   * @param firstPositions the first lost position of each batch that had losses
    */
-  record Losses(long count, List<MessagePlace> firsts, long outdatedRooms) {}
+  record Losses(long count, List<MessagePosition> firstPositions, long outdatedRooms) {}
 
   /** Scans all messages and reports the lost ones. */
-  Losses look() {
-    List<MessagePlace> firsts = new ArrayList<>();
-    long seen = 0;
+  Losses findLosses() {
+    List<MessagePosition> firstPositions = new ArrayList<>();
+    long compared = 0;
     long lost = 0;
     long outdated = 0;
-    @Nullable MessagePlace at = RemoteMoves.START;
+    @Nullable MessagePosition at = TierMigration.START;
     while (at != null) {
-      MessagePlace after = at;
-      Look look = Retries.of(() -> moves.look(after), progress);
-      seen += look.step().messages();
-      lost += look.lost().size();
-      look.lost().stream().findFirst().ifPresent(firsts::add);
-      if (look.outdated().isPresent()) {
+      MessagePosition after = at;
+      Verification batch = StoreRetries.retry(() -> migration.verify(after), progress);
+      compared += batch.step().messages();
+      lost += batch.lost().size();
+      batch.lost().stream().findFirst().ifPresent(firstPositions::add);
+      if (batch.outdated().isPresent()) {
         outdated++;
-        progress.say(
-            "changes of room %s are missing in Cassandra".formatted(look.outdated().get()));
+        progress.report(
+            "changes of room %s are missing in Cassandra".formatted(batch.outdated().get()));
       }
-      name(look.lost());
-      at = look.step().next();
+      reportLost(batch.lost());
+      at = batch.step().next();
       if (progress.isDue()) {
-        progress.say("%,d messages compared".formatted(seen));
+        progress.report("%,d messages compared".formatted(compared));
       }
     }
-    return new Losses(lost, firsts, outdated);
+    return new Losses(lost, firstPositions, outdated);
   }
 
   /**
@@ -120,12 +128,12 @@ public final class HistoryCheck {
    *
    * @param lost positions in one room, in ascending order
    */
-  private void name(List<MessagePlace> lost) {
+  private void reportLost(List<MessagePosition> lost) {
     int first = 0;
     for (int i = 0; i < lost.size(); i++) {
-      MessagePlace last = lost.get(i);
+      MessagePosition last = lost.get(i);
       if (i + 1 == lost.size() || lost.get(i + 1).seq() != last.seq() + 1) {
-        progress.say(
+        progress.report(
             first == i
                 ? "message %d of room %s is in neither place".formatted(last.seq(), last.roomId())
                 : "messages %d to %d of room %s are in neither place"

@@ -1,19 +1,19 @@
 package io.kodama.app;
 
-import io.kodama.app.backup.BeforeUpgrade;
+import io.kodama.app.backup.PreUpgradeBackup;
 import io.kodama.app.demo.DemoSettings;
 import io.kodama.core.api.CoreStores;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.db.embedded.DataFolderInUseException;
+import io.kodama.platform.db.embedded.DataDirectoryInUseException;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.platform.db.embedded.RunningPostgres;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
-import io.kodama.platform.runtime.DataDisk;
+import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +32,8 @@ import java.util.random.RandomGenerator;
  */
 public final class Installation implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Enough for one command. */
   private static final int POOL_SIZE = 2;
@@ -43,36 +43,36 @@ public final class Installation implements AutoCloseable {
   private final Lifecycle lifecycle;
   private final CoreStores stores;
   private final DbConfig database;
-  private final boolean isServed;
+  private final boolean isServerRunning;
   private final LongSupplier ids =
       new IdGenerator(
           NodeNumber.fixed(RandomGenerator.getDefault().nextInt(1, NodeNumber.MAX + 1)),
           InstantSource.system());
 
   private Installation(
-      Lifecycle lifecycle, CoreStores stores, DbConfig database, boolean isServed) {
+      Lifecycle lifecycle, CoreStores stores, DbConfig database, boolean isServerRunning) {
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.database = database;
-    this.isServed = isServed;
+    this.isServerRunning = isServerRunning;
   }
 
   /**
    * Opens an existing installation. Only a server creates a data folder.
    *
-   * @throws StartFailure if it cannot be opened or no server has ever run here, in which case
+   * @throws StartupException if it cannot be opened or no server has ever run here, in which case
    *     nothing is created
    */
-  public static Installation open(Config config) throws StartFailure {
+  public static Installation open(Config config) throws StartupException {
     if (config.composition() == Composition.EMBEDDED) {
-      require(config.dataDir().toAbsolutePath().normalize());
+      requireInstallation(config.dataDir().toAbsolutePath().normalize());
     }
     Lifecycle lifecycle = new Lifecycle();
-    AtomicBoolean isServed = new AtomicBoolean();
+    AtomicBoolean isServerRunning = new AtomicBoolean();
     try {
       DbConfig database =
           switch (config.composition()) {
-            case EMBEDDED -> embedded(config.dataDir(), lifecycle, isServed);
+            case EMBEDDED -> embeddedDatabase(config.dataDir(), lifecycle, isServerRunning);
             case CLUSTER -> config.db().orElseThrow();
           };
       CoreStores stores =
@@ -81,32 +81,32 @@ public final class Installation implements AutoCloseable {
                   database,
                   Duration.ZERO,
                   DatabaseStartup.NO_IDS,
-                  schema -> BeforeUpgrade.copy(config, schema))
+                  schema -> PreUpgradeBackup.write(config, schema))
               : DatabaseStartup.open(database, Duration.ZERO, DatabaseStartup.NO_IDS);
       lifecycle.onStop("the database pool", stores::close);
-      RemotePlace.open(config, stores, Duration.ZERO, new Metrics());
-      return new Installation(lifecycle, stores, database, isServed.get());
-    } catch (StartFailure e) {
+      RemoteStoreConnector.open(config, stores, Duration.ZERO, new Metrics());
+      return new Installation(lifecycle, stores, database, isServerRunning.get());
+    } catch (StartupException e) {
       lifecycle.close();
       throw e;
     } catch (RuntimeException e) {
       lifecycle.close();
-      DataDisk.explain(config.dataDir(), e);
+      DiskSpace.explain(config.dataDir(), e);
       throw e;
     }
   }
 
-  private static void require(Path dataFolder) throws StartFailure {
+  private static void requireInstallation(Path dataFolder) throws StartupException {
     if (isInstallation(dataFolder)) {
       return;
     }
     if (Files.isDirectory(dataFolder) && !Files.isExecutable(dataFolder)) {
-      throw new StartFailure(
+      throw new StartupException(
           "the user %s has no permission to open %s: run the command with sudo"
               .formatted(System.getProperty("user.name"), dataFolder));
     }
     Path demo = dataFolder.resolve(DemoSettings.FOLDER);
-    throw new StartFailure(
+    throw new StartupException(
         "there is no Kodama data in %s; name the server's folder with --data or KODAMA_DATA_DIR%s"
             .formatted(dataFolder, isInstallation(demo) ? " (the demo's is " + demo + ")" : ""));
   }
@@ -116,8 +116,8 @@ public final class Installation implements AutoCloseable {
   }
 
   /** Returns whether an embedded server is running on it. */
-  public boolean isServed() {
-    return isServed;
+  public boolean isServerRunning() {
+    return isServerRunning;
   }
 
   DbConfig database() {
@@ -142,16 +142,16 @@ public final class Installation implements AutoCloseable {
     lifecycle.close();
   }
 
-  private static DbConfig embedded(Path dataFolder, Lifecycle lifecycle, AtomicBoolean isServed)
-      throws StartFailure {
+  private static DbConfig embeddedDatabase(
+      Path dataFolder, Lifecycle lifecycle, AtomicBoolean isServerRunning) throws StartupException {
     try {
       EmbeddedPostgres postgres = EmbeddedPostgres.start(dataFolder);
       lifecycle.onStop("PostgreSQL", postgres::close);
       return new DbConfig(
           postgres.jdbcUrl(), postgres.user(), postgres.password(), POOL_SIZE, DB_TIMEOUT);
-    } catch (DataFolderInUseException e) {
-      isServed.set(true);
-      RunningPostgres running = running(dataFolder);
+    } catch (DataDirectoryInUseException e) {
+      isServerRunning.set(true);
+      RunningPostgres running = awaitRunning(dataFolder);
       return new DbConfig(
           running.jdbcUrl(), running.user(), running.password(), POOL_SIZE, DB_TIMEOUT);
     } catch (IOException e) {
@@ -160,8 +160,8 @@ public final class Installation implements AutoCloseable {
   }
 
   /** Waits for the database of a server that may still be starting. */
-  private static RunningPostgres running(Path dataFolder) throws StartFailure {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  private static RunningPostgres awaitRunning(Path dataFolder) throws StartupException {
+    long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
     while (System.nanoTime() - deadline < 0) {
       try {
         Optional<RunningPostgres> running = RunningPostgres.find(dataFolder);
@@ -171,9 +171,9 @@ public final class Installation implements AutoCloseable {
       } catch (IOException e) {
         throw EmbeddedComposition.cannotStart(dataFolder, e);
       }
-      StartFailure.pause(POLL);
+      StartupException.pause(POLL_INTERVAL);
     }
-    throw new StartFailure(
+    throw new StartupException(
         "the server of %s starts or stops at the moment; try again".formatted(dataFolder));
   }
 }

@@ -1,13 +1,14 @@
 package io.kodama.app;
 
-import io.kodama.core.api.ServerFacts;
-import io.kodama.platform.operations.Samples;
+import io.kodama.core.api.ServerStatus;
+import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.runtime.Version;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 
 /** Provides the status of this process to the API. */
-record ProcessFacts(String processId, Metrics metrics, Samples samples) implements ServerFacts {
+record ProcessFacts(String processId, Metrics metrics, SystemSampler samples)
+    implements ServerStatus {
 
   @Override
   public String service() {
@@ -26,11 +27,11 @@ record ProcessFacts(String processId, Metrics metrics, Samples samples) implemen
             .filter(process -> !process.identity().processId().equals(processId))
             .mapToLong(process -> process.levels().connections())
             .sum();
-    return metrics.levels().connections() + elsewhere;
+    return metrics.gaugeSnapshot().connections() + elsewhere;
   }
 
   @Override
-  public void historyRead(Duration took) {
-    metrics.historyPage(took);
+  public void recordHistoryRead(Duration took) {
+    metrics.recordHistoryPage(took);
   }
 }

@@ -2,12 +2,12 @@ package io.kodama.app;
 
 import io.kodama.app.backup.NightlyBackups;
 import io.kodama.app.demo.DemoAccounts;
-import io.kodama.app.demo.DemoChat;
+import io.kodama.app.demo.DemoSeeder;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.auth.ApiKeyWatch;
-import io.kodama.core.auth.Revocations;
-import io.kodama.core.auth.TeamRules;
+import io.kodama.core.auth.ApiKeyMonitor;
+import io.kodama.core.auth.RevocationCache;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
@@ -20,21 +20,21 @@ import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.http.HttpFront;
+import io.kodama.platform.http.HttpFrontend;
 import io.kodama.platform.http.Readiness;
-import io.kodama.platform.http.Site;
+import io.kodama.platform.http.SiteRouter;
 import io.kodama.platform.http.WebUi;
 import io.kodama.platform.operations.ProcessSample;
-import io.kodama.platform.operations.Samples;
+import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.Version;
+import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Traces;
-import io.kodama.platform.tls.AcmeCertificate;
-import io.kodama.platform.tls.CertificateRenewal;
+import io.kodama.platform.tls.AcmeCertificateManager;
+import io.kodama.platform.tls.CertificateReloader;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
@@ -70,72 +70,73 @@ public final class Server implements AutoCloseable {
   private static final InstantSource CLOCK = InstantSource.system();
 
   /** All dependencies have just responded, so this only needs to cover one round of checks. */
-  private static final Duration FIRST_CHECKS = Duration.ofSeconds(10);
+  private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(10);
 
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
   private final Readiness readiness = new Readiness();
   private final Metrics metrics;
-  private final HttpFront http;
-  private final @Nullable CertificateRenewal certificate;
-  private @Nullable DemoChat demo;
+  private final HttpFrontend http;
+  private final @Nullable CertificateReloader certificate;
+  private @Nullable DemoSeeder demo;
 
   /** Whether the server runs normally or as a demo. */
-  private enum Purpose {
+  private enum Mode {
     USE,
     DEMO
   }
 
-  private Server(Config config, Purpose purpose, Metrics metrics) throws StartFailure {
+  private Server(Config config, Mode mode, Metrics metrics) throws StartupException {
     this.config = config;
     this.metrics = metrics;
     lifecycle.onStop("metrics", metrics::close);
     try {
-      HttpFront.requireFree(config.http());
-      acme();
-      NamedFiles.require(config, CLOCK);
-      certificate = renewedCertificate();
-      Preparations preparations = new Preparations(config, CLOCK, lifecycle);
-      Ports ports = openPorts();
+      HttpFrontend.requirePortAvailable(config.http());
+      startAcme();
+      ConfigFileValidator.requireValid(config, CLOCK);
+      certificate = startCertificateRenewal();
+      StartupTasks startupTasks = new StartupTasks(config, CLOCK, lifecycle);
+      ServerPorts ports = openPorts();
       lifecycle.onStop("the adapters", ports::close);
-      if (has(ServerRole.API) || has(ServerRole.GATEWAY)) {
-        prepareDemo(purpose, ports.stores(), preparations.revocations());
+      if (hasRole(ServerRole.API) || hasRole(ServerRole.GATEWAY)) {
+        prepareDemo(mode, ports.stores(), startupTasks.revocations());
       }
-      Samples samples = sample(ports);
-      AccessTokens tokens = preparations.tokens();
-      preparations.revocations().start(ports.stores().tokens(), ports.stores().users());
-      lifecycle.onStop("revocations", preparations.revocations()::close);
-      Roles roles = new Roles(config, ports, tokens, metrics);
+      SystemSampler samples = startSampling(ports);
+      AccessTokens tokens = startupTasks.tokens();
+      startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users());
+      lifecycle.onStop("revocations", startupTasks.revocations()::close);
+      RoleStarter roles = new RoleStarter(config, ports, tokens, metrics);
       CoreServices core =
           new CoreServices(
               config,
               ports.stores(),
               ports,
               tokens,
-              preparations.revocations(),
-              new TeamRules(ports.stores().settings(), config.team(), CLOCK),
+              startupTasks.revocations(),
+              new TeamSettingsService(ports.stores().settings(), config.team(), CLOCK),
               ports.ids(),
               CLOCK,
               metrics,
               readiness,
               lifecycle);
       Features features = new Features(core);
-      Gateway gateway = has(ServerRole.GATEWAY) ? roles.openGateway(lifecycle) : null;
-      if (has(ServerRole.WORKER)) {
+      Gateway gateway = hasRole(ServerRole.GATEWAY) ? roles.openGateway(lifecycle) : null;
+      if (hasRole(ServerRole.WORKER)) {
         roles.startWorker(lifecycle);
       }
       for (Feature feature : features.all()) {
         feature.start();
       }
-      lifecycle.onStop("the ingest log", ports::refuseDrafts);
-      Site site = has(ServerRole.API) ? site(core, features, preparations, samples) : null;
-      http = listen(preparations, gateway == null ? null : gateway::handle, site);
+      lifecycle.onStop("the ingest log", ports::rejectDrafts);
+      SiteRouter site =
+          hasRole(ServerRole.API) ? createSite(core, features, startupTasks, samples) : null;
+      http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
       }
       lifecycle.onStop("readiness", readiness::drain);
       awaitReady();
-    } catch (StartFailure | RuntimeException | Error e) {
+    } catch (StartupException | RuntimeException | Error e) {
       lifecycle.close();
       throw e;
     }
@@ -144,31 +145,32 @@ public final class Server implements AutoCloseable {
   /**
    * Starts the configured roles and returns when the server is usable.
    *
-   * @throws StartFailure if startup fails, in which case nothing is left running
+   * @throws StartupException if startup fails, in which case nothing is left running
    */
-  public static Server start(Config config) throws StartFailure {
-    return start(config, Purpose.USE);
+  public static Server start(Config config) throws StartupException {
+    return start(config, Mode.USE);
   }
 
-  private static Server start(Config config, Purpose purpose) throws StartFailure {
+  private static Server start(Config config, Mode mode) throws StartupException {
     Metrics metrics = new Metrics(traces(config));
     return BackgroundJob.countedBy(
-        metrics::jobFailures, () -> new Server(config, purpose, metrics));
+        metrics::registerJobFailures, () -> new Server(config, mode, metrics));
   }
 
   /**
    * Starts a demo server, the only kind on which the demo accounts are enabled.
    *
-   * @throws StartFailure if startup fails, in which case nothing is left running
+   * @throws StartupException if startup fails, in which case nothing is left running
    */
-  public static Server startForDemo(Config config) throws StartFailure {
-    return start(config, Purpose.DEMO);
+  public static Server startForDemo(Config config) throws StartupException {
+    return start(config, Mode.DEMO);
   }
 
-  private static Traces traces(Config config) {
+  private static MessageTracer traces(Config config) {
     return config.tracing().endpoint().isEmpty()
-        ? Traces.off()
-        : Traces.oneIn(config.tracing().oneIn(), config.tracing().endpoint(), config.serverName());
+        ? MessageTracer.disabled()
+        : MessageTracer.sampling(
+            config.tracing().oneIn(), config.tracing().endpoint(), config.serverName());
   }
 
   /** Returns the bound port, even if an ephemeral one was requested. */
@@ -185,7 +187,7 @@ public final class Server implements AutoCloseable {
   }
 
   /** Returns the demo chat, or empty if this process has no API role. */
-  public Optional<DemoChat> demo() {
+  public Optional<DemoSeeder> demo() {
     return Optional.ofNullable(demo);
   }
 
@@ -204,11 +206,11 @@ public final class Server implements AutoCloseable {
     lifecycle.close();
   }
 
-  private boolean has(ServerRole role) {
+  private boolean hasRole(ServerRole role) {
     return config.roles().contains(role);
   }
 
-  private Ports openPorts() throws StartFailure {
+  private ServerPorts openPorts() throws StartupException {
     return switch (config.composition()) {
       case EMBEDDED -> EmbeddedComposition.open(config, metrics, readiness);
       case CLUSTER -> ClusterComposition.open(config, metrics, readiness);
@@ -216,12 +218,12 @@ public final class Server implements AutoCloseable {
   }
 
   /** Runs before the port opens, so that disabled demo accounts cannot sign in. */
-  private static void prepareDemo(Purpose purpose, CoreStores stores, Revocations revocations) {
+  private static void prepareDemo(Mode mode, CoreStores stores, RevocationCache revocations) {
     DemoAccounts demo = new DemoAccounts(stores.users(), CLOCK);
-    switch (purpose) {
-      case DEMO -> demo.switchOn();
+    switch (mode) {
+      case DEMO -> demo.enable();
       case USE -> {
-        List<String> names = demo.switchOff().stream().map(User::username).toList();
+        List<String> names = demo.disable().stream().map(User::username).toList();
         if (!names.isEmpty()) {
           LOG.warn(
               "the accounts of the demo, whose password everybody knows, are switched off: {}; what"
@@ -229,13 +231,13 @@ public final class Server implements AutoCloseable {
                   + " registers becomes it",
               String.join(", ", names));
         }
-        revocations.shutOut(demo.off());
+        revocations.setBlockedUsers(demo.disabledUserIds());
       }
     }
   }
 
   /** Starts sampling this process for monitoring. */
-  private Samples sample(Ports ports) throws StartFailure {
+  private SystemSampler startSampling(ServerPorts ports) throws StartupException {
     ProcessSample.Identity identity =
         new ProcessSample.Identity(
             config.serverName(),
@@ -249,13 +251,13 @@ public final class Server implements AutoCloseable {
           lifecycle.onStop("the nightly backups", backups::close);
           backups.start();
         });
-    Samples samples =
-        new Samples(
+    SystemSampler samples =
+        new SystemSampler(
             identity,
             readiness::failing,
-            new UpkeepWatch(config, certificate, nightly, metrics, lifecycle),
+            new MaintenanceMonitor(config, certificate, nightly, metrics, lifecycle),
             metrics,
-            ports.board(),
+            ports.sampleBoard(),
             CLOCK);
     lifecycle.onStop("samples", samples::close);
     samples.start();
@@ -270,13 +272,13 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  private Site site(
-      CoreServices core, Features features, Preparations preparations, Samples samples)
-      throws StartFailure {
+  private SiteRouter createSite(
+      CoreServices core, Features features, StartupTasks startupTasks, SystemSampler samples)
+      throws StartupException {
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     lifecycle.onStop("requests", threads::shutdownNow);
-    ApiKeyWatch keys = new ApiKeyWatch(core.stores().tokens());
+    ApiKeyMonitor keys = new ApiKeyMonitor(core.stores().tokens());
     lifecycle.onStop("the watch over API keys", keys::close);
     keys.start();
     Api api =
@@ -288,8 +290,8 @@ public final class Server implements AutoCloseable {
             threads);
     CoreStores stores = core.stores();
     demo =
-        new DemoChat(
-            new DemoChat.Ports(
+        new DemoSeeder(
+            new DemoSeeder.Ports(
                 stores.users(),
                 stores.rooms(),
                 stores.messages(),
@@ -298,66 +300,66 @@ public final class Server implements AutoCloseable {
             features.get(SignInFeature.class).accounts(),
             core.ids(),
             CLOCK);
-    WebUi ui = preparations.ui();
-    TeamName name = TeamName.tellTo(ui::rename, core.rules());
+    WebUi ui = startupTasks.ui();
+    TeamNamePoller name = TeamNamePoller.start(ui::setServerName, core.teamSettings());
     lifecycle.onStop("the watch over the server's name", name::close);
-    return new Site(api.router(preparations.vertx()), ui);
+    return new SiteRouter(api.router(startupTasks.vertx()), ui);
   }
 
   /** Starts ACME. Must run before the certificate is first read. */
-  private void acme() throws StartFailure {
+  private void startAcme() throws StartupException {
     HttpConfig http = config.http();
     if (http.acme().isPresent() && http.tls().isPresent()) {
-      AcmeCertificate certificates =
-          new AcmeCertificate(http.acme().get(), http.tls().get(), http.port(), CLOCK);
+      AcmeCertificateManager certificates =
+          new AcmeCertificateManager(http.acme().get(), http.tls().get(), http.port(), CLOCK);
       lifecycle.onStop("the certificate's authority", certificates::close);
       certificates.start();
     }
   }
 
-  private @Nullable CertificateRenewal renewedCertificate() {
+  private @Nullable CertificateReloader startCertificateRenewal() {
     if (config.http().tls().isEmpty()) {
       return null;
     }
-    CertificateRenewal renewal = new CertificateRenewal(config.http().tls().get(), CLOCK);
+    CertificateReloader renewal = new CertificateReloader(config.http().tls().get(), CLOCK);
     lifecycle.onStop("the renewal of the certificate", renewal::close);
     renewal.start();
     return renewal;
   }
 
-  private HttpFront listen(
-      Preparations preparations,
+  private HttpFrontend listen(
+      StartupTasks startupTasks,
       @Nullable Handler<HttpServerRequest> gateway,
       @Nullable Handler<HttpServerRequest> site)
-      throws StartFailure {
-    HttpFront front =
-        new HttpFront(
-            preparations.vertx(),
+      throws StartupException {
+    HttpFrontend front =
+        new HttpFrontend(
+            startupTasks.vertx(),
             config.http(),
-            certificate == null ? null : certificate.keys(),
+            certificate == null ? null : certificate.keyManager(),
             readiness,
             metrics,
-            new HttpFront.Handlers(gateway, site),
+            new HttpFrontend.Handlers(gateway, site),
             new MemoryRateLimiter(System::nanoTime),
-            farewell());
+            shutdownGracePeriod());
     lifecycle.onStop("the port", front::stop);
     front.start();
     return front;
   }
 
-  private Duration farewell() {
-    boolean alone = config.composition() == Composition.EMBEDDED || !has(ServerRole.API);
-    return alone ? Duration.ZERO : HttpFront.FAREWELL;
+  private Duration shutdownGracePeriod() {
+    boolean noHandover = config.composition() == Composition.EMBEDDED || !hasRole(ServerRole.API);
+    return noHandover ? Duration.ZERO : HttpFrontend.DRAIN_DELAY;
   }
 
   private void awaitReady() {
-    long deadline = System.nanoTime() + FIRST_CHECKS.toNanos();
-    while (!silent().isEmpty() && System.nanoTime() - deadline < 0) {
+    long deadline = System.nanoTime() + READINESS_TIMEOUT.toNanos();
+    while (!pendingChecks().isEmpty() && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }
-    List<String> silent = silent();
-    if (!silent.isEmpty()) {
-      LOG.warn("started, but these do not answer yet: {}", silent);
+    List<String> pending = pendingChecks();
+    if (!pending.isEmpty()) {
+      LOG.warn("started, but these do not answer yet: {}", pending);
     }
   }
 
@@ -365,7 +367,9 @@ public final class Server implements AutoCloseable {
    * Returns the failing checks that may recover soon. A full disk has already been logged, and
    * waiting does not free space.
    */
-  private List<String> silent() {
-    return readiness.failing().stream().filter(name -> !name.equals(DiskWatch.CHECK)).toList();
+  private List<String> pendingChecks() {
+    return readiness.failing().stream()
+        .filter(name -> !name.equals(DiskMonitor.CHECK_NAME))
+        .toList();
   }
 }

@@ -19,12 +19,12 @@ public record Attachment(
     String name,
     String contentType,
     long size,
-    @Nullable Shape shape,
+    @Nullable Dimensions shape,
     @Nullable Long durationMs,
     List<Integer> previews) {
 
   /** The maximum number of files per message. */
-  public static final int MAX_IN_MESSAGE = 10;
+  public static final int MAX_PER_MESSAGE = 10;
 
   /**
    * The display size in pixels, after applying the camera's rotation.
@@ -32,13 +32,13 @@ public record Attachment(
    * @param width greater than zero
    * @param height greater than zero
    */
-  public record Shape(int width, int height) {}
+  public record Dimensions(int width, int height) {}
 
   /**
    * Returns the fallback text of a message that has only files, for clients without file support:
    * one name per line.
    */
-  public static String content(List<Attachment> files) {
+  public static String fallbackContent(List<Attachment> files) {
     return files.isEmpty()
         ? Message.DELETED_CONTENT
         : String.join("\n", files.stream().map(Attachment::name).toList());

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 public record Button(String id, String label, @Nullable Style style) {
 
   /** The maximum number of buttons per message. */
-  public static final int MOST = 5;
+  public static final int MAX_PER_MESSAGE = 5;
 
   /** The maximum length of an id or label, in Unicode code points. */
-  public static final int LONGEST = 64;
+  public static final int MAX_LENGTH = 64;
 
   /** The visual emphasis of a button. */
   public enum Style {
@@ -44,19 +44,19 @@ public record Button(String id, String label, @Nullable Style style) {
   }
 
   /** Returns true if a message may have these buttons. */
-  public static boolean areGood(List<Button> buttons) {
-    return buttons.size() <= MOST
-        && buttons.stream().allMatch(Button::isGood)
+  public static boolean areValid(List<Button> buttons) {
+    return buttons.size() <= MAX_PER_MESSAGE
+        && buttons.stream().allMatch(Button::isValid)
         && buttons.stream().map(Button::id).distinct().count() == buttons.size();
   }
 
-  private boolean isGood() {
-    return isText(id) && isText(label) && !VisibleText.isBlank(label);
+  private boolean isValid() {
+    return isValidText(id) && isValidText(label) && !VisibleText.isBlank(label);
   }
 
-  private static boolean isText(String text) {
+  private static boolean isValidText(String text) {
     return !text.isEmpty()
-        && text.codePointCount(0, text.length()) <= LONGEST
+        && text.codePointCount(0, text.length()) <= MAX_LENGTH
         && text.codePoints()
             .noneMatch(
                 point ->

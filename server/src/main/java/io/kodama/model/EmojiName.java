@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
  */
 public record EmojiName(String text) {
 
-  private static final Pattern FORM = Pattern.compile("(?=.*\\p{L})[\\p{L}\\p{M}\\p{N}_+-]+");
+  private static final Pattern PATTERN = Pattern.compile("(?=.*\\p{L})[\\p{L}\\p{M}\\p{N}_+-]+");
 
-  private static final int SHORTEST = 2;
-  private static final int LONGEST = ReactionText.MAX_CODE_POINTS - 2;
+  private static final int MIN_LENGTH = 2;
+  private static final int MAX_LENGTH = ReactionText.MAX_CODE_POINTS - 2;
 
   /** Parses a name with or without colons. Returns empty if it is invalid. */
   public static Optional<EmojiName> of(String text) {
-    if (text.length() > 4 * LONGEST) {
+    if (text.length() > 4 * MAX_LENGTH) {
       return Optional.empty();
     }
     String name =
@@ -27,7 +27,7 @@ public record EmojiName(String text) {
             .toLowerCase(Locale.ROOT)
             .replaceFirst("^:(.*):$", "$1");
     int length = name.codePointCount(0, name.length());
-    return length >= SHORTEST && length <= LONGEST && FORM.matcher(name).matches()
+    return length >= MIN_LENGTH && length <= MAX_LENGTH && PATTERN.matcher(name).matches()
         ? Optional.of(new EmojiName(name))
         : Optional.empty();
   }

@@ -12,12 +12,12 @@ public final class EventName {
   /** The reserved event with which the server reports the subscriber count. */
   public static final String WATCHERS = "watchers";
 
-  private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,63}");
+  private static final Pattern PATTERN = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,63}");
 
   private EventName() {}
 
   /** Returns true if a client or backend may publish events with this name. */
   public static boolean isValid(String name) {
-    return FORM.matcher(name).matches() && !name.equals(WATCHERS);
+    return PATTERN.matcher(name).matches() && !name.equals(WATCHERS);
   }
 }

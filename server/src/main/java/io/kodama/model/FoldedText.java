@@ -29,37 +29,37 @@ public final class FoldedText {
   }
 
   /**
-   * Folds like {@link Folding}. In addition, a dash after kana becomes a long vowel mark, quotation
-   * marks and dashes are unified, and a run of white space becomes one space.
+   * Folds like {@link SearchFolding}. In addition, a dash after kana becomes a long vowel mark,
+   * quotation marks and dashes are unified, and a run of white space becomes one space.
    */
   public static FoldedText of(String original) {
-    return fold(original, FoldedText::simply, Folding::of);
+    return fold(original, FoldedText::foldFast, SearchFolding::of);
   }
 
   /** Folds only width, case and Unicode composition. Accents and kana stay distinct. */
-  public static FoldedText literally(String original) {
-    return fold(original, FoldedText::exactly, FoldedText::literal);
+  public static FoldedText ofExact(String original) {
+    return fold(original, FoldedText::foldExactFast, FoldedText::foldExactSlow);
   }
 
-  private static String literal(String letter) {
+  private static String foldExactSlow(String letter) {
     return Normalization.of(letter, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT).strip();
   }
 
   /**
    * The fast path for a character without combining marks. Returns 0 if the slow path is needed.
    */
-  private interface Quickly {
+  private interface FastFolder {
     char fold(char c);
   }
 
-  private static char simply(char c) {
+  private static char foldFast(char c) {
     if (c >= 0x30A1 && c <= 0x30F6) {
       return (char) (c - KATAKANA_TO_HIRAGANA);
     }
-    return c >= 0x4E00 && c <= 0x9FFF ? Folding.newForm(c) : exactly(c);
+    return c >= 0x4E00 && c <= 0x9FFF ? SearchFolding.commonKanjiForm(c) : foldExactFast(c);
   }
 
-  private static char exactly(char c) {
+  private static char foldExactFast(char c) {
     if (c >= 'A' && c <= 'Z') {
       return (char) (c + 'a' - 'A');
     }
@@ -74,40 +74,41 @@ public final class FoldedText {
     return plain ? c : 0;
   }
 
-  private static FoldedText fold(String original, Quickly quickly, UnaryOperator<String> slowly) {
+  private static FoldedText fold(
+      String original, FastFolder fastPath, UnaryOperator<String> slowPath) {
     FoldedText folded = new FoldedText(original.length());
-    int place = 0;
+    int position = 0;
     int i = 0;
     while (i < original.length()) {
       int c = original.codePointAt(i);
       int end = i + Character.charCount(c);
-      int endPlace = place + 1;
-      while (end < original.length() && belongs(original.codePointAt(end))) {
+      int endPosition = position + 1;
+      while (end < original.length() && isCombining(original.codePointAt(end))) {
         end += Character.charCount(original.codePointAt(end));
-        endPlace++;
+        endPosition++;
       }
-      char quick = endPlace == place + 1 && c < 0x10000 ? quickly.fold((char) c) : 0;
+      char quick = endPosition == position + 1 && c < 0x10000 ? fastPath.fold((char) c) : 0;
       if (quick != 0) {
-        folded.append(quick, place, endPlace);
+        folded.append(quick, position, endPosition);
       } else if (VisibleText.isSpace(c) || Character.isISOControl(c)) {
-        folded.appendBlank(place, endPlace);
+        folded.appendSpace(position, endPosition);
       } else {
-        folded.append(sign(c, original, i, slowly, end), place, endPlace);
+        folded.append(foldSlow(c, original, i, slowPath, end), position, endPosition);
       }
       i = end;
-      place = endPlace;
+      position = endPosition;
     }
     return folded;
   }
 
-  private static String sign(
-      int c, String original, int at, UnaryOperator<String> slowly, int end) {
+  private static String foldSlow(
+      int c, String original, int at, UnaryOperator<String> slowPath, int end) {
     return switch (c) {
       case '‘', '’', '‛', 'ʼ', '＇' -> "'";
       case '“', '”', '„', '‟', '＂' -> "\"";
       case '‐', '‑', '‒', '–', '—', '―', '−', '－', '─' ->
           at > 0 && isKana(original.codePointBefore(at)) ? String.valueOf(LONG_VOWEL) : "-";
-      default -> slowly.apply(original.substring(at, end));
+      default -> slowPath.apply(original.substring(at, end));
     };
   }
 
@@ -120,7 +121,7 @@ public final class FoldedText {
    * Returns true if the code point modifies the preceding letter: accents, sound marks and
    * variation selectors.
    */
-  private static boolean belongs(int c) {
+  private static boolean isCombining(int c) {
     if (c < 0x300) {
       return false;
     }
@@ -151,7 +152,7 @@ public final class FoldedText {
     to[at] = end;
   }
 
-  private void appendBlank(int start, int end) {
+  private void appendSpace(int start, int end) {
     int last = text.length() - 1;
     if (last >= 0 && text.charAt(last) == ' ') {
       to[last] = end;
@@ -171,7 +172,7 @@ public final class FoldedText {
    * @param start the start index in {@link #text}
    * @param end the exclusive end index
    */
-  public Span origin(int start, int end) {
+  public Span originalRange(int start, int end) {
     return new Span(from[start], to[end - 1]);
   }
 

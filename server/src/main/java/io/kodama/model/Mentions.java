@@ -18,7 +18,7 @@ public final class Mentions {
   public static final String ALL = "all";
 
   /** The maximum username length, in code points. */
-  private static final int MAX_NAME = 64;
+  private static final int MAX_NAME_LENGTH = 64;
 
   private Mentions() {}
 
@@ -28,7 +28,7 @@ public final class Mentions {
    * @param from the position of the {@code @}, in code points
    * @param names the possible names, longest first
    */
-  public record Place(int from, List<Name> names) {}
+  public record Candidate(int from, List<Name> names) {}
 
   /**
    * @param text the normalized name
@@ -42,11 +42,11 @@ public final class Mentions {
    * digits and {@code _}. Characters of other scripts, which may not use spaces, can directly
    * precede and follow a mention. {@linkplain TextSpans Code and addresses} contain no mentions.
    */
-  public static List<Place> in(String text) {
+  public static List<Candidate> findCandidates(String text) {
     if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
       return List.of();
     }
-    List<Place> places = new ArrayList<>();
+    List<Candidate> candidates = new ArrayList<>();
     BitSet literal = TextSpans.offsets(TextSpans.in(text));
     int codePoints = 0;
     for (int at = 0; at < text.length(); at++) {
@@ -54,12 +54,12 @@ public final class Mentions {
       if (narrow(c) == '@' && mayStartAt(text, at) && !literal.get(at)) {
         List<Name> names = namesAt(text, at + 1, codePoints + 1);
         if (!names.isEmpty()) {
-          places.add(new Place(codePoints, names));
+          candidates.add(new Candidate(codePoints, names));
         }
       }
       codePoints += Character.isLowSurrogate(c) ? 0 : 1;
     }
-    return places;
+    return candidates;
   }
 
   /**
@@ -67,13 +67,14 @@ public final class Mentions {
    *
    * @param known the users by name; {@link #ALL} maps to an empty value
    */
-  public static List<Mention> of(List<Place> places, Map<String, Optional<UserId>> known) {
+  public static List<Mention> resolve(
+      List<Candidate> candidates, Map<String, Optional<UserId>> known) {
     List<Mention> mentions = new ArrayList<>(0);
-    for (Place place : places) {
-      for (Name name : place.names()) {
+    for (Candidate candidate : candidates) {
+      for (Name name : candidate.names()) {
         Optional<UserId> user = known.get(name.text());
         if (user != null) {
-          mentions.add(new Mention(place.from(), name.to(), user.orElse(null)));
+          mentions.add(new Mention(candidate.from(), name.to(), user.orElse(null)));
           break;
         }
       }
@@ -85,7 +86,7 @@ public final class Mentions {
    * Returns whether a text contains {@code @all} as a mention. A member with a longer name, such as
    * {@code all.hands}, may still take precedence.
    */
-  public static boolean mayNameAll(String text) {
+  public static boolean mayMentionAll(String text) {
     if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
       return false;
     }
@@ -118,14 +119,14 @@ public final class Mentions {
     List<Name> names = new ArrayList<>();
     int end = start;
     int to = startInCodePoints;
-    while (end < text.length() && mayStandInName(text.codePointAt(end))) {
+    while (end < text.length() && isNameChar(text.codePointAt(end))) {
       end += Character.charCount(text.codePointAt(end));
       to++;
       if (mayEndAt(text, end)) {
         String name =
             Normalization.of(text.substring(start, end), Normalizer.Form.NFKC)
                 .toLowerCase(Locale.ROOT);
-        if (name.codePointCount(0, name.length()) > MAX_NAME) {
+        if (name.codePointCount(0, name.length()) > MAX_NAME_LENGTH) {
           break;
         }
         names.addFirst(new Name(name, to));
@@ -140,10 +141,10 @@ public final class Mentions {
     }
     int next = text.codePointAt(end);
     return !isPartOfLetter(next)
-        && !(isInRun(narrow(text.charAt(end - 1))) && isInRun(narrow(next)));
+        && !(isWordChar(narrow(text.charAt(end - 1))) && isWordChar(narrow(next)));
   }
 
-  private static boolean mayStandInName(int c) {
+  private static boolean isNameChar(int c) {
     int narrow = narrow(c);
     return Character.isLetterOrDigit(c)
         || isPartOfLetter(c)
@@ -161,7 +162,7 @@ public final class Mentions {
         || c == 'ﾟ';
   }
 
-  private static boolean isInRun(int c) {
+  private static boolean isWordChar(int c) {
     return isLetterOrDigit(c) || c == '_';
   }
 

@@ -86,7 +86,7 @@ public record Message(
    */
   public Message edited(String newContent, List<Mention> newMentions, Instant at) {
     return with(
-        writtenType(), newContent, placement, newMentions, files, buttons, revision.edited(at));
+        typeWithText(), newContent, placement, newMentions, files, buttons, revision.edited(at));
   }
 
   /** Returns a copy edited to remove the text, leaving only the files. */
@@ -96,12 +96,12 @@ public record Message(
 
   /** Returns a copy with only the files, without marking it as edited. */
   public Message withoutText() {
-    String names = Attachment.content(files);
+    String names = Attachment.fallbackContent(files);
     return with(FILE_TYPE, names, placement, List.of(), files, buttons, revision);
   }
 
   /** Returns the type that this message has once it has text. */
-  public String writtenType() {
+  public String typeWithText() {
     return messageType.equals(FILE_TYPE) ? MessageText.DEFAULT_TYPE : messageType;
   }
 
@@ -134,7 +134,8 @@ public record Message(
 
   /** Returns a copy with these files. If there is no text, the file names become the content. */
   public Message with(List<Attachment> newFiles) {
-    String newContent = messageType.equals(FILE_TYPE) ? Attachment.content(newFiles) : content;
+    String newContent =
+        messageType.equals(FILE_TYPE) ? Attachment.fallbackContent(newFiles) : content;
     return with(messageType, newContent, placement, mentions, newFiles, buttons, revision);
   }
 
@@ -149,7 +150,7 @@ public record Message(
   /**
    * @param replies null if its thread has no replies left
    */
-  public Message withReplies(@Nullable Replies replies) {
+  public Message withReplies(@Nullable ThreadSummary replies) {
     return with(revision.withReplies(replies));
   }
 

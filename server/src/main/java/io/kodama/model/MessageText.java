@@ -78,7 +78,7 @@ public final class MessageText {
   }
 
   /** Returns true if a {@code message_type} is well-formed: 1 to 32 of {@code a-z 0-9 _ . -}. */
-  public static boolean isType(String type) {
+  public static boolean isValidType(String type) {
     return type.equals(DEFAULT_TYPE) || TYPE.matcher(type).matches();
   }
 }

@@ -27,13 +27,13 @@ public record Placement(
   /**
    * Returns true if the message is shown in the room, and false if it is shown only in its thread.
    */
-  public boolean isShown() {
+  public boolean isShownInRoom() {
     return threadSeq == null || inRoom;
   }
 
   /** Returns true if the message counts as unread until a member reads it. */
-  public boolean isCounted() {
-    return isShown() && !quiet;
+  public boolean countsAsUnread() {
+    return isShownInRoom() && !quiet;
   }
 
   /**

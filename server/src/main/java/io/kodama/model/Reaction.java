@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record Reaction(String reaction, long count, List<UserId> userIds, @Nullable Boolean mine) {
 
   /** The number of users listed. */
-  public static final int NAMED = 3;
+  public static final int MAX_LISTED_USERS = 3;
 
   public Reaction(String reaction, long count, List<UserId> userIds) {
     this(reaction, count, userIds, null);

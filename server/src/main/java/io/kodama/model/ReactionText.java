@@ -22,7 +22,7 @@ public final class ReactionText {
   private static final int LAST_TAG = 0xE007F;
 
   /** One grapheme cluster. */
-  private static final Pattern ONE_SIGN = Pattern.compile("\\X");
+  private static final Pattern GRAPHEME = Pattern.compile("\\X");
 
   private ReactionText() {}
 
@@ -42,7 +42,7 @@ public final class ReactionText {
 
   /** Returns the normalized emoji, or empty if the text is not a single emoji. */
   public static Optional<String> emoji(String text) {
-    return of(text).filter(reaction -> isEmoji(reaction) && ONE_SIGN.matcher(reaction).matches());
+    return of(text).filter(reaction -> isEmoji(reaction) && GRAPHEME.matcher(reaction).matches());
   }
 
   private static boolean isForbidden(int codePoint) {
@@ -54,11 +54,12 @@ public final class ReactionText {
 
   /** Returns true if the text consists only of emoji. Digits count only as part of a keycap. */
   private static boolean isEmoji(String text) {
-    int[] signs = text.codePoints().toArray();
+    int[] codePoints = text.codePoints().toArray();
     boolean any = false;
-    for (int i = 0; i < signs.length; i++) {
-      boolean base = Character.isEmoji(signs[i]) && (signs[i] > 0x7F || isKeycap(signs, i));
-      if (!base && !isPart(signs[i])) {
+    for (int i = 0; i < codePoints.length; i++) {
+      boolean base =
+          Character.isEmoji(codePoints[i]) && (codePoints[i] > 0x7F || isKeycap(codePoints, i));
+      if (!base && !isEmojiComponent(codePoints[i])) {
         return false;
       }
       any |= base;
@@ -66,21 +67,22 @@ public final class ReactionText {
     return any;
   }
 
-  private static boolean isKeycap(int[] signs, int place) {
-    int next = place + 1;
-    if (next < signs.length && (signs[next] == EMOJI_STYLE || signs[next] == TEXT_STYLE)) {
+  private static boolean isKeycap(int[] codePoints, int index) {
+    int next = index + 1;
+    if (next < codePoints.length
+        && (codePoints[next] == EMOJI_STYLE || codePoints[next] == TEXT_STYLE)) {
       next++;
     }
-    return next < signs.length && signs[next] == KEYCAP;
+    return next < codePoints.length && codePoints[next] == KEYCAP;
   }
 
-  private static boolean isPart(int sign) {
-    return sign == TEXT_STYLE
-        || sign == EMOJI_STYLE
-        || sign == JOINER
-        || sign == KEYCAP
-        || Character.isEmojiModifier(sign)
-        || (sign >= FIRST_TAG && sign <= LAST_TAG);
+  private static boolean isEmojiComponent(int point) {
+    return point == TEXT_STYLE
+        || point == EMOJI_STYLE
+        || point == JOINER
+        || point == KEYCAP
+        || Character.isEmojiModifier(point)
+        || (point >= FIRST_TAG && point <= LAST_TAG);
   }
 
   /**
@@ -88,14 +90,14 @@ public final class ReactionText {
    * tone follows, and removes all other selectors.
    */
   private static String qualified(String text) {
-    int[] signs =
-        text.codePoints().filter(sign -> sign != TEXT_STYLE && sign != EMOJI_STYLE).toArray();
+    int[] codePoints =
+        text.codePoints().filter(point -> point != TEXT_STYLE && point != EMOJI_STYLE).toArray();
     StringBuilder qualified = new StringBuilder(text.length() + 2);
-    for (int i = 0; i < signs.length; i++) {
-      qualified.appendCodePoint(signs[i]);
+    for (int i = 0; i < codePoints.length; i++) {
+      qualified.appendCodePoint(codePoints[i]);
       boolean textByDefault =
-          Character.isEmoji(signs[i]) && !Character.isEmojiPresentation(signs[i]);
-      boolean toned = i + 1 < signs.length && Character.isEmojiModifier(signs[i + 1]);
+          Character.isEmoji(codePoints[i]) && !Character.isEmojiPresentation(codePoints[i]);
+      boolean toned = i + 1 < codePoints.length && Character.isEmojiModifier(codePoints[i + 1]);
       if (textByDefault && !toned) {
         qualified.appendCodePoint(EMOJI_STYLE);
       }

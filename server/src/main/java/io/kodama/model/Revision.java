@@ -18,7 +18,7 @@ public record Revision(
     @Nullable Instant editedAt,
     @Nullable Instant pinnedAt,
     List<Reaction> reactions,
-    @Nullable Replies replies) {
+    @Nullable ThreadSummary replies) {
 
   /** The revision of an unchanged message. */
   public static final Revision NONE = new Revision(0, null, null, List.of(), null);
@@ -39,7 +39,7 @@ public record Revision(
     return new Revision(rev, editedAt, pinnedAt, newReactions, replies);
   }
 
-  Revision withReplies(@Nullable Replies newReplies) {
+  Revision withReplies(@Nullable ThreadSummary newReplies) {
     return new Revision(rev, editedAt, pinnedAt, reactions, newReplies);
   }
 

@@ -36,9 +36,9 @@ public final class VisibleText {
    * until terminated, because an unterminated one would reverse the text after the name wherever it
    * is shown. Bidi marks that affect only their neighbours are kept.
    */
-  public static String name(String text) {
+  public static String normalizeName(String text) {
     StringBuilder name = new StringBuilder(text.length());
-    text.codePoints().filter(c -> !turnsWhatFollows(c)).forEach(name::appendCodePoint);
+    text.codePoints().filter(c -> !isBidiScopeControl(c)).forEach(name::appendCodePoint);
     int from = 0;
     int to = name.length();
     while (from < to && isSpace(name.charAt(from))) {
@@ -75,7 +75,7 @@ public final class VisibleText {
   }
 
   /** Returns true for bidi embeddings, overrides, isolates and their terminators (UAX 9, 2). */
-  private static boolean turnsWhatFollows(int c) {
+  private static boolean isBidiScopeControl(int c) {
     return switch (Character.getDirectionality(c)) {
       case Character.DIRECTIONALITY_LEFT_TO_RIGHT_EMBEDDING,
           Character.DIRECTIONALITY_LEFT_TO_RIGHT_OVERRIDE,

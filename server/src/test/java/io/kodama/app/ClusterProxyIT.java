@@ -1,8 +1,8 @@
 package io.kodama.app;
 
 import io.kodama.LocalhostCertificate;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.NginxServer;
-import io.kodama.local.Part;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.net.URI;
@@ -18,15 +18,21 @@ class ClusterProxyIT extends ProxyContractTest {
 
   @Override
   Proxy start(Path folder, int port, LocalhostCertificate certificate) throws Exception {
-    int tlsPort = Part.freePort();
-    Path place = Files.createDirectory(folder.resolve("place"));
-    certificate.write(place.resolve("tls.crt"), place.resolve("tls.key"));
+    int tlsPort = ClusterComponent.freePort();
+    Path configDir = Files.createDirectory(folder.resolve("place"));
+    certificate.write(configDir.resolve("tls.crt"), configDir.resolve("tls.key"));
     String tls = Files.readString(Path.of("../deploy/nginx/tls.conf"));
     Files.writeString(
-        place.resolve("tls.conf"), tls.replace("listen 443 ssl", "listen " + tlsPort + " ssl"));
+        configDir.resolve("tls.conf"), tls.replace("listen 443 ssl", "listen " + tlsPort + " ssl"));
     List<Integer> servers = List.of(port);
     NginxServer nginx =
-        new NginxServer("nginx", folder, Part.freePort(), Part.freePort(), servers, servers);
+        new NginxServer(
+            "nginx",
+            folder,
+            ClusterComponent.freePort(),
+            ClusterComponent.freePort(),
+            servers,
+            servers);
     nginx.start();
     return new Proxy(
         nginx, URI.create(nginx.url().orElseThrow()), URI.create("https://localhost:" + tlsPort));

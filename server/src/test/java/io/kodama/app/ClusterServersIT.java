@@ -10,11 +10,11 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.PersonChange;
 import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
-import io.kodama.local.Part;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.RabbitNode;
 import io.kodama.local.RedisServer;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterServersIT {
 
   private static final String PASSWORD = "correct horse battery";
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private static Path folder;
@@ -59,9 +59,9 @@ class ClusterServersIT {
     rabbit = RabbitNode.temporary(Files.createDirectory(folder.resolve("rabbit")));
     redis = RedisServer.temporary(Files.createDirectory(folder.resolve("redis")));
     postgres = PostgresServer.temporary(Files.createDirectory(folder.resolve("postgres")));
-    List<Part> services = List.of(rabbit, redis, postgres);
-    services.forEach(Part::launch);
-    services.forEach(Part::awaitReady);
+    List<ClusterComponent> services = List.of(rabbit, redis, postgres);
+    services.forEach(ClusterComponent::launch);
+    services.forEach(ClusterComponent::awaitReady);
     collector = new TraceCollector();
     worker = server("worker");
     api = server("api");
@@ -74,11 +74,11 @@ class ClusterServersIT {
   static void stop() {
     List.of(gateway, api, worker).forEach(Server::close);
     collector.close();
-    List.of(rabbit, redis, postgres).forEach(Part::close);
+    List.of(rabbit, redis, postgres).forEach(ClusterComponent::close);
     HTTP.close();
   }
 
-  private static Server server(String role) throws StartFailure {
+  private static Server server(String role) throws StartupException {
     Map<String, String> settings = new HashMap<>();
     settings.put("composition", "cluster");
     settings.put("roles", role);
@@ -93,7 +93,7 @@ class ClusterServersIT {
   }
 
   @Test
-  void shouldBringMessagesFromOneProcessToAnother() throws Exception {
+  void shouldDeliverMessagesAcrossProcesses() throws Exception {
     KodamaApi open = KodamaApi.at(URI.create(api.url()));
     Session session = open.login("aiko", PASSWORD, "laptop");
     KodamaApi aiko = open.as(session.accessToken());
@@ -102,10 +102,10 @@ class ClusterServersIT {
       connection.hello(session.accessToken(), "laptop");
 
       aiko.send(room, UUID.randomUUID(), "over HTTP");
-      ServerFrame.Live first = connection.await(ServerFrame.Live.class, SOON);
+      ServerFrame.Live first = connection.await(ServerFrame.Live.class, TIMEOUT);
       connection.send(
           new ClientFrame.Send(UUID.randomUUID().toString(), room, "over WebSocket", "text"));
-      connection.await(ServerFrame.Ack.class, SOON);
+      connection.await(ServerFrame.Ack.class, TIMEOUT);
 
       assertThat(first.message().content()).isEqualTo("over HTTP");
       await()
@@ -120,7 +120,7 @@ class ClusterServersIT {
 
   /** The gateway is not notified and must detect the deactivation itself. */
   @Test
-  void shouldShutOutWhoIsDeactivatedAtAnotherProcess() throws Exception {
+  void shouldDisconnectUserDeactivatedOnAnotherProcess() throws Exception {
     KodamaApi open = KodamaApi.at(URI.create(api.url()));
     KodamaApi aiko = open.as(open.login("aiko", PASSWORD).accessToken());
     Session leaver = open.register("daichi", PASSWORD, null, "laptop");
@@ -129,12 +129,12 @@ class ClusterServersIT {
 
       aiko.admin().changePerson(leaver.user().userId(), new PersonChange(null, null, null, true));
 
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
   @Test
-  void shouldFollowAMessageThroughEveryProcess() throws Exception {
+  void shouldTraceMessageAcrossProcesses() throws Exception {
     KodamaApi open = KodamaApi.at(URI.create(api.url()));
     open.register("chiyo", PASSWORD, null);
     Session session = open.login("chiyo", PASSWORD, "laptop");
@@ -143,13 +143,13 @@ class ClusterServersIT {
     try (RawConnection connection = RawConnection.open(URI.create(gateway.url()))) {
       connection.hello(session.accessToken(), "laptop");
       connection.send(new ClientFrame.Send(message.toString(), room, "hello", "text"));
-      connection.await(ServerFrame.Live.class, SOON);
+      connection.await(ServerFrame.Live.class, TIMEOUT);
     }
 
     await()
         .untilAsserted(
             () ->
-                assertThat(collector.of(message))
+                assertThat(collector.spansOf(message))
                     .extracting(step -> step.server() + " " + step.name())
                     .containsExactlyInAnyOrder(
                         "worker-1 message",
@@ -158,18 +158,18 @@ class ClusterServersIT {
                         "gateway-1 ack",
                         "gateway-1 deliver"));
     String root =
-        collector.of(message).stream()
+        collector.spansOf(message).stream()
             .filter(step -> step.parent().isEmpty())
             .findFirst()
             .orElseThrow()
             .id();
-    assertThat(collector.of(message))
+    assertThat(collector.spansOf(message))
         .filteredOn(step -> !step.id().equals(root))
         .allMatch(step -> step.parent().equals(root));
   }
 
   @Test
-  void shouldAnswerOnlyForItsOwnRole() throws Exception {
+  void shouldServeOnlyRoutesOfOwnRole() throws Exception {
     assertThat(get(gateway, "/api/v1/users/me").statusCode()).isEqualTo(404);
     assertThat(get(worker, "/").statusCode()).isEqualTo(404);
     assertThat(get(api, "/").statusCode()).isEqualTo(200);
@@ -179,7 +179,7 @@ class ClusterServersIT {
   }
 
   @Test
-  void shouldNameWhatDoesNotAnswerAndBeReadyAgainAfterwards() throws Exception {
+  void shouldReportFailedDependencyAndRecoverReadiness() throws Exception {
     List<Server> all = List.of(gateway, api, worker);
     for (Server server : all) {
       assertThat(get(server, "/health/ready").body())

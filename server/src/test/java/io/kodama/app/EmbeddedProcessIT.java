@@ -27,12 +27,12 @@ class EmbeddedProcessIT {
   private static final String PASSWORD = "correct horse battery";
 
   /** Generous, to allow for a heavily loaded machine. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private Path folder;
 
   @Test
-  void shouldSayThatItIsReadyAndEndCleanlyWhenTold() {
+  void shouldPrintReadyMessageAndStopCleanly() {
     try (KodamaProcess server = embedded(Map.of())) {
       server.start();
       assertThat(server.tail(100))
@@ -50,8 +50,8 @@ class EmbeddedProcessIT {
   }
 
   @Test
-  void shouldComeBackWithEverythingAckedAfterAKill() throws IOException {
-    TestServers.installation(Files.createDirectory(folder.resolve("data")));
+  void shouldKeepAckedMessagesAfterKill() throws IOException {
+    TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
     try (KodamaProcess server = embedded(Map.of())) {
       server.start();
       KodamaApi aiko = api(server).as(api(server).register("aiko", PASSWORD, null).accessToken());
@@ -85,8 +85,8 @@ class EmbeddedProcessIT {
       }
       server.kill();
 
-      assertThat(timeOf(server::start)).isLessThan(PATIENCE);
-      assertThat(timeOf(server::stop)).isLessThan(PATIENCE);
+      assertThat(timeOf(server::start)).isLessThan(TIMEOUT);
+      assertThat(timeOf(server::stop)).isLessThan(TIMEOUT);
     }
   }
 
@@ -97,7 +97,7 @@ class EmbeddedProcessIT {
   }
 
   @Test
-  void shouldEndWithOneSentenceWhenThePortIsTaken() throws Exception {
+  void shouldExitWithOneLineErrorWhenPortIsInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         KodamaProcess server =
             new KodamaProcess(

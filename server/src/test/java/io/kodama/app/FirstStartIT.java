@@ -27,9 +27,9 @@ class FirstStartIT {
 
   @TempDir private Path folder;
 
-  private record Door(HttpClient client, URI uri) {
+  private record SetupClient(HttpClient client, URI uri) {
 
-    JsonNode look() throws IOException, InterruptedException {
+    JsonNode get() throws IOException, InterruptedException {
       return JSON.readTree(
           client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body());
     }
@@ -45,31 +45,31 @@ class FirstStartIT {
   }
 
   @Test
-  void shouldBelongToOneOfThoseWhoComeAtOnce() throws Exception {
+  void shouldAcceptOnlyOneOfConcurrentSetupRequests() throws Exception {
     try (Server server = TestServers.start(folder);
         HttpClient client = HttpClient.newHttpClient()) {
-      Door door = new Door(client, URI.create(server.url() + "/api/v1/server"));
-      assertThat(door.look())
+      SetupClient setup = new SetupClient(client, URI.create(server.url() + "/api/v1/server"));
+      assertThat(setup.get())
           .isEqualTo(
               JSON.readTree("{\"name\":\"Kodama\",\"registration\":\"open\",\"first\":true}"));
 
-      List<HttpResponse<String>> answers =
-          IntStream.range(0, 4).mapToObj(i -> door.setUp("boss" + i)).toList().stream()
+      List<HttpResponse<String>> responses =
+          IntStream.range(0, 4).mapToObj(i -> setup.setUp("boss" + i)).toList().stream()
               .map(CompletableFuture::join)
               .toList();
 
-      assertThat(answers)
+      assertThat(responses)
           .extracting(HttpResponse::statusCode)
           .containsExactlyInAnyOrder(201, 409, 409, 409);
       String name =
-          answers.stream()
+          responses.stream()
               .filter(answer -> answer.statusCode() == 201)
               .map(answer -> read(answer.body()).at("/user/username").textValue())
               .findFirst()
               .orElseThrow();
-      assertThat(door.look())
+      assertThat(setup.get())
           .isEqualTo(JSON.readTree("{\"name\":\"Team " + name + "\",\"registration\":\"invite\"}"));
-      assertThat(read(door.setUp("late").join().body()).get("code").textValue())
+      assertThat(read(setup.setUp("late").join().body()).get("code").textValue())
           .isEqualTo("already_set_up");
     }
   }

@@ -2,7 +2,7 @@ package io.kodama.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kodama.Mutations;
+import io.kodama.InputMutator;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
@@ -24,10 +24,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class FrameFuzzer {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final int BETWEEN_SIGNS_OF_LIFE = 50;
-  private static final int FRAMES_OF_A_CONNECTION = 1_000;
-  private static final int LONGEST = 256 * 1024;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int FRAMES_PER_PING = 50;
+  private static final int FRAMES_PER_CONNECTION = 1_000;
+  private static final int MAX_FRAME_BYTES = 256 * 1024;
   private static final int NORMAL = 1000;
   private static final int NOT_AUTHENTICATED = 4401;
 
@@ -35,7 +35,7 @@ final class FrameFuzzer {
    * The acceptable close codes. No input may cause an internal error (1011) or a disconnect without
    * a close frame.
    */
-  private static final Set<Integer> THEIR_FAULT =
+  private static final Set<Integer> ALLOWED_CLOSE_CODES =
       Set.of(NORMAL, 1002, 1003, 1007, 1009, NOT_AUTHENTICATED);
 
   private final FuzzTarget target;
@@ -51,11 +51,11 @@ final class FrameFuzzer {
     this.device = "fuzzer-" + random.nextInt(1_000_000);
   }
 
-  Void run(AtomicLong left) throws IOException {
-    while (left.get() > 0) {
+  Void run(AtomicLong remaining) throws IOException {
+    while (remaining.get() > 0) {
       try (RawConnection connection = RawConnection.open(target.server())) {
         try {
-          talk(connection, left);
+          talk(connection, remaining);
         } catch (IOException | AssertionError e) {
           throw new AssertionError("after " + last, e);
         }
@@ -69,32 +69,32 @@ final class FrameFuzzer {
     return null;
   }
 
-  private void talk(RawConnection connection, AtomicLong left) throws IOException {
+  private void talk(RawConnection connection, AtomicLong remaining) throws IOException {
     if (random.nextInt(100) == 0) {
-      if (left.getAndDecrement() > 0) {
-        sendLast(connection, text(), THEIR_FAULT);
+      if (remaining.getAndDecrement() > 0) {
+        sendLast(connection, text(), ALLOWED_CLOSE_CODES);
       }
       return;
     }
     connection.hello(target.caller().token(), device);
-    for (int i = 1; i <= FRAMES_OF_A_CONNECTION && left.getAndDecrement() > 0; i++) {
+    for (int i = 1; i <= FRAMES_PER_CONNECTION && remaining.getAndDecrement() > 0; i++) {
       if (random.nextInt(100) == 0) {
         sendBroken(connection, text());
         return;
       }
       byte[] text = text();
-      Set<Integer> codes = codes(text);
+      Set<Integer> codes = expectedCloseCodes(text);
       while (!codes.isEmpty() && random.nextInt(10) > 0) {
         // Most frames should reach an open connection.
         text = text();
-        codes = codes(text);
+        codes = expectedCloseCodes(text);
       }
       if (!codes.isEmpty()) {
         sendLast(connection, text, codes);
         return;
       }
       send(connection, new RawFrame(true, RawFrame.TEXT, text));
-      if (i % BETWEEN_SIGNS_OF_LIFE == 0) {
+      if (i % FRAMES_PER_PING == 0) {
         awaitPong(connection);
       }
     }
@@ -103,7 +103,7 @@ final class FrameFuzzer {
 
   private static void awaitPong(RawConnection connection) throws IOException {
     connection.send(new ClientFrame.Ping());
-    connection.await(ServerFrame.Pong.class, PATIENCE);
+    connection.await(ServerFrame.Pong.class, TIMEOUT);
   }
 
   private void send(RawConnection connection, RawFrame frame) throws IOException {
@@ -115,25 +115,25 @@ final class FrameFuzzer {
 
   /** Sends a possibly invalid WebSocket frame. The server may wait for the rest of it. */
   private void sendBroken(RawConnection connection, byte[] text) throws IOException {
-    byte[] payload = Mutations.bytes(random, text);
+    byte[] payload = InputMutator.mutateBytes(random, text);
     awaitPong(connection);
     send(connection, new RawFrame(random.nextBoolean(), random.nextInt(16), payload));
-    end(connection, THEIR_FAULT);
+    closeAndCheckCode(connection, ALLOWED_CLOSE_CODES);
   }
 
   private void sendLast(RawConnection connection, byte[] text, Set<Integer> codes)
       throws IOException {
     send(connection, new RawFrame(true, RawFrame.TEXT, text));
-    end(connection, codes);
+    closeAndCheckCode(connection, codes);
   }
 
-  private void end(RawConnection connection, Set<Integer> codes) {
+  private void closeAndCheckCode(RawConnection connection, Set<Integer> codes) {
     try {
       connection.sendFrame(RawFrame.close(NORMAL, ""));
     } catch (IOException e) {
       // The server closed first and has sent its close code.
     }
-    int code = connection.awaitClose(PATIENCE);
+    int code = connection.awaitClose(TIMEOUT);
     target.count("close " + code);
     if (!codes.contains(code)) {
       throw new AssertionError("closed with " + code + " instead of one of " + codes);
@@ -143,8 +143,8 @@ final class FrameFuzzer {
   /**
    * Returns the close codes that this frame may cause on an open connection. Empty for most frames.
    */
-  private Set<Integer> codes(byte[] text) {
-    if (text.length > LONGEST) {
+  private Set<Integer> expectedCloseCodes(byte[] text) {
+    if (text.length > MAX_FRAME_BYTES) {
       return Set.of(1009);
     }
     String read;
@@ -153,22 +153,24 @@ final class FrameFuzzer {
     } catch (CharacterCodingException e) {
       return Set.of(1007);
     }
-    boolean ofSomebodyElse =
+    boolean isForeignHello =
         read.contains("\"hello\"")
             && !(read.contains('"' + target.caller().token() + '"')
                 && read.contains('"' + device + '"'));
     // The frame may also be malformed, which causes an error response instead.
-    return ofSomebodyElse ? Set.of(NORMAL, NOT_AUTHENTICATED) : Set.of();
+    return isForeignHello ? Set.of(NORMAL, NOT_AUTHENTICATED) : Set.of();
   }
 
   private byte[] text() {
     String room = random.nextInt(4) == 0 ? target.closedRoom() : target.openRoom();
     String example =
         target
-            .real(examples.get(random.nextInt(examples.size())), room)
+            .withRealIds(examples.get(random.nextInt(examples.size())), room)
             .replaceFirst("0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f", uuid())
             .replace("phone-1", device);
-    return random.nextInt(5) == 0 ? example.getBytes(UTF_8) : Mutations.json(random, example);
+    return random.nextInt(5) == 0
+        ? example.getBytes(UTF_8)
+        : InputMutator.mutateJson(random, example);
   }
 
   private String uuid() {

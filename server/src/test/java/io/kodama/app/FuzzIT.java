@@ -41,7 +41,7 @@ class FuzzIT {
           "kodama.fuzz.inputs", System.getProperty("long") == null ? 8_000 : 1_000_000);
 
   private static final int FUZZERS = 4;
-  private static final long GROWTH = 32L << 20;
+  private static final long MAX_HEAP_GROWTH_BYTES = 32L << 20;
   private static final Cleaner CLEANER = Cleaner.create();
   private static final String KEY = "kdm_fuzz";
 
@@ -57,8 +57,8 @@ class FuzzIT {
   }
 
   @Test
-  void shouldStandWhateverComes() throws Exception {
-    TestServers.installation(folder);
+  void shouldSurviveMalformedRequestsAndFrames() throws Exception {
+    TestServers.initDataDirectory(folder);
     try (Server server = Server.start(TestServers.config(folder, settings()));
         // Platform threads: the server shares this JVM and needs the virtual thread scheduler.
         ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -89,21 +89,27 @@ class FuzzIT {
       FuzzTarget calls = new FuzzTarget(server, eve, users.get(4), open, quiet);
       FuzzTarget live = new FuzzTarget(server, finn, eve.userId(), open, quiet);
 
-      try (Bystanders bystanders = Bystanders.chat(server, tokens.subList(0, 2), quiet)) {
+      try (BackgroundChat backgroundChat =
+          BackgroundChat.start(server, tokens.subList(0, 2), quiet)) {
         long started = System.nanoTime();
-        fuzz(threads, calls, live, bystanders, INPUTS / 4, 0);
-        long before = usedAfterCollection();
-        fuzz(threads, calls, live, bystanders, INPUTS - INPUTS / 4, 1);
+        fuzz(threads, calls, live, backgroundChat, INPUTS / 4, 0);
+        long before = usedHeapAfterGc();
+        fuzz(threads, calls, live, backgroundChat, INPUTS - INPUTS / 4, 1);
         Duration took = Duration.ofNanos(System.nanoTime() - started);
 
         await()
             .untilAsserted(
-                () -> assertThat(api.stats().connections()).isEqualTo(Bystanders.CONNECTIONS));
-        long growth = usedAfterCollection() - before;
+                () -> assertThat(api.stats().connections()).isEqualTo(BackgroundChat.CONNECTIONS));
+        long growth = usedHeapAfterGc() - before;
         System.out.printf(
             "%d inputs in %d s; heap %+d KiB; %s; requests %s; frames %s%n",
-            INPUTS, took.toSeconds(), growth / 1024, bystanders.tell(), calls.told(), live.told());
-        assertThat(growth).isLessThan(GROWTH);
+            INPUTS,
+            took.toSeconds(),
+            growth / 1024,
+            backgroundChat.summary(),
+            calls.summary(),
+            live.summary());
+        assertThat(growth).isLessThan(MAX_HEAP_GROWTH_BYTES);
       }
     }
   }
@@ -119,26 +125,26 @@ class FuzzIT {
       ExecutorService threads,
       FuzzTarget calls,
       FuzzTarget live,
-      Bystanders bystanders,
+      BackgroundChat backgroundChat,
       int inputs,
       int round)
       throws Exception {
     AtomicLong requests = new AtomicLong(inputs / 4);
     AtomicLong frames = new AtomicLong(inputs - inputs / 4);
-    CompletionService<Void> ended = new ExecutorCompletionService<>(threads);
+    CompletionService<Void> completed = new ExecutorCompletionService<>(threads);
     for (int i = 0; i < FUZZERS; i++) {
       long seed = 2L * (round * FUZZERS + i);
-      ended.submit(() -> new RequestFuzzer(calls, new Random(seed)).run(requests));
-      ended.submit(() -> new FrameFuzzer(live, new Random(seed + 1)).run(frames));
+      completed.submit(() -> new RequestFuzzer(calls, new Random(seed)).run(requests));
+      completed.submit(() -> new FrameFuzzer(live, new Random(seed + 1)).run(frames));
     }
     try {
       for (int left = 2 * FUZZERS; left > 0; ) {
-        Future<Void> one = ended.poll(1, TimeUnit.SECONDS);
+        Future<Void> one = completed.poll(1, TimeUnit.SECONDS);
         if (one != null) {
           one.get();
           left--;
         }
-        bystanders.check();
+        backgroundChat.check();
       }
     } finally {
       // Stops the other fuzzers after the first failure.
@@ -147,8 +153,8 @@ class FuzzIT {
     }
   }
 
-  private static long usedAfterCollection() {
-    long least = Long.MAX_VALUE;
+  private static long usedHeapAfterGc() {
+    long min = Long.MAX_VALUE;
     for (int i = 0; i < 3; i++) {
       // Buffers that a cleaner releases after one collection are freed by the next.
       CountDownLatch cleaned = new CountDownLatch(1);
@@ -156,8 +162,8 @@ class FuzzIT {
       System.gc();
       await().until(() -> cleaned.getCount() == 0);
       Runtime runtime = Runtime.getRuntime();
-      least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
+      min = Math.min(min, runtime.totalMemory() - runtime.freeMemory());
     }
-    return least;
+    return min;
   }
 }

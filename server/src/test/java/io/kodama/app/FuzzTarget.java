@@ -1,7 +1,7 @@
 package io.kodama.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.docs.Description;
+import io.kodama.docs.ApiSpecification;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,21 +30,21 @@ final class FuzzTarget {
 
   private final URI server;
   private final Caller caller;
-  private final String stranger;
+  private final String otherUser;
   private final String openRoom;
   private final String closedRoom;
-  private final Description calls = Description.open("openapi.yaml");
-  private final Description live = Description.open("asyncapi.yaml");
-  private final Map<String, Long> answers = new ConcurrentHashMap<>();
+  private final ApiSpecification calls = ApiSpecification.lenient("openapi.yaml");
+  private final ApiSpecification live = ApiSpecification.lenient("asyncapi.yaml");
+  private final Map<String, Long> responseCounts = new ConcurrentHashMap<>();
 
   /**
    * @param openRoom a room that the caller is a member of
    * @param closedRoom a room that neither user is a member of
    */
-  FuzzTarget(Server server, Caller caller, String stranger, String openRoom, String closedRoom) {
+  FuzzTarget(Server server, Caller caller, String otherUser, String openRoom, String closedRoom) {
     this.server = URI.create("http://127.0.0.1:" + server.port());
     this.caller = caller;
-    this.stranger = stranger;
+    this.otherUser = otherUser;
     this.openRoom = openRoom;
     this.closedRoom = closedRoom;
   }
@@ -58,24 +58,24 @@ final class FuzzTarget {
   }
 
   /** Counts a response by its status or close code. */
-  void count(String answer) {
-    answers.merge(answer, 1L, Long::sum);
+  void count(String response) {
+    responseCounts.merge(response, 1L, Long::sum);
   }
 
-  String told() {
-    return new TreeMap<>(answers).toString();
+  String summary() {
+    return new TreeMap<>(responseCounts).toString();
   }
 
   /** Replaces the example's placeholders with existing IDs and a valid token. */
-  String real(String example, String room) {
+  String withRealIds(String example, String room) {
     return example
         .replace("{room_id}", room)
-        .replace("{user_id}", stranger)
+        .replace("{user_id}", otherUser)
         .replaceAll("[{][a-z_]+[}]", caller.userId())
         .replaceAll("eyJ[A-Za-z0-9_.-]+", caller.token())
         .replace("18236051738700", room)
         .replace("18236051738624", caller.userId())
-        .replace("18236051738625", stranger);
+        .replace("18236051738625", otherUser);
   }
 
   String openRoom() {

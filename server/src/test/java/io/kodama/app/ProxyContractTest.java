@@ -40,11 +40,11 @@ abstract class ProxyContractTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PASSWORD = "correct horse battery";
-  private static final int AT_ONCE = 4;
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final int BURST = 4;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Headers that a client sends to spoof its address. */
-  private static final List<String> FORGED =
+  private static final List<String> FORGED_HEADERS =
       List.of(
           "X-Forwarded-For", "198.51.100.7",
           "X-Real-IP", "198.51.100.7",
@@ -90,16 +90,16 @@ abstract class ProxyContractTest {
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    certificate = LocalhostCertificate.make(folder.resolve("keys.p12"));
-    Path data = TestServers.installation(Files.createDirectory(folder.resolve("data")));
+    certificate = LocalhostCertificate.create(folder.resolve("keys.p12"));
+    Path data = TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
     Map<String, String> settings =
         Map.of(
             "http.trusted-proxies", "127.0.0.1",
             "http.allowed-origins", "https://shop.example",
             "limits.logins-per-minute", "1",
-            "limits.logins-burst", String.valueOf(AT_ONCE),
+            "limits.logins-burst", String.valueOf(BURST),
             "limits.connects-per-second", "1",
-            "limits.connects-burst", String.valueOf(AT_ONCE));
+            "limits.connects-burst", String.valueOf(BURST));
     server = Server.start(TestServers.config(data, settings));
     int port = URI.create(server.url()).getPort();
     proxy = start(Files.createDirectory(folder.resolve("proxy")), port, certificate);
@@ -113,7 +113,7 @@ abstract class ProxyContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldKnowEverybodyByTheirOwnAddress(Scheme scheme) throws Exception {
+  void shouldRecordRealClientAddress(Scheme scheme) throws Exception {
     for (int person : new int[] {11, 12}) {
       String address = "127.1.%d.%d".formatted(scheme.network, person);
       String name = "p" + scheme.network + person;
@@ -130,39 +130,39 @@ abstract class ProxyContractTest {
           HttpRequest.newBuilder(proxy.url(scheme).resolve("/api/v1/auth/sign-ins"))
               .header("Authorization", "Bearer " + token)
               .build();
-      JsonNode signIns = JSON.readTree(send(address, list).body()).get("sign_ins");
-      assertThat(signIns).extracting(s -> s.get("address").textValue()).containsExactly(address);
+      JsonNode sessions = JSON.readTree(send(address, list).body()).get("sign_ins");
+      assertThat(sessions).extracting(s -> s.get("address").textValue()).containsExactly(address);
     }
   }
 
   @Test
-  void shouldCountSignInsByAddressWhateverIsClaimed() throws Exception {
-    for (int i = 0; i < AT_ONCE; i++) {
-      assertThat(signInAsNobody("127.0.2.1", "nobody" + i)).isEqualTo(401);
+  void shouldRateLimitSignInsByRealAddress() throws Exception {
+    for (int i = 0; i < BURST; i++) {
+      assertThat(signInAsUnknownUser("127.0.2.1", "nobody" + i)).isEqualTo(401);
     }
-    assertThat(signInAsNobody("127.0.2.1", "nobody")).isEqualTo(429);
-    assertThat(signInAsNobody("127.0.2.2", "somebody")).isEqualTo(401);
+    assertThat(signInAsUnknownUser("127.0.2.1", "nobody")).isEqualTo(429);
+    assertThat(signInAsUnknownUser("127.0.2.2", "somebody")).isEqualTo(401);
   }
 
-  private int signInAsNobody(String from, String name) throws Exception {
+  private int signInAsUnknownUser(String from, String name) throws Exception {
     Map<String, String> account = Map.of("username", name, "password", PASSWORD);
     return send(from, post(proxy.https(), "/auth/login", account).headers(forged()).build())
         .statusCode();
   }
 
   @Test
-  void shouldCountSocketsByAddressWhateverIsClaimed() throws Exception {
+  void shouldRateLimitWebSocketsByRealAddress() throws Exception {
     String own = proxy.https().toString();
     try (HttpClient client = client("127.0.3.1")) {
       List<CompletableFuture<WebSocket>> all =
-          Stream.generate(() -> open(client, Scheme.HTTPS, own)).limit(10 * AT_ONCE).toList();
+          Stream.generate(() -> open(client, Scheme.HTTPS, own)).limit(10 * BURST).toList();
 
       assertThat(all)
-          .anySatisfy(socket -> assertThat(socket).succeedsWithin(SOON))
+          .anySatisfy(socket -> assertThat(socket).succeedsWithin(TIMEOUT))
           .anySatisfy(
               socket ->
                   assertThatThrownBy(socket::join)
-                      .satisfies(refusal -> assertThat(status(refusal)).isEqualTo(429)));
+                      .satisfies(rejection -> assertThat(status(rejection)).isEqualTo(429)));
       all.forEach(socket -> socket.thenAccept(WebSocket::abort));
     }
     connect("127.0.3.2", Scheme.HTTPS, own);
@@ -170,13 +170,13 @@ abstract class ProxyContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldLetInTheServersOwnPageAndNoStrangers(Scheme scheme) throws Exception {
+  void shouldAcceptOnlyOwnAndAllowedOrigins(Scheme scheme) throws Exception {
     String from = "127.0.4." + scheme.network;
     connect(from, scheme, proxy.url(scheme).toString());
     connect(from, scheme, "https://shop.example");
 
     assertThatThrownBy(() -> connect(from, scheme, "https://evil.example"))
-        .satisfies(refusal -> assertThat(status(refusal)).isEqualTo(403));
+        .satisfies(rejection -> assertThat(status(rejection)).isEqualTo(403));
   }
 
   /** Opens a WebSocket and aborts it. */
@@ -191,20 +191,20 @@ abstract class ProxyContractTest {
   private CompletableFuture<WebSocket> open(HttpClient client, Scheme scheme, String origin) {
     URI uri = URI.create(proxy.url(scheme).toString().replaceFirst("http", "ws") + "/ws");
     WebSocket.Builder builder = client.newWebSocketBuilder().subprotocols("kodama.v1");
-    for (int i = 0; i < FORGED.size(); i += 2) {
-      builder.header(FORGED.get(i), FORGED.get(i + 1));
+    for (int i = 0; i < FORGED_HEADERS.size(); i += 2) {
+      builder.header(FORGED_HEADERS.get(i), FORGED_HEADERS.get(i + 1));
     }
     return builder.header("Origin", origin).buildAsync(uri, new WebSocket.Listener() {});
   }
 
-  private static int status(Throwable refusal) {
-    return refusal.getCause() instanceof WebSocketHandshakeException handshake
+  private static int status(Throwable rejection) {
+    return rejection.getCause() instanceof WebSocketHandshakeException handshake
         ? handshake.getResponse().statusCode()
         : 0;
   }
 
   private static String[] forged() {
-    return FORGED.toArray(String[]::new);
+    return FORGED_HEADERS.toArray(String[]::new);
   }
 
   private static HttpRequest.Builder post(URI to, String path, Object body) throws IOException {
@@ -222,7 +222,7 @@ abstract class ProxyContractTest {
   private HttpClient client(String from) throws Exception {
     return HttpClient.newBuilder()
         .localAddress(InetAddress.ofLiteral(from))
-        .sslContext(certificate.trusting())
+        .sslContext(certificate.clientContext())
         .build();
   }
 }

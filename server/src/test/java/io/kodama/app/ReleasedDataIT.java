@@ -8,14 +8,14 @@ import io.kodama.local.PostgresServer;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
-import io.kodama.releases.Archive;
-import io.kodama.releases.Calls;
-import io.kodama.releases.Counterparts;
-import io.kodama.releases.DatabaseText;
-import io.kodama.releases.FolderText;
-import io.kodama.releases.Programs;
+import io.kodama.releases.DatabaseDump;
+import io.kodama.releases.DirectoryDump;
+import io.kodama.releases.ExternalServices;
+import io.kodama.releases.PlainApiClient;
 import io.kodama.releases.Release;
-import io.kodama.releases.Visit;
+import io.kodama.releases.ReleaseArchive;
+import io.kodama.releases.ReleaseArchiveVerifier;
+import io.kodama.releases.ReleasedClientPrograms;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -75,7 +75,7 @@ class ReleasedDataIT {
    *
    * @param folder the directory of the archive
    */
-  record Left(Release release, Path folder) {
+  record RecordedData(Release release, Path folder) {
 
     @Override
     public String toString() {
@@ -83,40 +83,46 @@ class ReleasedDataIT {
     }
   }
 
-  static List<Left> left() {
+  static List<RecordedData> left() {
     return Release.all().stream()
-        .flatMap(release -> Archive.folders(release).stream().map(data -> new Left(release, data)))
+        .flatMap(
+            release ->
+                ReleaseArchive.folders(release).stream()
+                    .map(data -> new RecordedData(release, data)))
         .toList();
   }
 
   @ParameterizedTest
   @MethodSource("left")
-  void shouldServeEverybodyAsBefore(Left left, @TempDir Path programs, @TempDir Path kept)
-      throws Exception {
-    try (Counterparts counterparts = new Counterparts();
+  void shouldServeDataOfEarlierRelease(
+      RecordedData recorded, @TempDir Path programs, @TempDir Path stateDir) throws Exception {
+    try (ExternalServices counterparts = new ExternalServices();
         HttpClient http = HttpClient.newHttpClient()) {
-      Archive archive = Archive.read(left.folder(), counterparts);
-      layOut(left, archive, counterparts);
-      try (Server server = Server.start(config(counterparts, kept.resolve("kodama.yaml")))) {
-        if (needsMigration(left)) {
+      ReleaseArchive archive = ReleaseArchive.read(recorded.folder(), counterparts);
+      restoreDataDirectory(recorded, archive, counterparts);
+      try (Server server = Server.start(config(counterparts, stateDir.resolve("kodama.yaml")))) {
+        if (needsMigration(recorded)) {
           assertThat(folder.resolve("before-upgrade")).as("the way back").isNotEmptyDirectory();
         }
-        Visit visit = new Visit(new Calls(http, URI.create(server.url())), archive, left.folder());
-        visit.findEverything();
-        visit.sendOn();
+        ReleaseArchiveVerifier visit =
+            new ReleaseArchiveVerifier(
+                new PlainApiClient(http, URI.create(server.url())), archive, recorded.folder());
+        visit.verifyRecordedResponses();
+        visit.verifySending();
         visit.refresh();
         visit.signIn();
         visit.callAsBackend();
         visit.useCredentials(counterparts);
-        if (left.folder().endsWith(TEAM)) {
-          Programs.run(left.release(), programs, server.url(), archive.apiKey(), kept.toString());
+        if (recorded.folder().endsWith(TEAM)) {
+          ReleasedClientPrograms.run(
+              recorded.release(), programs, server.url(), archive.apiKey(), stateDir.toString());
         }
       }
     }
   }
 
   /** Identity providers can be declared in a file, but not as flags. */
-  private Config config(Counterparts counterparts, Path file) throws IOException {
+  private Config config(ExternalServices counterparts, Path file) throws IOException {
     new ObjectMapper().writeValue(file.toFile(), counterparts.settings());
     return new ConfigSources()
         .file(file)
@@ -124,8 +130,8 @@ class ReleasedDataIT {
         .load();
   }
 
-  private static boolean needsMigration(Left left) throws IOException {
-    String rows = Files.readString(left.folder().resolve(Archive.ROWS));
+  private static boolean needsMigration(RecordedData recorded) throws IOException {
+    String rows = Files.readString(recorded.folder().resolve(ReleaseArchive.ROWS));
     try (Stream<Path> migrations = Files.list(Path.of("src/main/resources/db/migration"))) {
       return migrations.anyMatch(file -> !rows.contains(file.getFileName().toString()));
     }
@@ -135,10 +141,12 @@ class ReleasedDataIT {
    * Recreates the data directory as the release wrote it. The file layout is deliberately repeated
    * here, so that a server that changes the layout fails the test.
    */
-  private void layOut(Left left, Archive archive, Counterparts counterparts) throws Exception {
-    TestServers.installation(folder);
+  private void restoreDataDirectory(
+      RecordedData recorded, ReleaseArchive archive, ExternalServices counterparts)
+      throws Exception {
+    TestServers.initDataDirectory(folder);
     assertThat(folder.resolve("postgres/data/PG_VERSION"))
-        .as("the data folder of %s is of this PostgreSQL, and no other can open it", left)
+        .as("the data folder of %s is of this PostgreSQL, and no other can open it", recorded)
         .hasContent(archive.postgres());
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder);
         Connection connection =
@@ -146,23 +154,27 @@ class ReleasedDataIT {
       try (Statement statement = connection.createStatement()) {
         statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
       }
-      load(connection, left, counterparts::fromPlaceholders);
+      load(connection, recorded, counterparts::fromPlaceholders);
     }
-    Path files = left.folder().resolve(Archive.FILES);
+    Path files = recorded.folder().resolve(ReleaseArchive.FILES);
     if (Files.exists(files)) {
-      FolderText.write(folder, Files.readString(files));
+      DirectoryDump.write(folder, Files.readString(files));
     }
-    Path keys = Files.copy(left.folder().resolve(Archive.KEYS), folder.resolve("keys.json"));
+    Path keys =
+        Files.copy(recorded.folder().resolve(ReleaseArchive.KEYS), folder.resolve("keys.json"));
     Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
   }
 
-  private static void load(Connection connection, Left left, UnaryOperator<String> addresses)
+  private static void load(
+      Connection connection, RecordedData recorded, UnaryOperator<String> addresses)
       throws SQLException, IOException {
-    DatabaseText.load(connection, Files.readString(left.release().data().resolve(Archive.SCHEMA)));
-    DatabaseText.load(
-        connection, addresses.apply(Files.readString(left.folder().resolve(Archive.ROWS))));
+    DatabaseDump.load(
+        connection, Files.readString(recorded.release().data().resolve(ReleaseArchive.SCHEMA)));
+    DatabaseDump.load(
+        connection,
+        addresses.apply(Files.readString(recorded.folder().resolve(ReleaseArchive.ROWS))));
     try (Statement statement = connection.createStatement()) {
-      for (String table : DatabaseText.tables(connection).keySet()) {
+      for (String table : DatabaseDump.tables(connection).keySet()) {
         if (DEADLINES.containsKey(table)) {
           statement.execute("UPDATE " + table + " SET " + DEADLINES.get(table));
         }
@@ -176,20 +188,23 @@ class ReleasedDataIT {
    */
   @Test
   @Requires(Program.POSTGRESQL)
-  void shouldKeepEveryRowOfTheLatestReleaseWhenAClusterMigrates() throws Exception {
+  void shouldKeepAllRowsOfLatestReleaseWhenClusterMigrates() throws Exception {
     Release latest = Release.all().getLast();
     try (PostgresServer postgres = PostgresServer.temporary(folder)) {
       postgres.start();
       try (Connection connection =
           DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), "")) {
-        load(connection, new Left(latest, latest.data().resolve(TEAM)), UnaryOperator.identity());
-        Map<String, String> tables = DatabaseText.tables(connection);
-        Map<String, List<String>> then = rows(connection, tables);
+        load(
+            connection,
+            new RecordedData(latest, latest.data().resolve(TEAM)),
+            UnaryOperator.identity());
+        Map<String, String> tables = DatabaseDump.tables(connection);
+        Map<String, List<String>> before = rows(connection, tables);
 
         assertThat(migrate(postgres)).isEqualTo("The schema is up to date.\n");
 
         Map<String, List<String>> now = rows(connection, tables);
-        assertThat(missing(then, now)).as("rows that %s would not find", latest).isEmpty();
+        assertThat(missing(before, now)).as("rows that %s would not find", latest).isEmpty();
       }
     }
   }
@@ -200,15 +215,15 @@ class ReleasedDataIT {
     for (Map.Entry<String, String> table : tables.entrySet()) {
       rows.put(
           table.getKey(),
-          DatabaseText.rows(connection, table.getKey(), table.getValue()).lines().toList());
+          DatabaseDump.rows(connection, table.getKey(), table.getValue()).lines().toList());
     }
     return rows;
   }
 
   private static List<String> missing(
-      Map<String, List<String>> then, Map<String, List<String>> now) {
+      Map<String, List<String>> before, Map<String, List<String>> now) {
     List<String> missing = new ArrayList<>();
-    then.forEach(
+    before.forEach(
         (table, rows) -> {
           Set<String> today = Set.copyOf(Objects.requireNonNull(now.get(table)));
           rows.stream()

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
-import io.kodama.Mutations;
+import io.kodama.InputMutator;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestFuzzer {
 
-  private static final int PATIENCE_MILLIS = 60_000;
-  private static final int ROOM_FOR = 50;
+  private static final int TIMEOUT_MILLIS = 60_000;
+  private static final int REQUESTS_PER_ROOM = 50;
 
   /**
    * Matches responses after which the server closes the connection, such as to invalid HTTP or an
    * oversized request.
    */
-  private static final Pattern CLOSES =
+  private static final Pattern CLOSING_RESPONSE =
       Pattern.compile("^HTTP/1.[01] (400|408|413|414|431)|\r\nconnection: close", CASE_INSENSITIVE);
 
   /** The response echoes the request's protocol, even an unknown one. */
@@ -57,18 +57,18 @@ final class RequestFuzzer {
     this.examples = target.requests();
   }
 
-  Void run(AtomicLong left) throws IOException {
-    while (left.get() > 0) {
+  Void run(AtomicLong remaining) throws IOException {
+    while (remaining.get() > 0) {
       try (Socket socket = connect()) {
         InputStream in = new BufferedInputStream(socket.getInputStream());
         boolean open = true;
-        for (int i = 0; open && left.getAndDecrement() > 0; i++) {
-          if (i % ROOM_FOR == 0) {
+        for (int i = 0; open && remaining.getAndDecrement() > 0; i++) {
+          if (i % REQUESTS_PER_ROOM == 0) {
             room = newRoom(socket, in);
           }
           byte[] request = request();
           if (random.nextInt(20) == 0) {
-            exchangeAlone(Mutations.bytes(random, request));
+            exchangeOnNewConnection(InputMutator.mutateBytes(random, request));
           } else {
             open = exchange(socket, in, request) != null;
           }
@@ -80,7 +80,7 @@ final class RequestFuzzer {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket(target.server().getHost(), target.server().getPort());
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
     return socket;
   }
@@ -91,42 +91,42 @@ final class RequestFuzzer {
    */
   private String newRoom(Socket socket, InputStream in) throws IOException {
     byte[] body = "{\"room_type\":\"group\"}".getBytes(UTF_8);
-    String answer =
+    String response =
         exchange(socket, in, request("POST", "/api/v1/rooms", target.caller().token(), body));
-    return answer == null ? "1" : answer.replaceFirst("(?s).*?\"room_id\":\"(\\d+)\".*", "$1");
+    return response == null ? "1" : response.replaceFirst("(?s).*?\"room_id\":\"(\\d+)\".*", "$1");
   }
 
   private byte[] request() {
     FuzzTarget.Example example = examples.get(random.nextInt(examples.size()));
     // Administrators can archive or delete any room, including the one that must stay undisturbed.
-    boolean ofAdministrators = example.path().contains("/admin/");
-    String in = random.nextInt(8) == 0 && !ofAdministrators ? target.closedRoom() : room;
-    String path = target.real(example.path(), in);
+    boolean isAdminRoute = example.path().contains("/admin/");
+    String in = random.nextInt(8) == 0 && !isAdminRoute ? target.closedRoom() : room;
+    String path = target.withRealIds(example.path(), in);
     if (random.nextInt(4) == 0) {
       String[] parts = path.split("/", -1);
-      parts[random.nextInt(parts.length)] = encoded(Mutations.text(random));
+      parts[random.nextInt(parts.length)] = encoded(InputMutator.hostileText(random));
       path = "/" + String.join("/", parts).replaceFirst("^/+", "");
     }
     if (random.nextInt(3) == 0) {
       List<String> names =
           List.of("limit", "cursor", "query", "after_seq", "before_seq", "device_id", "after");
       String name = names.get(random.nextInt(names.size()));
-      path += "?" + name + "=" + encoded(Mutations.text(random));
+      path += "?" + name + "=" + encoded(InputMutator.hostileText(random));
     }
     String token =
         switch (random.nextInt(12)) {
           case 0 -> "";
-          case 1 -> encoded(Mutations.text(random));
-          default -> ofAdministrators ? target.caller().apiKey() : target.caller().token();
+          case 1 -> encoded(InputMutator.hostileText(random));
+          default -> isAdminRoute ? target.caller().apiKey() : target.caller().token();
         };
-    String body = target.real(example.body(), in);
+    String body = target.withRealIds(example.body(), in);
     return request(
         example.method(),
         path,
         token,
         body.isEmpty() || random.nextInt(5) == 0
             ? body.getBytes(UTF_8)
-            : Mutations.json(random, body));
+            : InputMutator.mutateJson(random, body));
   }
 
   private static String encoded(String text) {
@@ -148,12 +148,12 @@ final class RequestFuzzer {
       throws IOException {
     try {
       socket.getOutputStream().write(request);
-      String head = head(in);
-      String body = new String(body(head, in), UTF_8);
+      String head = readHead(in);
+      String body = new String(readBody(head, in), UTF_8);
       check(head + body, request);
-      return CLOSES.matcher(head).find() ? null : body;
+      return CLOSING_RESPONSE.matcher(head).find() ? null : body;
     } catch (SocketTimeoutException e) {
-      throw new AssertionError("no answer to " + shown(request), e);
+      throw new AssertionError("no answer to " + describe(request), e);
     }
   }
 
@@ -161,17 +161,17 @@ final class RequestFuzzer {
    * Sends a possibly invalid request on a separate connection. The server may choose the response
    * but must not hang.
    */
-  private void exchangeAlone(byte[] request) throws IOException {
+  private void exchangeOnNewConnection(byte[] request) throws IOException {
     try (Socket socket = connect()) {
       try {
         socket.getOutputStream().write(request);
         socket.shutdownOutput();
-        String answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-        if (!answer.isEmpty()) {
-          check(answer, request);
+        String response = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+        if (!response.isEmpty()) {
+          check(response, request);
         }
       } catch (SocketTimeoutException e) {
-        throw new AssertionError("the connection stands still after " + shown(request), e);
+        throw new AssertionError("the connection stands still after " + describe(request), e);
       } catch (IOException e) {
         target.count("reset");
       }
@@ -182,27 +182,27 @@ final class RequestFuzzer {
    * Fails on a server error, and on an error that only the database detected. The latter means that
    * the server lacks a validation or that two requests conflicted.
    */
-  private void check(String answer, byte[] request) {
-    Matcher line = STATUS.matcher(answer);
+  private void check(String response, byte[] request) {
+    Matcher line = STATUS.matcher(response);
     if (!line.find()) {
-      throw new AssertionError("no HTTP: " + answer + " to " + shown(request));
+      throw new AssertionError("no HTTP: " + response + " to " + describe(request));
     }
     String status = line.group(1);
     target.count(status);
-    boolean ofUnknownProtocol =
-        status.equals("501") && !KNOWN_PROTOCOL.matcher(shown(request)).find();
-    boolean leftToTheStore = status.equals("422") && answer.contains("cannot be stored");
-    if ((status.startsWith("5") && !ofUnknownProtocol) || leftToTheStore) {
-      throw new AssertionError(answer + " to " + shown(request));
+    boolean isUnknownProtocol =
+        status.equals("501") && !KNOWN_PROTOCOL.matcher(describe(request)).find();
+    boolean rejectedByStore = status.equals("422") && response.contains("cannot be stored");
+    if ((status.startsWith("5") && !isUnknownProtocol) || rejectedByStore) {
+      throw new AssertionError(response + " to " + describe(request));
     }
   }
 
-  private static String shown(byte[] request) {
+  private static String describe(byte[] request) {
     String text = new String(request, ISO_8859_1);
     return text.substring(0, Math.min(text.length(), 2_000));
   }
 
-  private static String head(InputStream in) throws IOException {
+  private static String readHead(InputStream in) throws IOException {
     StringBuilder head = new StringBuilder();
     while (!head.toString().endsWith("\r\n\r\n")) {
       int c = in.read();
@@ -215,7 +215,7 @@ final class RequestFuzzer {
   }
 
   /** Reads a chunked body. Each chunk is preceded by its length, and the last one is empty. */
-  private static byte[] chunks(InputStream in) throws IOException {
+  private static byte[] readChunks(InputStream in) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     while (true) {
       StringBuilder line = new StringBuilder();
@@ -234,9 +234,9 @@ final class RequestFuzzer {
     }
   }
 
-  private static byte[] body(String head, InputStream in) throws IOException {
+  private static byte[] readBody(String head, InputStream in) throws IOException {
     if (CHUNKED.matcher(head).find()) {
-      return chunks(in);
+      return readChunks(in);
     }
     Matcher length = LENGTH.matcher(head);
     return length.find() ? in.readNBytes(Integer.parseInt(length.group(1))) : new byte[0];

@@ -10,7 +10,7 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerIT {
 
   private static final String PASSWORD = "correct horse battery";
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path sharedFolder;
   private static Server shared;
@@ -61,7 +61,7 @@ class ServerIT {
   }
 
   @AfterEach
-  void stopWhatATestLeft() {
+  void stopRemainingServers() {
     toStop.forEach(Server::close);
   }
 
@@ -72,7 +72,7 @@ class ServerIT {
   }
 
   @Test
-  void shouldKeepEverythingOverARestart() throws Exception {
+  void shouldKeepDataAcrossRestart() throws Exception {
     UUID clientId = UUID.randomUUID();
     Server first = started(folder);
     KodamaApi before = registered(first);
@@ -90,22 +90,22 @@ class ServerIT {
   }
 
   @Test
-  void shouldLoseNothingThatItAcceptedWhileItStops() throws Exception {
+  void shouldKeepMessagesAcceptedDuringShutdown() throws Exception {
     Queue<String> accepted = new ConcurrentLinkedQueue<>();
     Server stopping = started(folder);
     KodamaApi sender = registered(stopping);
     String room = sender.createChannel("general").roomId();
     List<Thread> senders = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      senders.add(Thread.startVirtualThread(() -> sendUntilRefused(sender, room, accepted)));
+      senders.add(Thread.startVirtualThread(() -> sendUntilRejected(sender, room, accepted)));
     }
     await().until(() -> accepted.size() > 20);
     stopping.close();
     for (Thread thread : senders) {
-      assertThat(thread.join(SOON)).isTrue();
+      assertThat(thread.join(TIMEOUT)).isTrue();
     }
 
-    assertThat(everyClientId(loggedIn(started(folder)), room)).containsAll(accepted);
+    assertThat(allClientIds(loggedIn(started(folder)), room)).containsAll(accepted);
   }
 
   private static KodamaApi registered(Server server) {
@@ -118,7 +118,7 @@ class ServerIT {
     return open.as(open.login("aiko", PASSWORD).accessToken());
   }
 
-  private static void sendUntilRefused(KodamaApi api, String room, Queue<String> accepted) {
+  private static void sendUntilRejected(KodamaApi api, String room, Queue<String> accepted) {
     try {
       while (true) {
         UUID id = UUID.randomUUID();
@@ -130,7 +130,7 @@ class ServerIT {
     }
   }
 
-  private static List<String> everyClientId(KodamaApi api, String room) {
+  private static List<String> allClientIds(KodamaApi api, String room) {
     List<String> all = new ArrayList<>();
     long after = 0;
     while (true) {
@@ -144,7 +144,7 @@ class ServerIT {
   }
 
   @Test
-  void shouldSendConnectionsElsewhereWhenItStops() throws Exception {
+  void shouldAskClientsToReconnectOnShutdown() throws Exception {
     try (Server server = TestServers.start(folder)) {
       registered(server);
       Session session = TestServers.api(server).login("aiko", PASSWORD, "laptop");
@@ -152,16 +152,16 @@ class ServerIT {
         connection.hello(session.accessToken(), "laptop");
         Thread closing = Thread.startVirtualThread(server::close);
 
-        connection.await(ServerFrame.Reconnect.class, SOON);
+        connection.await(ServerFrame.Reconnect.class, TIMEOUT);
 
-        assertThat(connection.awaitClose(SOON)).isEqualTo(1012);
-        assertThat(closing.join(SOON)).isTrue();
+        assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1012);
+        assertThat(closing.join(TIMEOUT)).isTrue();
       }
     }
   }
 
   @Test
-  void shouldRunBesideAnotherWithDataOfItsOwn() throws Exception {
+  void shouldRunAlongsideServerWithSeparateData() throws Exception {
     TestServers.api(shared).register("only-here", PASSWORD, null);
     try (Server other = TestServers.start(folder)) {
       assertThat(other.port()).isNotEqualTo(shared.port());
@@ -172,8 +172,8 @@ class ServerIT {
   }
 
   @Test
-  void shouldCutOffARequestThatNeverComesToItsEnd() throws Exception {
-    Path data = TestServers.installation(folder);
+  void shouldCloseConnectionWhenRequestNeverCompletes() throws Exception {
+    Path data = TestServers.initDataDirectory(folder);
     try (Server server = Server.start(TestServers.config(data, Map.of("http.idle-timeout", "1s")));
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       String answered = "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -198,38 +198,38 @@ class ServerIT {
   }
 
   @Test
-  void shouldSayWhatToDoWhenThePortIsTaken() throws Exception {
+  void shouldSuggestFixWhenPortIsInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = String.valueOf(taken.getLocalPort());
 
       assertThatThrownBy(() -> Server.start(TestServers.config(folder, Map.of("http.port", port))))
-          .isInstanceOf(StartFailure.class)
+          .isInstanceOf(StartupException.class)
           .hasMessage("port %s is in use by another program; choose another with --port", port);
     }
   }
 
   @Test
-  void shouldSayWhatToDoWhenTheDataFolderIsInUse() {
+  void shouldSuggestFixWhenDataDirectoryIsInUse() {
     assertThatThrownBy(() -> TestServers.start(sharedFolder))
-        .isInstanceOf(StartFailure.class)
+        .isInstanceOf(StartupException.class)
         .hasMessageContaining("in use by another Kodama server; choose another with --data");
     assertThat(TestServers.api(shared).ready()).isTrue();
   }
 
   @Test
-  void shouldHoldToTheNumberOfPartitionsItBeganWith() throws Exception {
+  void shouldRejectChangedPartitionCount() throws Exception {
     TestServers.start(folder).close();
 
     assertThatThrownBy(
             () -> Server.start(TestServers.config(folder, Map.of("ingest.partitions", "4"))))
-        .isInstanceOf(StartFailure.class)
+        .isInstanceOf(StartupException.class)
         .hasMessageContaining("set it back to 8");
 
     TestServers.start(folder).close();
   }
 
   @Test
-  void shouldNameEachDependencyWhenAskedWhetherItIsReady() throws Exception {
+  void shouldListDependenciesInReadinessResponse() throws Exception {
     assertThat(get("/health/ready"))
         .contains("\"status\":\"ready\"")
         .contains("\"database\":true")
@@ -239,7 +239,7 @@ class ServerIT {
   }
 
   @Test
-  void shouldMeasureEveryStep() throws Exception {
+  void shouldExportMetricsForEveryStage() throws Exception {
     KodamaApi open = TestServers.api(shared);
     Session session = open.login("admin", PASSWORD, "laptop");
     KodamaApi user = open.as(session.accessToken());
@@ -247,7 +247,7 @@ class ServerIT {
     try (RawConnection connection = RawConnection.open(URI.create(shared.url()))) {
       connection.hello(session.accessToken(), "laptop");
       connection.send(new ClientFrame.Send(UUID.randomUUID().toString(), room, "hello", "text"));
-      connection.await(ServerFrame.Live.class, SOON);
+      connection.await(ServerFrame.Live.class, TIMEOUT);
 
       await()
           .untilAsserted(
@@ -263,7 +263,7 @@ class ServerIT {
   }
 
   @Test
-  void shouldTellAdministratorsHowManyConnectionsItHas() throws Exception {
+  void shouldReportConnectionCountToAdmins() throws Exception {
     KodamaApi open = TestServers.api(shared);
     Session admin = open.login("admin", PASSWORD, "phone");
     try (RawConnection connection = RawConnection.open(URI.create(shared.url()))) {
@@ -284,7 +284,7 @@ class ServerIT {
   }
 
   @Test
-  void shouldCallItselfAnewAsSoonAsItIsRenamed() throws Exception {
+  void shouldServeNewNameImmediatelyAfterRename() throws Exception {
     String admin = TestServers.api(shared).login("admin", PASSWORD).accessToken();
     try (HttpClient http = HttpClient.newHttpClient()) {
       HttpRequest rename =

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.LocalhostCertificate;
-import io.kodama.local.Part;
+import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class SiteProxyIT extends ProxyContractTest {
   private static final Pattern SITE = Pattern.compile("(?s)```nginx\\n(.*?)```");
 
   /** The main nginx configuration, which includes the site file. */
-  private static final String AROUND =
+  private static final String MAIN_CONFIG =
       """
       daemon off;
       pid nginx.pid;
@@ -51,24 +51,24 @@ class SiteProxyIT extends ProxyContractTest {
       }
       """;
 
-  private int redirecting;
+  private int redirectPort;
 
   @Override
   Proxy start(Path folder, int port, LocalhostCertificate certificate) throws Exception {
-    int https = Part.freePort();
-    int http = Part.freePort();
-    redirecting = Part.freePort();
+    int https = ClusterComponent.freePort();
+    int http = ClusterComponent.freePort();
+    redirectPort = ClusterComponent.freePort();
     certificate.write(folder.resolve("chain.pem"), folder.resolve("key.pem"));
     Matcher docs = SITE.matcher(Files.readString(Path.of("../docs/operations.md")));
     assertThat(docs.find()).isTrue();
     String site = docs.group(1);
     site = changed(site, "listen 443 ssl;", "listen %d ssl; listen %d;".formatted(https, http));
-    site = changed(site, "listen 80;", "listen " + redirecting + ";");
+    site = changed(site, "listen 80;", "listen " + redirectPort + ";");
     site = changed(site, "/\\S+/fullchain.pem", "chain.pem");
     site = changed(site, "/\\S+/privkey.pem", "key.pem");
     site = changed(site, "127.0.0.1:8080", "127.0.0.1:" + port);
     Files.writeString(folder.resolve("site.conf"), site);
-    Files.writeString(folder.resolve("nginx.conf"), AROUND);
+    Files.writeString(folder.resolve("nginx.conf"), MAIN_CONFIG);
 
     Process nginx = nginx(folder);
     await().until(() -> answers(http) || !nginx.isAlive());
@@ -107,14 +107,14 @@ class SiteProxyIT extends ProxyContractTest {
   }
 
   @Test
-  void shouldSendWhoeverComesWithoutTlsToTheSameNameWithIt() throws Exception {
-    URI plain = URI.create("http://localhost:" + redirecting + "/rooms/1");
+  void shouldRedirectHttpToHttps() throws Exception {
+    URI plain = URI.create("http://localhost:" + redirectPort + "/rooms/1");
     try (HttpClient client = HttpClient.newHttpClient()) {
-      HttpResponse<Void> answer =
+      HttpResponse<Void> response =
           client.send(HttpRequest.newBuilder(plain).build(), BodyHandlers.discarding());
 
-      assertThat(answer.statusCode()).isEqualTo(301);
-      assertThat(answer.headers().firstValue("Location")).hasValue("https://localhost/rooms/1");
+      assertThat(response.statusCode()).isEqualTo(301);
+      assertThat(response.headers().firstValue("Location")).hasValue("https://localhost/rooms/1");
     }
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.core.api.CoreStores;
 import io.kodama.local.PostgresServer;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.nio.file.Path;
@@ -23,11 +23,11 @@ class StoresIT {
   @TempDir private Path folder;
 
   @Test
-  void shouldSayWhatToDoWhenThereIsNoDatabase() {
+  void shouldSuggestFixWhenDatabaseIsUnreachable() {
     PostgresServer postgres = PostgresServer.temporary(folder);
 
     assertThatThrownBy(() -> open(postgres, Duration.ofMillis(100)))
-        .isInstanceOf(StartFailure.class)
+        .isInstanceOf(StartupException.class)
         .hasMessage(
             "PostgreSQL at %s cannot be reached (Connection refused): start it, or correct db.url",
             postgres.jdbcUrl());
@@ -46,17 +46,18 @@ class StoresIT {
 
   private static boolean canBeOpened(PostgresServer postgres) {
     try (CoreStores stores = open(postgres, Duration.ofMinutes(1))) {
-      return stores.users().credentials("nobody").isEmpty();
-    } catch (StartFailure e) {
+      return stores.users().findCredentials("nobody").isEmpty();
+    } catch (StartupException e) {
       return false;
     }
   }
 
-  private static CoreStores open(PostgresServer postgres, Duration patience) throws StartFailure {
+  private static CoreStores open(PostgresServer postgres, Duration timeout)
+      throws StartupException {
     return DatabaseStartup.open(
         new DbConfig(
             postgres.jdbcUrl() + "?loginTimeout=5", postgres.user(), "", 4, Duration.ofSeconds(10)),
-        patience,
+        timeout,
         () -> 1);
   }
 }

@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigSources;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -38,14 +38,14 @@ public final class TestServers {
         return folder;
       } catch (IOException e) {
         throw new UncheckedIOException(e);
-      } catch (StartFailure e) {
+      } catch (StartupException e) {
         throw new IllegalStateException(e);
       }
     }
   }
 
   /** Initializes an empty directory as the data directory of a server that was started once. */
-  public static Path installation(Path emptyFolder) throws IOException {
+  public static Path initDataDirectory(Path emptyFolder) throws IOException {
     try (Stream<Path> walk = Files.walk(Template.FOLDER)) {
       for (Path from : walk.skip(1).toList()) {
         Path to = emptyFolder.resolve(Template.FOLDER.relativize(from));
@@ -77,9 +77,9 @@ public final class TestServers {
   }
 
   /** Starts a server. An empty directory is first initialized from the template. */
-  public static Server start(Path dataFolder) throws StartFailure, IOException {
+  public static Server start(Path dataFolder) throws StartupException, IOException {
     if (!Files.exists(dataFolder.resolve("postgres"))) {
-      installation(dataFolder);
+      initDataDirectory(dataFolder);
     }
     return Server.start(config(dataFolder, Map.of()));
   }

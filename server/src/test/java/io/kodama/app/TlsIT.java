@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.LocalhostCertificate;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,9 +39,9 @@ class TlsIT {
   @TempDir private Path folder;
 
   @BeforeAll
-  static void makeCertificates(@TempDir Path keyStores) throws Exception {
-    certificate = LocalhostCertificate.make(keyStores.resolve("keys.p12"));
-    renewed = LocalhostCertificate.make(keyStores.resolve("new.p12"));
+  static void createCertificates(@TempDir Path keyStores) throws Exception {
+    certificate = LocalhostCertificate.create(keyStores.resolve("keys.p12"));
+    renewed = LocalhostCertificate.create(keyStores.resolve("new.p12"));
   }
 
   @BeforeEach
@@ -50,14 +50,14 @@ class TlsIT {
   }
 
   @Test
-  void shouldServePagesCallsAndWebSocketsOverTls() throws Exception {
+  void shouldServeHttpAndWebSocketsOverTls() throws Exception {
     try (Server server = server();
         HttpClient http = trusting(certificate)) {
       assertThat(server.url()).startsWith("https://localhost:");
 
-      HttpResponse<String> answer = get(http, server.url());
-      assertThat(answer.body()).isEqualTo("live\n");
-      assertThat(answer.headers().firstValue("Strict-Transport-Security")).isPresent();
+      HttpResponse<String> response = get(http, server.url());
+      assertThat(response.body()).isEqualTo("live\n");
+      assertThat(response.headers().firstValue("Strict-Transport-Security")).isPresent();
 
       CompletableFuture<String> closed = new CompletableFuture<>();
       WebSocket socket = connect(http, server.url(), closed);
@@ -68,7 +68,7 @@ class TlsIT {
   }
 
   @Test
-  void shouldShowARenewedCertificateWithoutCuttingConnections() throws Exception {
+  void shouldServeRenewedCertificateWithoutClosingConnections() throws Exception {
     try (Server server = server();
         HttpClient before = trusting(certificate);
         HttpClient after = trusting(renewed)) {
@@ -87,15 +87,15 @@ class TlsIT {
       sayHelloWithABadToken(socket);
       assertThat(closed.get(60, TimeUnit.SECONDS)).startsWith("4401");
 
-      Files.writeString(folder.resolve("server.key"), certificate.key());
+      Files.writeString(folder.resolve("server.key"), certificate.keyPem());
       server.reload();
       assertThat(get(after, server.url()).body()).isEqualTo("live\n");
     }
   }
 
   @Test
-  void shouldReadFilesAgainInsteadOfEndingOnHangUp() throws Exception {
-    TestServers.installation(Files.createDirectory(folder.resolve("data")));
+  void shouldReloadCertificateOnSighup() throws Exception {
+    TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
     try (KodamaProcess server =
             KodamaProcess.embedded(folder, ServerProgram.underTest(), settings());
         HttpClient after = trusting(renewed)) {
@@ -111,7 +111,7 @@ class TlsIT {
   }
 
   @Test
-  void shouldNameEveryFileThatCannotBeUsedBeforeAnythingStarts() throws Exception {
+  void shouldReportAllUnusableFilesBeforeStartup() throws Exception {
     Path data = Files.createDirectory(folder.resolve("data"));
     Path apple = folder.resolve("apple.p8");
     Map<String, String> settings =
@@ -130,7 +130,7 @@ class TlsIT {
             "c");
 
     assertThatThrownBy(() -> Server.start(TestServers.config(data, settings)).close())
-        .isInstanceOf(StartFailure.class)
+        .isInstanceOf(StartupException.class)
         .hasMessage(
             "http.tls-key: there is no file %s%npush.apns-key-file: there is no file %s"
                 .formatted(folder.resolve("none.key"), apple));
@@ -144,17 +144,17 @@ class TlsIT {
         "gateway.hello-timeout", "1m"); // Longer than a renewal takes on a busy machine.
   }
 
-  private void install(LocalhostCertificate made) throws Exception {
-    made.write(folder.resolve("server.crt"), folder.resolve("server.key"));
+  private void install(LocalhostCertificate generated) throws Exception {
+    generated.write(folder.resolve("server.crt"), folder.resolve("server.key"));
   }
 
-  private Server server() throws IOException, StartFailure {
-    Path data = TestServers.installation(Files.createDirectory(folder.resolve("data")));
+  private Server server() throws IOException, StartupException {
+    Path data = TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
     return Server.start(TestServers.config(data, settings()));
   }
 
-  private static HttpClient trusting(LocalhostCertificate made) throws Exception {
-    return HttpClient.newBuilder().sslContext(made.trusting()).build();
+  private static HttpClient trusting(LocalhostCertificate generated) throws Exception {
+    return HttpClient.newBuilder().sslContext(generated.clientContext()).build();
   }
 
   private static HttpResponse<String> get(HttpClient http, String url) throws Exception {

@@ -20,16 +20,16 @@ final class TraceCollector implements AutoCloseable {
    *
    * @param server the name of the process that reported the span
    */
-  record Step(String trace, String id, String parent, String name, String server) {}
+  record RecordedSpan(String trace, String id, String parent, String name, String server) {}
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
+  private final Queue<RecordedSpan> recorded = new ConcurrentLinkedQueue<>();
   private final HttpServer http;
 
   TraceCollector() throws IOException {
     http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    http.createContext("/v1/traces", this::take);
+    http.createContext("/v1/traces", this::receive);
     http.start();
   }
 
@@ -37,18 +37,18 @@ final class TraceCollector implements AutoCloseable {
     return "http://127.0.0.1:" + http.getAddress().getPort();
   }
 
-  List<Step> of(UUID message) {
+  List<RecordedSpan> spansOf(UUID message) {
     String trace = message.toString().replace("-", "");
-    return steps.stream().filter(step -> step.trace().equals(trace)).toList();
+    return recorded.stream().filter(step -> step.trace().equals(trace)).toList();
   }
 
-  private void take(HttpExchange exchange) throws IOException {
+  private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       JsonNode resource = JSON.readTree(exchange.getRequestBody()).at("/resourceSpans/0");
       String server = resource.at("/resource/attributes/1/value/stringValue").asText();
       for (JsonNode span : resource.at("/scopeSpans/0/spans")) {
-        steps.add(
-            new Step(
+        recorded.add(
+            new RecordedSpan(
                 span.path("traceId").asText(),
                 span.path("spanId").asText(),
                 span.path("parentSpanId").asText(),

@@ -1,8 +1,8 @@
 package io.kodama.app;
 
 import io.kodama.LocalhostCertificate;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.NginxServer;
-import io.kodama.local.Part;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.nio.file.Files;
@@ -23,17 +23,18 @@ class TwoProxiesIT extends SiteProxyIT {
     Files.writeString(
         Files.createDirectory(inner.resolve("place")).resolve("proxies.conf"),
         changed(proxies, "172.16.0.0/12", "127.0.0.1"));
-    int between = Part.freePort();
+    int innerPort = ClusterComponent.freePort();
     List<Integer> servers = List.of(port);
-    NginxServer nginx = new NginxServer("nginx", inner, between, Part.freePort(), servers, servers);
+    NginxServer nginx =
+        new NginxServer("nginx", inner, innerPort, ClusterComponent.freePort(), servers, servers);
     nginx.start();
-    Proxy front = super.start(outer, between, certificate);
+    Proxy outerProxy = super.start(outer, innerPort, certificate);
     return new Proxy(
         () -> {
-          front.process().close();
+          outerProxy.process().close();
           nginx.close();
         },
-        front.http(),
-        front.https());
+        outerProxy.http(),
+        outerProxy.https());
   }
 }

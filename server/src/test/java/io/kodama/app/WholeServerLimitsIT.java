@@ -3,7 +3,7 @@ package io.kodama.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.releases.Calls;
+import io.kodama.releases.PlainApiClient;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -38,14 +38,14 @@ class WholeServerLimitsIT {
 
   private static Server server;
   private static HttpClient http;
-  private static Calls calls;
+  private static PlainApiClient calls;
   private static String admin;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     server = TestServers.start(folder);
     http = HttpClient.newHttpClient();
-    calls = new Calls(http, URI.create(server.url()));
+    calls = new PlainApiClient(http, URI.create(server.url()));
     Map<String, String> account = Map.of("username", "ann", "password", "correct horse");
     admin = calls.call("POST", "/auth/register", null, account).text("access_token");
   }
@@ -68,20 +68,21 @@ class WholeServerLimitsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "桜", "𠮷"})
-  void shouldSearchForAThousandCharactersOfAnyScript(String letter) {
-    calls.call("POST", "/rooms", admin, Map.of("room_type", "group")).granted();
+  void shouldSearchForAThousandCharactersOfAnyScript(String character) {
+    calls.call("POST", "/rooms", admin, Map.of("room_type", "group")).requireSuccess();
 
-    assertThat(calls.get("/search?q=" + encoded(letter.repeat(1000)), admin).status())
+    assertThat(calls.get("/search?q=" + encoded(character.repeat(1000)), admin).status())
         .isEqualTo(200);
-    Calls.Answer tooLong = calls.get("/search?q=" + encoded(letter.repeat(1001)), admin);
+    PlainApiClient.Response tooLong =
+        calls.get("/search?q=" + encoded(character.repeat(1001)), admin);
     assertThat(tooLong.status()).isEqualTo(422);
     assertThat(tooLong.body().get("detail").textValue()).contains("1000");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "桜"})
-  void shouldAcceptAnImportNameOfTheDocumentedLength(String letter) {
-    String path = "/admin/imports?dry_run=true&name=" + encoded(letter.repeat(256));
+  void shouldAcceptAnImportNameOfTheDocumentedLength(String character) {
+    String path = "/admin/imports?dry_run=true&name=" + encoded(character.repeat(256));
 
     String status = "/admin/imports/" + calls.call("POST", path, admin, Map.of()).text("import_id");
 
@@ -89,7 +90,7 @@ class WholeServerLimitsIT {
   }
 
   @Test
-  void shouldRefuseAnImportThatIsLargerThanTheDiskBeforeItArrives() throws Exception {
+  void shouldRejectImportLargerThanDiskBeforeReadingBody() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       String head =
           "POST /api/v1/admin/imports HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n"
@@ -104,7 +105,7 @@ class WholeServerLimitsIT {
   }
 
   @Test
-  void shouldServeAnExportLinkToExactlyOneOfManyConcurrentRequests() throws Exception {
+  void shouldServeExportLinkOnceForConcurrentRequests() throws Exception {
     for (int round = 0; round < 5; round++) {
       String url = calls.call("POST", "/admin/exports", admin, null).text("url");
       http.send(request("HEAD", url), BodyHandlers.discarding()); // Must not consume the link.

@@ -1,6 +1,6 @@
 package io.kodama.e2e;
 
-import io.kodama.local.Part;
+import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.net.URI;
@@ -14,13 +14,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Kills cluster nodes during a conversation of four users on both gateways. No acked message may be
  * lost or duplicated, and all users must see the same order.
  */
-@ExtendWith(Deployments.class)
+@ExtendWith(DeploymentResolver.class)
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(Deployments.SHARED_CLUSTER)
+@Order(DeploymentResolver.SHARED_CLUSTER)
 class ClusterCrashIT {
 
-  private static final int A_WHILE = 100;
+  private static final int MESSAGES_PER_PHASE = 100;
 
   private final Deployment.Cluster cluster;
 
@@ -28,98 +28,100 @@ class ClusterCrashIT {
     this.cluster = cluster;
   }
 
-  private Conversation conversation() {
-    return new Conversation(Team.of(cluster, 4), cluster.gateways()).begin(A_WHILE);
+  private TestConversation conversation() {
+    return new TestConversation(TestUsers.of(cluster, 4), cluster.gateways())
+        .start(MESSAGES_PER_PHASE);
   }
 
-  private Part part(String name) {
-    return cluster.parts().part(name);
+  private ClusterComponent node(String name) {
+    return cluster.parts().component(name);
   }
 
   @Test
-  void shouldBearTheDeathOfAGatewayAndAWorkerInMidConversation() throws Exception {
-    try (Conversation conversation = conversation()) {
-      part("gateway-1").kill();
-      part("worker-1").kill();
-      conversation.goOn(A_WHILE);
-      part("gateway-1").start();
-      part("worker-1").start();
-      conversation.goOn(A_WHILE);
-      part("worker-2").kill();
-      part("gateway-2").kill();
-      conversation.goOn(A_WHILE);
-      part("gateway-2").start();
-      part("worker-2").start();
-      conversation.endAndVerify();
+  void shouldSurviveGatewayAndWorkerCrashes() throws Exception {
+    try (TestConversation conversation = conversation()) {
+      node("gateway-1").kill();
+      node("worker-1").kill();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      node("gateway-1").start();
+      node("worker-1").start();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      node("worker-2").kill();
+      node("gateway-2").kill();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      node("gateway-2").start();
+      node("worker-2").start();
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldLetPeopleChatThroughNginxWhileItsServersDie() throws Exception {
+  void shouldSurviveUpstreamCrashesBehindNginx() throws Exception {
     List<URI> nginx = List.of(cluster.api());
-    try (Conversation conversation = new Conversation(Team.of(cluster, 2), nginx).begin(A_WHILE)) {
-      part("api-1").kill();
-      part("gateway-2").kill();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+    try (TestConversation conversation =
+        new TestConversation(TestUsers.of(cluster, 2), nginx).start(MESSAGES_PER_PHASE)) {
+      node("api-1").kill();
+      node("gateway-2").kill();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     } finally {
-      part("api-1").start();
-      part("gateway-2").start();
+      node("api-1").start();
+      node("gateway-2").start();
     }
   }
 
   @Test
-  void shouldNotLetAPausedWorkerWriteOverItsSuccessor() throws Exception {
-    try (Conversation conversation = conversation()) {
-      part("worker-1").pause();
-      conversation.goOn(20);
-      part("worker-1").resume();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+  void shouldNotLetPausedWorkerOverwriteSuccessor() throws Exception {
+    try (TestConversation conversation = conversation()) {
+      node("worker-1").pause();
+      conversation.awaitMessages(20);
+      node("worker-1").resume();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldBearTheLossOfRedis() throws Exception {
-    try (Conversation conversation = conversation()) {
-      part("redis").kill();
-      conversation.goOn(A_WHILE);
-      part("redis").start();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+  void shouldSurviveRedisCrash() throws Exception {
+    try (TestConversation conversation = conversation()) {
+      node("redis").kill();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      node("redis").start();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldBearTheDeathOfRabbit() throws Exception {
-    try (Conversation conversation = conversation()) {
-      part("rabbit-1").kill();
-      part("rabbit-1").start();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+  void shouldSurviveRabbitCrash() throws Exception {
+    try (TestConversation conversation = conversation()) {
+      node("rabbit-1").kill();
+      node("rabbit-1").start();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldBearTheDeathOfPostgres() throws Exception {
-    try (Conversation conversation = conversation()) {
-      part("postgres").kill();
-      part("postgres").start();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+  void shouldSurvivePostgresCrash() throws Exception {
+    try (TestConversation conversation = conversation()) {
+      node("postgres").kill();
+      node("postgres").start();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldSendPeopleElsewhereWhenAGatewayStops() throws Exception {
-    try (Conversation conversation = conversation()) {
-      part("gateway-1").stop();
-      conversation.goOn(A_WHILE);
-      part("gateway-1").start();
-      part("gateway-2").stop();
-      conversation.goOn(A_WHILE);
-      part("gateway-2").start();
-      conversation.endAndVerify();
+  void shouldReconnectClientsElsewhereWhenGatewayStops() throws Exception {
+    try (TestConversation conversation = conversation()) {
+      node("gateway-1").stop();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      node("gateway-1").start();
+      node("gateway-2").stop();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      node("gateway-2").start();
+      conversation.stopAndVerify();
     }
   }
 }

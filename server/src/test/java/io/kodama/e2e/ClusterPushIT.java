@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.kodama.e2e.Team.Person;
-import io.kodama.local.Part;
+import io.kodama.e2e.TestUsers.TestUser;
+import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -36,10 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that no push notification is lost when the process that was about to send it dies. */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(Deployments.OWN_CLUSTER)
+@Order(DeploymentResolver.OWN_CLUSTER)
 class ClusterPushIT {
 
-  private static final int PEOPLE = 100;
+  private static final int USERS = 100;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @TempDir private Path folder;
@@ -54,7 +54,7 @@ class ClusterPushIT {
   @BeforeEach
   void start() throws IOException {
     service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    service.createContext("/", this::notified);
+    service.createContext("/", this::recordNotification);
     service.start();
     cluster =
         Deployment.cluster(
@@ -72,7 +72,7 @@ class ClusterPushIT {
     service.stop(0);
   }
 
-  private void notified(HttpExchange call) throws IOException {
+  private void recordNotification(HttpExchange call) throws IOException {
     try (call) {
       JsonNode notification = JSON.readTree(call.getRequestBody());
       notified.merge(
@@ -81,7 +81,7 @@ class ClusterPushIT {
     }
   }
 
-  private void subscribe(Person person) throws Exception {
+  private void subscribe(TestUser person) throws Exception {
     URI device = cluster.api().resolve("/api/v1/devices/phone/push");
     String subscription =
         "{\"kind\":\"webhook\",\"subscription\":{\"token\":\"%s\"}}".formatted(person.userId());
@@ -95,12 +95,12 @@ class ClusterPushIT {
   }
 
   @Test
-  void shouldNotifyEverybodyThoughWhoeverNotifiesIsKilled() throws Exception {
-    Team team = Team.of(cluster, PEOPLE + 1);
-    Person writer = team.person(0);
-    List<Person> others = team.people.subList(1, PEOPLE + 1);
+  void shouldNotifyAllUsersWhenNotifierIsKilled() throws Exception {
+    TestUsers team = TestUsers.of(cluster, USERS + 1);
+    TestUser writer = team.user(0);
+    List<TestUser> others = team.users.subList(1, USERS + 1);
     List<String> rooms = new ArrayList<>();
-    for (Person other : others) {
+    for (TestUser other : others) {
       subscribe(other);
       rooms.add(team.group(List.of(writer, other)));
     }
@@ -110,8 +110,12 @@ class ClusterPushIT {
       for (String room : rooms) {
         team.api(writer).send(room, UUID.randomUUID(), "wake up");
       }
-      await().until(() -> notified.values().stream().filter(told -> told == seq).count() >= 10);
-      Part notifier = cluster.parts().part("api-" + round);
+      await()
+          .until(
+              () ->
+                  notified.values().stream().filter(notifiedSeq -> notifiedSeq == seq).count()
+                      >= 10);
+      ClusterComponent notifier = cluster.parts().component("api-" + round);
       notifier.kill();
       notifier.start();
     }

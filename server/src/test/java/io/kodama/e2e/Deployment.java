@@ -2,7 +2,7 @@ package io.kodama.e2e;
 
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.LocalCluster;
-import io.kodama.local.Monitoring;
+import io.kodama.local.MonitoringStack;
 import io.kodama.local.ServerProgram;
 import java.net.URI;
 import java.nio.file.Path;
@@ -42,14 +42,14 @@ interface Deployment extends AutoCloseable {
 
   /** Starts two gateways, two workers, two API servers, their backing services and Prometheus. */
   static Cluster cluster(Path folder, int rabbitNodes) {
-    Monitoring.plan(folder);
+    MonitoringStack.allocatePorts(folder);
     return cluster(folder, rabbitNodes, Map.of());
   }
 
   /** Starts a cluster without Prometheus, with additional settings. */
-  static Cluster cluster(Path folder, int rabbitNodes, Map<String, String> more) {
+  static Cluster cluster(Path folder, int rabbitNodes, Map<String, String> extraSettings) {
     Map<String, String> settings = new HashMap<>(SETTINGS);
-    settings.putAll(more);
+    settings.putAll(extraSettings);
     return started(
         LocalCluster.temporary(folder, ServerProgram.underTest(), rabbitNodes, settings));
   }

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Kills and restarts an embedded server several times during a conversation. */
-@ExtendWith(Deployments.class)
+@ExtendWith(DeploymentResolver.class)
 class EmbeddedCrashIT {
 
   private final Deployment.Embedded server;
@@ -14,17 +14,17 @@ class EmbeddedCrashIT {
   }
 
   @Test
-  void shouldKeepWhatItAckedThroughKills() throws Exception {
-    try (Conversation conversation =
-        new Conversation(Team.of(server, 3), server.gateways()).begin(100)) {
+  void shouldKeepAckedMessagesAcrossKills() throws Exception {
+    try (TestConversation conversation =
+        new TestConversation(TestUsers.of(server, 3), server.gateways()).start(100)) {
       for (int i = 0; i < 4; i++) {
         server.process().kill();
         server.process().start();
-        conversation.goOn(100);
+        conversation.awaitMessages(100);
       }
       server.process().stop();
       server.process().start();
-      conversation.endAndVerify();
+      conversation.stopAndVerify();
     }
   }
 }

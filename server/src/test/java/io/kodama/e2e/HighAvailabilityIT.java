@@ -8,9 +8,9 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Room;
 import io.kodama.client.raw.RawConnection;
-import io.kodama.e2e.Team.Person;
+import io.kodama.e2e.TestUsers.TestUser;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.LocalCluster;
-import io.kodama.local.Part;
 import io.kodama.local.PostgresGroup;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.RedisServer;
@@ -35,10 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(Deployments.OWN_CLUSTER)
+@Order(DeploymentResolver.OWN_CLUSTER)
 class HighAvailabilityIT {
 
-  private static final int A_WHILE = 100;
+  private static final int MESSAGES_PER_PHASE = 100;
   private static final Duration SQL_TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path folder;
@@ -54,56 +54,57 @@ class HighAvailabilityIT {
     cluster.close();
   }
 
-  private static Conversation conversation() {
-    return new Conversation(Team.of(cluster, 4), cluster.gateways()).begin(A_WHILE);
+  private static TestConversation conversation() {
+    return new TestConversation(TestUsers.of(cluster, 4), cluster.gateways())
+        .start(MESSAGES_PER_PHASE);
   }
 
   @Test
-  void shouldGoOnWithAnotherRedis() throws Exception {
+  void shouldFailOverToRedisReplica() throws Exception {
     RedisServer lost = cluster.parts().redis();
-    try (Conversation conversation = conversation()) {
+    try (TestConversation conversation = conversation()) {
       lost.kill();
       await().until(() -> cluster.parts().redis() != lost);
-      conversation.goOn(A_WHILE);
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
       lost.start();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldGoOnWithTwoBrokersOfThree() throws Exception {
-    Part lost = cluster.parts().rabbit();
-    try (Conversation conversation = conversation()) {
+  void shouldContinueWithTwoOfThreeBrokers() throws Exception {
+    ClusterComponent lost = cluster.parts().rabbit();
+    try (TestConversation conversation = conversation()) {
       lost.kill();
-      conversation.goOn(A_WHILE);
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
       lost.start();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
   }
 
   @Test
-  void shouldKeepWhatWasAckedWhenThePrimaryOfPostgresIsLost() throws Exception {
+  void shouldKeepAckedMessagesWhenPostgresPrimaryIsLost() throws Exception {
     PostgresGroup postgres = cluster.parts().postgresGroup();
     PostgresServer lost = postgres.primary();
-    try (Conversation conversation = conversation()) {
+    try (TestConversation conversation = conversation()) {
       lost.kill();
       postgres.promote();
-      conversation.goOn(A_WHILE);
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
       lost.start();
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
     }
     assertThat(postgres.primary()).isNotEqualTo(lost);
     assertThat(lost.sql("SELECT pg_is_in_recovery()", SQL_TIMEOUT).strip()).isEqualTo("t");
   }
 
   @Test
-  void shouldShowNothingToWhoWasRemovedThoughStandbysDoNotKnowYet() {
-    Team team = Team.of(cluster, 2);
-    Person owner = team.person(0);
-    Person removed = team.person(1);
+  void shouldDenyRemovedMemberDespiteStandbyLag() {
+    TestUsers team = TestUsers.of(cluster, 2);
+    TestUser owner = team.user(0);
+    TestUser removed = team.user(1);
     String room = team.group();
     KodamaApi reader = team.api(removed);
     assertThat(reader.messages(room, 0L, null, 10).messages()).isEmpty();
@@ -119,27 +120,28 @@ class HighAvailabilityIT {
     }
   }
 
-  private static void replay(String what) {
+  private static void replay(String action) {
     PostgresGroup postgres = cluster.parts().postgresGroup();
     postgres.members().stream()
         .filter(member -> member != postgres.primary())
-        .forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", SQL_TIMEOUT));
+        .forEach(standby -> standby.sql("SELECT pg_wal_replay_" + action + "()", SQL_TIMEOUT));
   }
 
   @Test
-  void shouldAddAGatewayAndTakeItAwayWithoutCuttingAnybodyOff() throws Exception {
+  void shouldScaleGatewaysWithoutInterruption() throws Exception {
     List<URI> nginx = List.of(cluster.api());
-    Team team = Team.of(cluster, 40);
+    TestUsers team = TestUsers.of(cluster, 40);
     List<RawConnection> held = connect(team, "early");
-    try (Conversation conversation = new Conversation(Team.of(cluster, 3), nginx).begin(A_WHILE)) {
+    try (TestConversation conversation =
+        new TestConversation(TestUsers.of(cluster, 3), nginx).start(MESSAGES_PER_PHASE)) {
       LocalCluster grown = cluster.parts().scale(3, 1, 1, line -> {});
       List<RawConnection> late = connect(team, "late");
       assertThat(late).anyMatch(connection -> isAt(connection, "gateway-3"));
-      conversation.goOn(A_WHILE);
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
 
       grown.scale(2, 1, 1, line -> {});
-      conversation.goOn(A_WHILE);
-      conversation.endAndVerify();
+      conversation.awaitMessages(MESSAGES_PER_PHASE);
+      conversation.stopAndVerify();
 
       assertThat(held).noneMatch(RawConnection::isClosed);
       late.forEach(RawConnection::close);
@@ -147,9 +149,9 @@ class HighAvailabilityIT {
     held.forEach(RawConnection::close);
   }
 
-  private static List<RawConnection> connect(Team team, String device) throws IOException {
+  private static List<RawConnection> connect(TestUsers team, String device) throws IOException {
     List<RawConnection> connections = new ArrayList<>();
-    for (Person person : team.people) {
+    for (TestUser person : team.users) {
       connections.add(team.connect(person, cluster.api(), device));
     }
     return connections;

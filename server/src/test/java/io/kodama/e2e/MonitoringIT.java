@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Checks with a real Prometheus that the metrics used by alerts and dashboards exist. */
-@ExtendWith(Deployments.class)
+@ExtendWith(DeploymentResolver.class)
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.PROMETHEUS, Program.RABBITMQ, Program.REDIS})
-@Order(Deployments.SHARED_CLUSTER)
+@Order(DeploymentResolver.SHARED_CLUSTER)
 class MonitoringIT {
 
   private static final Path DEPLOY = Path.of("..", "deploy");
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern METRIC =
       Pattern.compile("\\b(?:kodama|jvm|process|rabbitmq|pg|redis|node|probe)_[a-z0-9_]+");
 
@@ -39,7 +39,7 @@ class MonitoringIT {
    * Metrics that this cluster lacks because they require standbys, a public TLS endpoint or a local
    * data disk.
    */
-  private static final Set<String> NOT_HERE =
+  private static final Set<String> UNAVAILABLE_METRICS =
       Set.of(
           "kodama_disk_free_bytes",
           "kodama_disk_total_bytes",
@@ -54,43 +54,43 @@ class MonitoringIT {
   }
 
   @Test
-  void shouldKnowEveryMetricThatAlarmsAndDashboardsName() throws Exception {
-    try (Conversation conversation =
-        new Conversation(Team.of(cluster, 2), cluster.gateways()).begin(20)) {
-      conversation.endAndVerify();
+  void shouldExportEveryMetricUsedByAlertsAndDashboards() throws Exception {
+    try (TestConversation conversation =
+        new TestConversation(TestUsers.of(cluster, 2), cluster.gateways()).start(20)) {
+      conversation.stopAndVerify();
     }
-    Set<String> named = new TreeSet<>();
+    Set<String> referenced = new TreeSet<>();
     try (Stream<Path> files = Files.list(DEPLOY.resolve("grafana/dashboards"))) {
       for (Path file : files.toList()) {
-        named.addAll(metricsIn(file));
+        referenced.addAll(metricsIn(file));
       }
     }
-    named.addAll(metricsIn(DEPLOY.resolve("prometheus/alerts.yml")));
-    named.removeAll(NOT_HERE);
-    assertThat(named).hasSizeGreaterThan(50);
+    referenced.addAll(metricsIn(DEPLOY.resolve("prometheus/alerts.yml")));
+    referenced.removeAll(UNAVAILABLE_METRICS);
+    assertThat(referenced).hasSizeGreaterThan(50);
 
     await()
-        .atMost(SOON)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {
               Set<String> known = new TreeSet<>();
-              ask("/api/v1/label/__name__/values").forEach(name -> known.add(name.asText()));
-              assertThat(known).containsAll(named);
+              query("/api/v1/label/__name__/values").forEach(name -> known.add(name.asText()));
+              assertThat(known).containsAll(referenced);
             });
   }
 
   @Test
-  void shouldReachEveryPartAndEvaluateEveryAlarm() {
+  void shouldScrapeEveryTargetAndEvaluateEveryAlert() {
     await()
-        .atMost(SOON)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {
-              assertThat(ask("/api/v1/targets").path("activeTargets"))
+              assertThat(query("/api/v1/targets").path("activeTargets"))
                   .hasSizeGreaterThanOrEqualTo(10)
                   .allMatch(target -> target.path("health").asText().equals("up"));
-              assertThat(ask("/api/v1/rules").findValuesAsText("health"))
+              assertThat(query("/api/v1/rules").findValuesAsText("health"))
                   .isNotEmpty()
                   .containsOnly("ok");
             });
@@ -102,10 +102,10 @@ class MonitoringIT {
     return metrics;
   }
 
-  private JsonNode ask(String path) throws IOException {
-    URI prometheus = URI.create(cluster.parts().part("prometheus").url().orElseThrow());
-    try (InputStream answer = prometheus.resolve(path).toURL().openStream()) {
-      return new ObjectMapper().readTree(answer).path("data");
+  private JsonNode query(String path) throws IOException {
+    URI prometheus = URI.create(cluster.parts().component("prometheus").url().orElseThrow());
+    try (InputStream response = prometheus.resolve(path).toURL().openStream()) {
+      return new ObjectMapper().readTree(response).path("data");
     }
   }
 }

@@ -7,8 +7,8 @@ import io.kodama.client.KodamaClient;
 import io.kodama.client.KodamaListener;
 import io.kodama.client.TokenSupplier;
 import io.kodama.client.frame.Message;
-import io.kodama.e2e.Team.Person;
-import io.kodama.local.Part;
+import io.kodama.e2e.TestUsers.TestUser;
+import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.time.Duration;
@@ -32,10 +32,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Gracefully restarts each gateway and worker in turn while users chat through nginx with the
  * unmodified client. The users must see no errors and only short delays.
  */
-@ExtendWith(Deployments.class)
+@ExtendWith(DeploymentResolver.class)
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(Deployments.SHARED_CLUSTER)
+@Order(DeploymentResolver.SHARED_CLUSTER)
 class RollingRestartIT {
 
   private static final int PAIRS = 10;
@@ -45,12 +45,12 @@ class RollingRestartIT {
    * Under half a second on an idle machine. Here four servers start on the cores that the whole
    * cluster shares.
    */
-  private static final Duration HARDLY_A_PAUSE = Duration.ofSeconds(2);
+  private static final Duration MAX_P99_LATENCY = Duration.ofSeconds(2);
 
   private final Deployment.Cluster cluster;
-  private final AtomicBoolean talking = new AtomicBoolean(true);
+  private final AtomicBoolean running = new AtomicBoolean(true);
   private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
-  private final Queue<Long> nanos = new ConcurrentLinkedQueue<>();
+  private final Queue<Long> latencyNanos = new ConcurrentLinkedQueue<>();
   private final Map<String, Long> sentAt = new ConcurrentHashMap<>();
 
   RollingRestartIT(Deployment.Cluster cluster) {
@@ -58,14 +58,14 @@ class RollingRestartIT {
   }
 
   /** Connects one user of a pair and records the latency of the other user's messages. */
-  private KodamaClient client(Person person) {
+  private KodamaClient client(TestUser person) {
     KodamaListener listener =
         new KodamaListener() {
           @Override
           public void onMessage(Message message) {
             Long sent = sentAt.get(message.content());
             if (sent != null && !message.userId().equals(person.userId())) {
-              nanos.add(System.nanoTime() - sent);
+              latencyNanos.add(System.nanoTime() - sent);
             }
           }
 
@@ -80,29 +80,29 @@ class RollingRestartIT {
   }
 
   @Test
-  void shouldShowNoErrorToAnybodyWhileGatewaysAndWorkersAreRestarted() throws Exception {
+  void shouldCauseNoClientErrorsDuringRollingRestart() throws Exception {
     chatDuringRollingRestart();
   }
 
   @Test
   @Tag("long")
   void shouldKeepLatencyLowWhileGatewaysAndWorkersAreRestarted() throws Exception {
-    assertThat(chatDuringRollingRestart()).isLessThan(HARDLY_A_PAUSE);
+    assertThat(chatDuringRollingRestart()).isLessThan(MAX_P99_LATENCY);
   }
 
   /** Asserts that no client receives an error, and returns the p99 delivery latency. */
   private Duration chatDuringRollingRestart() throws Exception {
-    Team team = Team.of(cluster, 2 * PAIRS);
+    TestUsers team = TestUsers.of(cluster, 2 * PAIRS);
     List<KodamaClient> clients = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     List<CompletableFuture<Ack>> acks = new ArrayList<>();
     for (int i = 0; i < PAIRS; i++) {
-      Person one = team.person(2 * i);
-      Person other = team.person(2 * i + 1);
+      TestUser one = team.user(2 * i);
+      TestUser other = team.user(2 * i + 1);
       String room = team.group(List.of(one, other));
-      KodamaClient speaker = client(one);
-      clients.addAll(List.of(speaker, client(other)));
-      threads.add(Thread.ofVirtual().unstarted(() -> talk(speaker, room, acks)));
+      KodamaClient sender = client(one);
+      clients.addAll(List.of(sender, client(other)));
+      threads.add(Thread.ofVirtual().unstarted(() -> sendUntilStopped(sender, room, acks)));
     }
     for (KodamaClient client : clients) {
       client.online().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -110,12 +110,12 @@ class RollingRestartIT {
     threads.forEach(Thread::start);
 
     for (String server : List.of("gateway-1", "gateway-2", "worker-1", "worker-2")) {
-      Part part = cluster.parts().part(server);
+      ClusterComponent part = cluster.parts().component(server);
       part.stop();
       assertThat(part.exitStatus()).as(server).hasValue(0);
       part.start();
     }
-    talking.set(false);
+    running.set(false);
     for (Thread thread : threads) {
       thread.join();
     }
@@ -125,7 +125,7 @@ class RollingRestartIT {
     clients.forEach(KodamaClient::close);
 
     assertThat(errors).isEmpty();
-    List<Long> sorted = nanos.stream().sorted().toList();
+    List<Long> sorted = latencyNanos.stream().sorted().toList();
     Duration p99 = Duration.ofNanos(sorted.get(sorted.size() * 99 / 100));
     System.out.printf(
         "rolling restart: %d messages, p50 %d ms, p99 %d ms, worst %d ms%n",
@@ -136,11 +136,12 @@ class RollingRestartIT {
     return p99;
   }
 
-  private void talk(KodamaClient speaker, String room, List<CompletableFuture<Ack>> acks) {
-    while (talking.get()) {
+  private void sendUntilStopped(
+      KodamaClient sender, String room, List<CompletableFuture<Ack>> acks) {
+    while (running.get()) {
       String content = UUID.randomUUID().toString();
       sentAt.put(content, System.nanoTime());
-      CompletableFuture<Ack> ack = speaker.send(room, content).toCompletableFuture();
+      CompletableFuture<Ack> ack = sender.send(room, content).toCompletableFuture();
       synchronized (acks) {
         acks.add(ack);
       }

@@ -18,7 +18,7 @@ class EmojiNameTest {
     "ＯＫ２, ok2",
     "a-b+c, a-b+c"
   })
-  void shouldHaveOneForm(String typed, String name) {
+  void shouldNormalizeName(String typed, String name) {
     assertThat(EmojiName.of(typed)).contains(new EmojiName(name));
     assertThat(ReactionText.of(":" + name + ":")).contains(":" + name + ":");
   }
@@ -26,7 +26,7 @@ class EmojiNameTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "a", "30", "+1", "two words", "a/b", "a:b", "😀😀", "<b>", "a.b", "::"})
-  void shouldRefuseWhatCannotStandBetweenColons(String typed) {
+  void shouldRejectInvalidName(String typed) {
     assertThat(EmojiName.of(typed)).isEmpty();
   }
 

@@ -30,7 +30,7 @@ class MentionsTest {
     "@か\u3099く, がく",
     "@anna and @ann, ann"
   })
-  void shouldKnowWhereANameStands(String text, String name) {
+  void shouldFindMention(String text, String name) {
     assertThat(names(text)).anySatisfy(names -> assertThat(names).contains(name));
   }
 
@@ -47,12 +47,12 @@ class MentionsTest {
     "@か\u3099く, か",
     "@ﾀﾞﾝ, タ"
   })
-  void shouldKnowWhereNoneStands(String text, String name) {
+  void shouldNotFindFalseMention(String text, String name) {
     assertThat(names(text)).noneSatisfy(names -> assertThat(names).contains(name));
   }
 
   @Test
-  void shouldPutTheLongestNameOfAPlaceFirst() {
+  void shouldListLongestCandidateFirst() {
     assertThat(names("@ann.smithさん, @Bob"))
         .containsExactly(
             List.of("ann.smithさん", "ann.smithさ", "ann.smith", "ann.", "ann"), List.of("bob"));
@@ -60,19 +60,19 @@ class MentionsTest {
   }
 
   private static List<List<String>> names(String text) {
-    return Mentions.in(text).stream()
+    return Mentions.findCandidates(text).stream()
         .map(place -> place.names().stream().map(Mentions.Name::text).toList())
         .toList();
   }
 
   @Test
-  void shouldCountWhereTheLongestKnownNameStandsInCharacters() {
+  void shouldResolveLongestKnownNameWithCodePointOffsets() {
     UserId ann = new UserId(7);
     UserId smith = new UserId(8);
     Map<String, Optional<UserId>> known =
         Map.of("ann", Optional.of(ann), "ann.smith", Optional.of(smith), "all", Optional.empty());
 
-    assertThat(Mentions.of(Mentions.in("🌲 @ann.smithさん、＠Ａｎｎさん@ken @all!"), known))
+    assertThat(Mentions.resolve(Mentions.findCandidates("🌲 @ann.smithさん、＠Ａｎｎさん@ken @all!"), known))
         .containsExactly(
             new Mention(2, 12, smith), new Mention(15, 19, ann), new Mention(26, 30, null));
   }

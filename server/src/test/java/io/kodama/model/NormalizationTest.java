@@ -14,9 +14,9 @@ class NormalizationTest {
   @Test
   void shouldAgreeWithTheJdkOnOrdinaryText() {
     List<String> tokens = List.of("e", "\u0301", "\u0316", "ｶ", "ﾞ", "が", "\u1112", "\u1161", "🌸");
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
-          String text = Fuzz.text(random, tokens, 1_000);
+          String text = Fuzz.randomText(random, tokens, 1_000);
           for (Normalizer.Form form : Normalizer.Form.values()) {
             assertThat(Normalization.of(text, form)).isEqualTo(Normalizer.normalize(text, form));
           }
@@ -26,13 +26,13 @@ class NormalizationTest {
   /** Marks of two combining classes in alternation are the worst case for reordering. */
   @Test
   void shouldHandleLongRunsOfMarksInLinearTime() {
-    Fuzz.repetitions(
+    Fuzz.forEachRepetition(
         List.of("\u0301\u0316", "\u0301ﾞ", "."),
         300_000,
         text -> {
-          assertThat(AccountRules.isPassword(text)).isFalse();
-          assertThat(Folding.of(text)).isNotNull();
-          assertThat(FoldedText.literally(text).text()).isNotEmpty();
+          assertThat(AccountRules.isValidPassword(text)).isFalse();
+          assertThat(SearchFolding.of(text)).isNotNull();
+          assertThat(FoldedText.ofExact(text).text()).isNotEmpty();
           assertThat(FileName.of(text)).hasSizeLessThanOrEqualTo(FileName.MAX_LENGTH);
         });
   }

@@ -25,7 +25,7 @@ class ReactionTextTest {
         "葛󠄀",
         "C#"
       })
-  void shouldKeepAnEmojiOrAWord(String text) {
+  void shouldAcceptEmojiOrWord(String text) {
     assertThat(ReactionText.of(text)).contains(text);
   }
 
@@ -40,7 +40,7 @@ class ReactionTextTest {
     "1\u20E3, 1\uFE0F\u20E3",
     "\u304B\u3099, \u304C",
   })
-  void shouldHaveOneFormHoweverItWasTyped(String typed, String form) {
+  void shouldNormalizeReaction(String typed, String form) {
     assertThat(ReactionText.of(typed)).contains(form);
   }
 
@@ -58,12 +58,12 @@ class ReactionTextTest {
         "a\u00A0b",
         "\uD83D"
       })
-  void shouldRefuseWhatIsNeither(String text) {
+  void shouldRejectInvalidReaction(String text) {
     assertThat(ReactionText.of(text)).isEmpty();
   }
 
   @Test
-  void shouldTakeThirtyTwoCharacters() {
+  void shouldAcceptUpToThirtyTwoCharacters() {
     assertThat(ReactionText.of("🌲".repeat(32))).isPresent();
     assertThat(ReactionText.of("🌲".repeat(33))).isEmpty();
   }

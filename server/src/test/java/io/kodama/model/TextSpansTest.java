@@ -64,15 +64,15 @@ class TextSpansTest {
 
   @Test
   void shouldLoseNothingAndFindNoMentionInACodeBlock() {
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
-          String text = Fuzz.text(random, PIECES, 40);
+          String text = Fuzz.randomText(random, PIECES, 40);
           String fence = "`".repeat(200);
 
           assertThat(TextSpans.replace(text, (_, span) -> span, plain -> plain)).isEqualTo(text);
           assertThat(Shortcodes.replace(text, name -> ":" + name + ":")).isEqualTo(text);
-          assertThat(Mentions.mayNameAll(text)).isEqualTo(mentions(text).contains("@all"));
-          assertThat(Mentions.in(fence + "\n" + text + "\n" + fence)).isEmpty();
+          assertThat(Mentions.mayMentionAll(text)).isEqualTo(mentions(text).contains("@all"));
+          assertThat(Mentions.findCandidates(fence + "\n" + text + "\n" + fence)).isEmpty();
         });
   }
 
@@ -96,7 +96,7 @@ class TextSpansTest {
             "mailto:",
             "http://a/(",
             ":a");
-    Fuzz.repetitions(tokens, 128 * 1024, text -> Mentions.mayNameAll(text + " @all `:`"));
+    Fuzz.forEachRepetition(tokens, 128 * 1024, text -> Mentions.mayMentionAll(text + " @all `:`"));
   }
 
   /** The same generator as in the web app's test. */
@@ -118,7 +118,7 @@ class TextSpansTest {
 
   private static List<String> mentions(String text) {
     int[] codePoints = text.codePoints().toArray();
-    return Mentions.of(Mentions.in(text), KNOWN).stream()
+    return Mentions.resolve(Mentions.findCandidates(text), KNOWN).stream()
         .map(mention -> new String(codePoints, mention.from(), mention.to() - mention.from()))
         .toList();
   }

@@ -24,7 +24,7 @@ class VisibleTextTest {
         "\u00ad\u034f\u180e",
         "\u0001\u0085"
       })
-  void shouldSeeNothing(String text) {
+  void shouldTreatInvisibleTextAsBlank(String text) {
     assertThat(VisibleText.isBlank(text)).isTrue();
   }
 
@@ -46,21 +46,21 @@ class VisibleTextTest {
         "\u2801",
         "\ue000"
       })
-  void shouldSeeWhatPeopleWrite(String text) {
+  void shouldTreatVisibleTextAsNotBlank(String text) {
     assertThat(VisibleText.isBlank(text)).isFalse();
-    assertThat(VisibleText.name(text)).isEqualTo(text);
+    assertThat(VisibleText.normalizeName(text)).isEqualTo(text);
   }
 
   /** Fails on a newer JDK if it adds invisible format characters. */
   @Test
-  void shouldAgreeWithWhatJavaKnowsOfFormatCharacters() {
-    IntStream seen =
+  void shouldAgreeWithJdkOnFormatCharacters() {
+    IntStream visible =
         IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
             .filter(c -> Character.getType(c) == Character.FORMAT)
             .filter(c -> !VisibleText.isBlank(Character.toString(c)));
 
     // Signs that precede or enclose numbers, and the controls for annotations and hieroglyphs.
-    assertThat(seen.boxed())
+    assertThat(visible.boxed())
         .isNotEmpty()
         .allMatch(
             c ->
@@ -71,9 +71,9 @@ class VisibleTextTest {
   }
 
   @Test
-  void shouldKeepNamesWithoutWhatWouldTurnTheTextAfterThem() {
-    assertThat(VisibleText.name("\u3000 \u202eann\u00a0")).isEqualTo("ann");
-    assertThat(VisibleText.name("\u2068Ann\u2069")).isEqualTo("Ann");
-    assertThat(VisibleText.name("ann\u200f")).isEqualTo("ann\u200f");
+  void shouldStripBidiOverridesFromNames() {
+    assertThat(VisibleText.normalizeName("\u3000 \u202eann\u00a0")).isEqualTo("ann");
+    assertThat(VisibleText.normalizeName("\u2068Ann\u2069")).isEqualTo("Ann");
+    assertThat(VisibleText.normalizeName("ann\u200f")).isEqualTo("ann\u200f");
   }
 }

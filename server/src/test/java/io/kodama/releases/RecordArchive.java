@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
 import io.kodama.platform.db.embedded.RunningPostgres;
-import io.kodama.releases.Archive.Answered;
-import io.kodama.releases.Calls.Answer;
+import io.kodama.releases.PlainApiClient.Response;
+import io.kodama.releases.ReleaseArchive.RecordedResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -38,8 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Records the archive of a new release. This is a tool, not a test: it runs a {@link Scene} on that
- * release's server and saves the resulting data. See the README next to the archives for usage.
+ * Records the archive of a new release. This is a tool, not a test: it runs a {@link
+ * ReleaseScenario} on that release's server and saves the resulting data. See the README next to
+ * the archives for usage.
  */
 class RecordArchive {
 
@@ -68,8 +69,9 @@ class RecordArchive {
 
   @TempDir private Path work;
 
-  private interface Play {
-    void on(Scene scene, Counterparts counterparts, Connection database) throws Exception;
+  private interface ScenarioAction {
+    void run(ReleaseScenario scenario, ExternalServices services, Connection database)
+        throws Exception;
   }
 
   /** Records a team that uses every feature. */
@@ -79,21 +81,23 @@ class RecordArchive {
         record(
             "team",
             List.of(),
-            (scene, counterparts, database) -> {
-              scene.signUp();
-              scene.talk();
-              new ContentScene(scene).play();
-              new IntegrationScene(scene, counterparts).play();
-              new AccountScene(scene, counterparts).play();
-              for (String right : List.of("read", "write", "manage")) {
-                scene.keep(right + " key", command("apikey", "create", right, "--rights=" + right));
+            (scenario, services, database) -> {
+              scenario.signUp();
+              scenario.createConversations();
+              new ContentScenario(scenario).run();
+              new IntegrationScenario(scenario, services).run();
+              new AccountScenario(scenario, services).run();
+              for (String permission : List.of("read", "write", "manage")) {
+                scenario.store(
+                    permission + " key",
+                    command("apikey", "create", permission, "--rights=" + permission));
               }
-              exhaustRetries(scene, database);
-              scene.settle();
+              exhaustRetries(scenario, database);
+              scenario.configureDevices();
               awaitRows(database, "push_notices");
               awaitRows(database, "file_figures");
             },
-            Scene::deleteRoom);
+            ReleaseScenario::deleteRoom);
 
     assertThat(
             Pattern.compile("(?m)^TRUNCATE (.*);")
@@ -111,7 +115,7 @@ class RecordArchive {
   /** Records a demo server that a new user went on to use. */
   @Test
   void recordDemo() throws Exception {
-    record("demo", List.of("--demo"), (scene, _, _) -> scene.join("mika"), scene -> {});
+    record("demo", List.of("--demo"), (scenario, _, _) -> scenario.join("mika"), scenario -> {});
   }
 
   /**
@@ -120,45 +124,56 @@ class RecordArchive {
    * @param flags the flags for {@code kodama run}
    * @param last runs after everything else, because the server soon cleans up the data it leaves
    */
-  private String record(String name, List<String> flags, Play play, Consumer<Scene> last)
+  private String record(
+      String name, List<String> flags, ScenarioAction action, Consumer<ReleaseScenario> last)
       throws Exception {
     Path folder = Files.createDirectories(release.data().resolve(name));
-    try (Counterparts counterparts = new Counterparts();
-        KodamaProcess server = server(flags, counterparts);
+    try (ExternalServices services = new ExternalServices();
+        KodamaProcess server = server(flags, services);
         HttpClient http = HttpClient.newHttpClient()) {
       server.start();
-      Calls calls = new Calls(http, URI.create("http://127.0.0.1:" + server.port()));
-      Scene scene = new Scene(calls);
+      PlainApiClient calls =
+          new PlainApiClient(http, URI.create("http://127.0.0.1:" + server.port()));
+      ReleaseScenario scenario = new ReleaseScenario(calls);
       String postgres = Files.readString(data().resolve("postgres/data/PG_VERSION")).strip();
       RunningPostgres database = RunningPostgres.find(data()).orElseThrow();
       try (Connection connection =
           DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password())) {
-        play.on(scene, counterparts, connection);
+        action.run(scenario, services, connection);
         String key = command("apikey", "create", "backend");
         String revoked = command("apikey", "create", "former");
         command("apikey", "revoke", "former");
         Files.writeString(
-            release.data().resolve(Archive.SCHEMA), DatabaseText.schema(connection, migrations()));
-        last.accept(scene);
-        holdDeletedRooms(connection);
-        new Archive(postgres, scene.people(), key, revoked, scene.kept(), ask(calls, scene))
-            .write(folder, counterparts);
-        String rows = counterparts.toPlaceholders(DatabaseText.rows(connection));
-        Files.writeString(folder.resolve(Archive.ROWS), rows);
+            release.data().resolve(ReleaseArchive.SCHEMA),
+            DatabaseDump.schema(connection, migrations()));
+        last.accept(scenario);
+        lockDeletedRooms(connection);
+        new ReleaseArchive(
+                postgres,
+                scenario.users(),
+                key,
+                revoked,
+                scenario.stored(),
+                recordResponses(calls, scenario))
+            .write(folder, services);
+        String rows = services.toPlaceholders(DatabaseDump.rows(connection));
+        Files.writeString(folder.resolve(ReleaseArchive.ROWS), rows);
         Files.writeString(
-            folder.resolve(Archive.FILES), FolderText.read(data(), data().resolve("files")));
+            folder.resolve(ReleaseArchive.FILES),
+            DirectoryDump.read(data(), data().resolve("files")));
         Files.writeString(
-            folder.resolve(Archive.KEYS), Files.readString(data().resolve(Archive.KEYS)) + "\n");
+            folder.resolve(ReleaseArchive.KEYS),
+            Files.readString(data().resolve(ReleaseArchive.KEYS)) + "\n");
         return rows;
       }
     }
   }
 
-  private KodamaProcess server(List<String> flags, Counterparts counterparts) throws IOException {
+  private KodamaProcess server(List<String> flags, ExternalServices services) throws IOException {
     List<String> all = new ArrayList<>(flags);
     all.add("--data=" + data());
     Path config = work.resolve("kodama.yaml");
-    new ObjectMapper().writeValue(config.toFile(), counterparts.settings());
+    new ObjectMapper().writeValue(config.toFile(), services.settings());
     all.add("--config=" + config);
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = free.getLocalPort();
@@ -168,16 +183,18 @@ class RecordArchive {
   }
 
   /** Skips the day for which the server retries a failing outgoing webhook. */
-  private static void exhaustRetries(Scene scene, Connection connection) throws SQLException {
+  private static void exhaustRetries(ReleaseScenario scenario, Connection connection)
+      throws SQLException {
     try (Statement statement = connection.createStatement()) {
       await()
-          .atMost(Counterparts.TIMEOUT)
+          .atMost(ExternalServices.TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
           .until(
               () -> {
                 statement.execute(
                     "UPDATE listeners SET attempts = 100, due_at = now() WHERE attempts > 0");
-                JsonNode failed = scene.get("sakura", scene.kept("failed deliveries")).granted();
+                JsonNode failed =
+                    scenario.get("sakura", scenario.stored("failed deliveries")).requireSuccess();
                 return !failed.findValues("seq").isEmpty();
               });
     }
@@ -186,12 +203,12 @@ class RecordArchive {
   /** Waits until a background job has written to the table. */
   private static void awaitRows(Connection connection, String table) {
     await(table)
-        .atMost(Counterparts.TIMEOUT.multipliedBy(2))
-        .until(() -> !DatabaseText.rows(connection, table, "1").isEmpty());
+        .atMost(ExternalServices.TIMEOUT.multipliedBy(2))
+        .until(() -> !DatabaseDump.rows(connection, table, "1").isEmpty());
   }
 
   /** Locks the deleted rooms. The server skips locked rows and would otherwise purge them soon. */
-  private static void holdDeletedRooms(Connection connection) throws SQLException {
+  private static void lockDeletedRooms(Connection connection) throws SQLException {
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
       statement.execute("SELECT room_id FROM deleted_rooms FOR UPDATE");
@@ -222,10 +239,11 @@ class RecordArchive {
    * Records each user's responses about their own account and each room, and the messages of each
    * room once.
    */
-  private static List<Answered> ask(Calls calls, Scene scene) {
-    List<Answered> answers = new ArrayList<>();
+  private static List<RecordedResponse> recordResponses(
+      PlainApiClient calls, ReleaseScenario scenario) {
+    List<RecordedResponse> responses = new ArrayList<>();
     List<String> read = new ArrayList<>();
-    for (Person person : scene.people()) {
+    for (ArchivedUser person : scenario.users()) {
       List<String> paths =
           new ArrayList<>(
               List.of(
@@ -234,7 +252,7 @@ class RecordArchive {
                   "/devices",
                   "/rooms?limit=500",
                   "/sync?device_id=" + person.device()));
-      for (String room : scene.rooms()) {
+      for (String room : scenario.rooms()) {
         String path = "/rooms/" + room;
         paths.add(path);
         if (!read.contains(room) && calls.get(path, person.accessToken()).status() == 200) {
@@ -244,16 +262,17 @@ class RecordArchive {
           }
         }
       }
-      paths.addAll(scene.views(person.username()));
+      paths.addAll(scenario.views(person.username()));
       for (String path : paths) {
-        Answer answer = calls.get(path, person.accessToken());
+        Response answer = calls.get(path, person.accessToken());
         for (String field : VOLATILE) {
           answer.body().findParents(field).forEach(object -> ((ObjectNode) object).remove(field));
         }
-        answers.add(new Answered(person.username(), path, answer.status(), answer.body()));
+        responses.add(
+            new RecordedResponse(person.username(), path, answer.status(), answer.body()));
       }
     }
-    return answers;
+    return responses;
   }
 
   private static List<String> migrations() throws IOException {

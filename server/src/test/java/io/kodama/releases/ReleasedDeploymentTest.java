@@ -39,7 +39,7 @@ class ReleasedDeploymentTest {
           "\\$\\{?((?:KODAMA|CHROMIUM|JAVA_HOME|GRAFANA|PROMETHEUS)[A-Z_]*)(?::-([^}$]+)})?");
 
   @Test
-  void shouldStillReadEveryVariable() throws IOException {
+  void shouldKeepAllEnvironmentVariables() throws IOException {
     SortedMap<String, List<String>> files = new TreeMap<>();
     for (String file : READERS) {
       TreeSet<String> variables = new TreeSet<>();
@@ -56,11 +56,11 @@ class ReleasedDeploymentTest {
       files.put(file, new ArrayList<>(variables));
     }
 
-    ReleaseList.assertKept("environment.txt", files, ReleaseList.SAME_LINES);
+    CompatibilityList.assertCompatible("environment.txt", files, CompatibilityList.SAME_LINES);
   }
 
   @Test
-  void shouldStillHaveEveryServiceVolumeAndValue() throws IOException {
+  void shouldKeepAllServicesVolumesAndHelmValues() throws IOException {
     SortedMap<String, List<String>> files = new TreeMap<>();
     Map<?, ?> compose = yaml("deploy/compose/compose.yaml");
     for (String part : List.of("services", "volumes")) {
@@ -70,11 +70,11 @@ class ReleasedDeploymentTest {
     flatten("", yaml("deploy/helm/values.yaml"), values);
     files.put("deploy/helm/values.yaml", values);
 
-    ReleaseList.assertKept("containers.txt", files, ReleasedDeploymentTest::faults);
+    CompatibilityList.assertCompatible("containers.txt", files, ReleasedDeploymentTest::violations);
   }
 
-  private static List<String> faults(String name, List<String> then, List<String> now) {
-    return then.stream()
+  private static List<String> violations(String name, List<String> released, List<String> now) {
+    return released.stream()
         .filter(line -> now.stream().noneMatch(l -> l.equals(line) || l.startsWith(line + ".")))
         .toList();
   }
@@ -89,16 +89,16 @@ class ReleasedDeploymentTest {
     return ((Map<?, ?>) section).keySet().stream().map(Object::toString).sorted().toList();
   }
 
-  private static void flatten(String place, Object value, List<String> lines) {
+  private static void flatten(String path, Object value, List<String> lines) {
     if (value instanceof Map<?, ?> section && !section.isEmpty()) {
       section.forEach(
-          (key, inner) -> flatten(place.isEmpty() ? "" + key : place + "." + key, inner, lines));
-    } else if (value instanceof Map<?, ?> || place.contains(".resources.")) {
+          (key, inner) -> flatten(path.isEmpty() ? "" + key : path + "." + key, inner, lines));
+    } else if (value instanceof Map<?, ?> || path.contains(".resources.")) {
       lines.add(
-          place); // The value depends on the operator's choice or on the resources that a server
-                  // needs.
+          path); // The value depends on the operator's choice or on the resources that a server
+      // needs.
     } else {
-      lines.add(place + ": " + (value.equals("") ? "\"\"" : value));
+      lines.add(path + ": " + (value.equals("") ? "\"\"" : value));
     }
   }
 }

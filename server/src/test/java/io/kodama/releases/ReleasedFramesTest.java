@@ -1,7 +1,7 @@
 package io.kodama.releases;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.docs.Description;
+import io.kodama.docs.ApiSpecification;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
  */
 class ReleasedFramesTest {
 
-  private final Description description = Description.open("asyncapi.yaml");
+  private final ApiSpecification description = ApiSpecification.lenient("asyncapi.yaml");
 
   @Test
-  void shouldStillReadAndWriteEveryFrame() {
+  void shouldKeepAllReleasedFrames() {
     SortedMap<String, List<String>> frames = new TreeMap<>();
     for (JsonNode operation : description.at("/operations")) {
       boolean fromClient = operation.get("action").textValue().equals("receive");
@@ -32,16 +32,19 @@ class ReleasedFramesTest {
     }
     Set<String> codes = new TreeSet<>();
     description.at("/info/x-close-codes").forEach(code -> codes.add(code.asText()));
-    frames.put("the end", FieldLines.list("close codes", codes));
+    frames.put("the end", FieldCompatibility.list("close codes", codes));
 
-    ReleaseList.assertKept("frames.txt", frames, new FieldLines());
+    CompatibilityList.assertCompatible("frames.txt", frames, new FieldCompatibility());
   }
 
   private void add(SortedMap<String, List<String>> frames, JsonNode reference, boolean fromClient) {
     JsonNode payload = description.resolve(reference).get("payload");
     List<String> lines = new ArrayList<>();
-    for (Field field : new Fields(description, fromClient).of(payload)) {
-      lines.add(fromClient ? FieldLines.takes(field) : FieldLines.gives(field));
+    for (SchemaField field : new SchemaFieldExtractor(description, fromClient).of(payload)) {
+      lines.add(
+          fromClient
+              ? FieldCompatibility.requestLine(field)
+              : FieldCompatibility.responseLine(field));
     }
     String type = lines.stream().filter(line -> line.contains(" type: ")).findFirst().orElseThrow();
     frames.put(

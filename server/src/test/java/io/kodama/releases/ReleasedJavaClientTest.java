@@ -29,13 +29,13 @@ class ReleasedJavaClientTest {
 
   private static final String CLIENT = KodamaClient.class.getPackageName();
 
-  private static final Set<String> OF_ALL = Set.of("equals", "hashCode", "toString");
+  private static final Set<String> OBJECT_METHODS = Set.of("equals", "hashCode", "toString");
 
   /** Marks a method that an implementation or subclass must provide. */
-  private static final String ASKS_FOR = "asks for ";
+  private static final String ABSTRACT_PREFIX = "asks for ";
 
   @Test
-  void shouldStillHaveEverythingThatIsPublic() throws IllegalAccessException {
+  void shouldKeepEntirePublicApi() throws IllegalAccessException {
     SortedMap<String, List<String>> classes = new TreeMap<>();
     for (JavaClass found : new ClassFileImporter().importPackages(CLIENT)) {
       Class<?> type = found.reflect();
@@ -44,18 +44,19 @@ class ReleasedJavaClientTest {
       }
     }
 
-    ReleaseList.assertKept("java-client.txt", classes, ReleasedJavaClientTest::faults);
+    CompatibilityList.assertCompatible(
+        "java-client.txt", classes, ReleasedJavaClientTest::violations);
   }
 
-  private static List<String> faults(String name, List<String> then, List<String> now) {
-    List<String> faults = new ArrayList<>();
-    then.stream()
-        .filter(line -> !line.startsWith(ASKS_FOR) && !now.contains(line))
-        .forEach(faults::add);
+  private static List<String> violations(String name, List<String> released, List<String> now) {
+    List<String> violations = new ArrayList<>();
+    released.stream()
+        .filter(line -> !line.startsWith(ABSTRACT_PREFIX) && !now.contains(line))
+        .forEach(violations::add);
     now.stream()
-        .filter(line -> line.startsWith(ASKS_FOR) && !then.contains(line))
-        .forEach(faults::add);
-    return faults;
+        .filter(line -> line.startsWith(ABSTRACT_PREFIX) && !released.contains(line))
+        .forEach(violations::add);
+    return violations;
   }
 
   private static boolean isPublic(Class<?> type) {
@@ -85,11 +86,11 @@ class ReleasedJavaClientTest {
     for (Method method : type.getMethods()) {
       if (method.getDeclaringClass().getName().startsWith(CLIENT)
           && !method.isSynthetic()
-          && !OF_ALL.contains(method.getName())) {
+          && !OBJECT_METHODS.contains(method.getName())) {
         String line = name(method.getGenericReturnType()) + " " + method.getName();
         lines.add(word(method.accessFlags()) + line + signature(method));
         if (open && Modifier.isAbstract(method.getModifiers())) {
-          lines.add(ASKS_FOR + method.getName() + signature(method));
+          lines.add(ABSTRACT_PREFIX + method.getName() + signature(method));
         }
       }
     }

@@ -1,7 +1,7 @@
 package io.kodama.releases;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.docs.Description;
+import io.kodama.docs.ApiSpecification;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,12 +22,12 @@ class ReleasedRoutesTest {
       Set.of("get", "head", "options", "put", "post", "patch", "delete");
 
   /** Statuses that any operation may return. */
-  private static final Set<String> ANY = Set.of("408", "413", "500", "503");
+  private static final Set<String> GENERIC_STATUSES = Set.of("408", "413", "500", "503");
 
-  private final Description description = Description.open("openapi.yaml");
+  private final ApiSpecification description = ApiSpecification.lenient("openapi.yaml");
 
   @Test
-  void shouldStillAnswerEveryCall() {
+  void shouldKeepAllReleasedRoutes() {
     SortedMap<String, List<String>> routes = new TreeMap<>();
     String base = description.at("/servers/0/url").textValue();
     for (Map.Entry<String, JsonNode> path : description.at("/paths").properties()) {
@@ -41,41 +41,42 @@ class ReleasedRoutesTest {
       }
     }
 
-    ReleaseList.assertKept("routes.txt", routes, new FieldLines());
+    CompatibilityList.assertCompatible("routes.txt", routes, new FieldCompatibility());
   }
 
   private List<String> lines(JsonNode path, JsonNode operation) {
-    List<String> lines = new ArrayList<>(FieldLines.list("open to", openTo(operation)));
-    Fields sent = new Fields(description, true);
+    List<String> lines = new ArrayList<>(FieldCompatibility.list("open to", openTo(operation)));
+    SchemaFieldExtractor sent = new SchemaFieldExtractor(description, true);
     for (JsonNode parameters : List.of(path.path("parameters"), operation.path("parameters"))) {
       for (JsonNode reference : parameters) {
         JsonNode parameter = description.resolve(reference);
         if (parameter.get("in").textValue().equals("query")) {
           String name = "?" + parameter.get("name").textValue();
           boolean optional = !parameter.path("required").asBoolean();
-          lines.add(FieldLines.takes(sent.named(name, optional, parameter.get("schema"))));
+          lines.add(
+              FieldCompatibility.requestLine(sent.named(name, optional, parameter.get("schema"))));
         }
       }
     }
     JsonNode body = operation.at("/requestBody/content/application~1json/schema");
-    sent.of(body).forEach(field -> lines.add(FieldLines.takes(field)));
-    SortedMap<String, Field> given = new TreeMap<>();
+    sent.of(body).forEach(field -> lines.add(FieldCompatibility.requestLine(field)));
+    SortedMap<String, SchemaField> given = new TreeMap<>();
     Set<String> answers = new TreeSet<>();
-    Set<String> refusals = new TreeSet<>();
+    Set<String> errors = new TreeSet<>();
     for (Map.Entry<String, JsonNode> response : operation.get("responses").properties()) {
       JsonNode content = description.resolve(response.getValue()).path("content");
       if (response.getKey().startsWith("2")) {
         answers.add(response.getKey());
-        new Fields(description, false)
+        new SchemaFieldExtractor(description, false)
             .of(content.path("application/json").path("schema"))
-            .forEach(field -> given.merge(field.name(), field, Field::or));
-      } else if (!ANY.contains(response.getKey())) {
-        refusals.addAll(refusals(response.getKey(), content));
+            .forEach(field -> given.merge(field.name(), field, SchemaField::merge));
+      } else if (!GENERIC_STATUSES.contains(response.getKey())) {
+        errors.addAll(refusals(response.getKey(), content));
       }
     }
-    lines.addAll(FieldLines.list("answers", answers));
-    given.values().forEach(field -> lines.add(FieldLines.gives(field)));
-    lines.addAll(FieldLines.list("refuses", refusals));
+    lines.addAll(FieldCompatibility.list("answers", answers));
+    given.values().forEach(field -> lines.add(FieldCompatibility.responseLine(field)));
+    lines.addAll(FieldCompatibility.list("refuses", errors));
     return lines;
   }
 
@@ -89,12 +90,12 @@ class ReleasedRoutesTest {
   }
 
   private static Set<String> refusals(String status, JsonNode content) {
-    Set<String> refusals = new TreeSet<>();
+    Set<String> errors = new TreeSet<>();
     JsonNode code = content.at("/application~1problem+json/schema/properties/code");
     if (code.has("const")) {
-      refusals.add(status + " " + code.get("const").textValue());
+      errors.add(status + " " + code.get("const").textValue());
     }
-    code.path("enum").forEach(word -> refusals.add(status + " " + word.textValue()));
-    return refusals;
+    code.path("enum").forEach(word -> errors.add(status + " " + word.textValue()));
+    return errors;
   }
 }

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 public final class Watchdog {
 
   /** Several times the duration of the slowest test class, which logs only its start and end. */
-  private static final Duration SILENCE_LIMIT = Duration.ofMinutes(15);
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(15);
 
-  private static final Duration POLL = Duration.ofSeconds(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
   private static final int LOG_LINES = 5;
   private static final int STACK_LINES = 30;
 
   private final ProcessHandle run;
   private final Path logs;
   private long logBytes = -1;
-  private Duration silence = Duration.ZERO;
+  private Duration idleTime = Duration.ZERO;
 
   Watchdog(ProcessHandle run, Path logs) {
     this.run = run;
@@ -40,11 +40,11 @@ public final class Watchdog {
     ProcessHandle run = ProcessHandle.of(Long.parseLong(arguments[0])).orElseThrow();
     Watchdog watchdog = new Watchdog(run, Path.of(arguments[1]));
     while (run.isAlive()) {
-      if (watchdog.isHungAfter(POLL)) {
+      if (watchdog.isHungAfter(POLL_INTERVAL)) {
         watchdog.reportAndKill(System.out);
         return;
       }
-      Thread.sleep(POLL);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
@@ -53,9 +53,9 @@ public final class Watchdog {
    */
   boolean isHungAfter(Duration elapsed) throws IOException {
     long bytes = logFiles().stream().mapToLong(File::length).sum();
-    silence = bytes == logBytes ? silence.plus(elapsed) : Duration.ZERO;
+    idleTime = bytes == logBytes ? idleTime.plus(elapsed) : Duration.ZERO;
     logBytes = bytes;
-    return silence.compareTo(SILENCE_LIMIT) >= 0;
+    return idleTime.compareTo(IDLE_TIMEOUT) >= 0;
   }
 
   /** Saves a thread dump of each JVM in the log folder, then kills the run and its descendants. */
@@ -63,7 +63,7 @@ public final class Watchdog {
     List<ProcessHandle> processes =
         run.descendants().filter(process -> !process.equals(ProcessHandle.current())).toList();
     try {
-      out.printf("FAILED   no test has logged for %d minutes%n", SILENCE_LIMIT.toMinutes());
+      out.printf("FAILED   no test has logged for %d minutes%n", IDLE_TIMEOUT.toMinutes());
       for (File log : logFiles()) {
         List<String> lines = read(log.toPath()).lines().toList();
         out.println("\nEnd of " + log + ":");

@@ -1,7 +1,7 @@
 package io.kodama.verify;
 
-import io.kodama.local.FirstLook;
-import io.kodama.local.LocalFailure;
+import io.kodama.local.LocalClusterException;
+import io.kodama.local.ParseOnlyMode;
 import io.kodama.verify.drill.DrillCommand;
 import io.kodama.verify.run.VerifyCommand;
 import picocli.CommandLine;
@@ -21,7 +21,7 @@ public final class Main {
 
   public static void main(String[] args) {
     CommandLine line = commandLine();
-    FirstLook.applyTo(line);
+    ParseOnlyMode.applyTo(line);
     System.exit(line.execute(args));
   }
 
@@ -30,7 +30,7 @@ public final class Main {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
-          if (failure instanceof LocalFailure) {
+          if (failure instanceof LocalClusterException) {
             command.getErr().println(failure.getMessage());
           } else {
             failure.printStackTrace(command.getErr());

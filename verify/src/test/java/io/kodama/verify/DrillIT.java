@@ -20,8 +20,8 @@ class DrillIT {
   @TempDir Path folder;
 
   @Test
-  void shouldLoseNothingButWhatCameAfterTheMomentThatIsRestored() {
-    assertThat(Tool.run("drill", folder, 0).getLast())
+  void shouldLoseOnlyDataWrittenAfterRestorePoint() {
+    assertThat(VerifyToolRunner.run("drill", folder, 0).getLast())
         .startsWith("HELD: 4 services lost while ")
         .contains("all data lost and brought back in ");
     assertThat(folder.resolve("drill.md")).content().contains("| the primary of PostgreSQL |");

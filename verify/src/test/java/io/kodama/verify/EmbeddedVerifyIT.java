@@ -18,9 +18,9 @@ class EmbeddedVerifyIT {
   @TempDir Path folder;
 
   @Test
-  void shouldFindEveryPromiseHeldOnThePlainServerThatIsKilled() {
+  void shouldHoldAllGuaranteesWhenEmbeddedServerIsKilled() {
     List<String> lines =
-        Tool.verify(
+        VerifyToolRunner.verify(
             folder,
             0,
             "--embedded",

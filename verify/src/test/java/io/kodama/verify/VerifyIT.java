@@ -23,14 +23,14 @@ class VerifyIT {
   @TempDir Path folder;
 
   @Test
-  void shouldFindEveryPromiseHeldWhilePartsFail() {
-    held("35", "100", "kill-gateway,kill-worker,db-cut,redis-flush,client-flap");
+  void shouldHoldAllGuaranteesUnderCommonFaults() {
+    assertGuaranteesHold("35", "100", "kill-gateway,kill-worker,db-cut,redis-flush,client-flap");
   }
 
   @Test
   @Tag("long")
-  void shouldFindEveryPromiseHeldWhileAllKindsOfPartsFail() {
-    held(
+  void shouldHoldAllGuaranteesUnderEveryFaultKind() {
+    assertGuaranteesHold(
         "120",
         "150",
         String.join(",", FaultKind.ofCluster().stream().map(FaultKind::flag).toList()));
@@ -38,8 +38,8 @@ class VerifyIT {
 
   @Test
   @Tag("long")
-  void shouldFindEveryPromiseHeldWithMessagesInCassandra() {
-    held(
+  void shouldHoldAllGuaranteesWithCassandraStore() {
+    assertGuaranteesHold(
         "120",
         "30",
         "kill-gateway,kill-worker,kill-cassandra,cassandra-silent",
@@ -47,7 +47,7 @@ class VerifyIT {
         "cassandra");
   }
 
-  private void held(String seconds, String rate, String faults, String... more) {
+  private void assertGuaranteesHold(String seconds, String rate, String faults, String... more) {
     Stream<String> usual =
         Stream.of(
             "--seconds",
@@ -61,7 +61,8 @@ class VerifyIT {
             "--faults",
             faults);
     List<String> lines =
-        Tool.verify(folder, 0, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
+        VerifyToolRunner.verify(
+            folder, 0, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
 
     assertThat(lines.getLast()).startsWith("HELD seed 1: ").contains(" 20 promises held, 0 broken");
     assertThat(lines).filteredOn(line -> line.contains(" held ")).hasSize(20);
@@ -74,23 +75,23 @@ class VerifyIT {
   }
 
   @Test
-  void shouldRefuseFaultsThatItDoesNotKnow() {
-    Tool.verify(folder, 2, "--faults", "kill-everything");
+  void shouldRejectUnknownFault() {
+    VerifyToolRunner.verify(folder, 2, "--faults", "kill-everything");
   }
 
   @Test
-  void shouldOfferOnlyThoseFaultsOfCassandraThatWouldHappen() {
-    assertThat(faultsOfCassandra()).isEmpty();
-    assertThat(faultsOfCassandra("--store", "cassandra")).hasSize(6).contains("cassandra-cut");
-    assertThat(faultsOfCassandra("--store", "cassandra", "--cassandra-nodes", "3"))
+  void shouldListOnlyApplicableCassandraFaults() {
+    assertThat(listCassandraFaults()).isEmpty();
+    assertThat(listCassandraFaults("--store", "cassandra")).hasSize(6).contains("cassandra-cut");
+    assertThat(listCassandraFaults("--store", "cassandra", "--cassandra-nodes", "3"))
         .containsExactly("kill-cassandra", "pause-cassandra", "restart-cassandra");
-    Tool.verify(folder, 2, "--cassandra-nodes", "3");
-    Tool.verify(folder, 2, "--store", "cassandra", "--cassandra-nodes", "2");
+    VerifyToolRunner.verify(folder, 2, "--cassandra-nodes", "3");
+    VerifyToolRunner.verify(folder, 2, "--store", "cassandra", "--cassandra-nodes", "2");
   }
 
-  private List<String> faultsOfCassandra(String... flags) {
+  private List<String> listCassandraFaults(String... flags) {
     String[] listing = Stream.concat(Stream.of("--list"), Stream.of(flags)).toArray(String[]::new);
-    return Tool.verify(folder, 0, listing).stream()
+    return VerifyToolRunner.verify(folder, 0, listing).stream()
         .map(line -> line.substring(0, line.indexOf(' ')))
         .filter(fault -> fault.contains("cassandra"))
         .toList();

@@ -28,23 +28,24 @@ final class LiveClient extends ByteToMessageDecoder {
   private static final int PONG = 0xA;
 
   private final URI server;
-  private final Words words;
-  private final boolean speaksText;
-  private final Count count;
+  private final PubSubProtocol wireProtocol;
+  private final boolean usesTextFrames;
+  private final EventCounter counter;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private @Nullable Channel channel;
-  private @Nullable ByteBuf said;
+  private @Nullable ByteBuf remainder;
   private boolean upgraded;
 
   /**
-   * @param speaksText whether to send text frames instead of binary frames
-   * @param count the counter of this client's event loop
+   * @param usesTextFrames whether to send text frames instead of binary frames
+   * @param counter the counter of this client's event loop
    */
-  LiveClient(URI server, Words words, boolean speaksText, Count count) {
+  LiveClient(
+      URI server, PubSubProtocol wireProtocol, boolean usesTextFrames, EventCounter counter) {
     this.server = server;
-    this.words = words;
-    this.speaksText = speaksText;
-    this.count = count;
+    this.wireProtocol = wireProtocol;
+    this.usesTextFrames = usesTextFrames;
+    this.counter = counter;
   }
 
   /** Returns a future that completes when the client is subscribed. */
@@ -52,20 +53,21 @@ final class LiveClient extends ByteToMessageDecoder {
     return ready;
   }
 
-  void isReady() {
+  void markReady() {
     ready.complete(null);
   }
 
-  void heardEvents(int events) {
-    count.add(events);
+  void recordEvents(int events) {
+    counter.add(events);
   }
 
   /** Sends one frame. */
-  void say(Consumer<ByteBuf> payload) {
+  void sendFrame(Consumer<ByteBuf> payload) {
     Channel open = Objects.requireNonNull(channel);
     ByteBuf text = open.alloc().buffer();
     payload.accept(text);
-    open.write(head(speaksText ? TEXT : BINARY, text.readableBytes()), open.voidPromise());
+    open.write(
+        frameHeader(usesTextFrames ? TEXT : BINARY, text.readableBytes()), open.voidPromise());
     open.writeAndFlush(text, open.voidPromise());
   }
 
@@ -76,8 +78,8 @@ final class LiveClient extends ByteToMessageDecoder {
         .execute(
             () -> {
               ByteBuf one = open.alloc().buffer(256);
-              words.publish(room, one);
-              ByteBuf head = head(speaksText ? TEXT : BINARY, one.readableBytes());
+              wireProtocol.encodePublish(room, one);
+              ByteBuf head = frameHeader(usesTextFrames ? TEXT : BINARY, one.readableBytes());
               int length = head.readableBytes() + one.readableBytes();
               ByteBuf frames = open.alloc().buffer(events * length);
               for (int i = 0; i < events; i++) {
@@ -100,7 +102,7 @@ final class LiveClient extends ByteToMessageDecoder {
   }
 
   /** Returns a frame header. The masking key is zero, so the payload needs no masking. */
-  private ByteBuf head(int opcode, int length) {
+  private ByteBuf frameHeader(int opcode, int length) {
     ByteBuf head = Objects.requireNonNull(channel).alloc().buffer(14);
     head.writeByte(0x80 | opcode);
     if (length < 126) {
@@ -120,10 +122,10 @@ final class LiveClient extends ByteToMessageDecoder {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    String protocol = words.protocol();
+    String protocol = wireProtocol.subprotocol();
     String request =
         "GET "
-            + words.path()
+            + wireProtocol.path()
             + " HTTP/1.1\r\nHost: "
             + server.getRawAuthority()
             + "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13"
@@ -149,12 +151,12 @@ final class LiveClient extends ByteToMessageDecoder {
       }
       in.skipBytes(end + 4);
       upgraded = true;
-      words.begin(this);
+      wireProtocol.onOpen(this);
     }
-    while (frame(context, in)) {}
+    while (decodeFrame(context, in)) {}
   }
 
-  private boolean frame(ChannelHandlerContext context, ByteBuf in) {
+  private boolean decodeFrame(ChannelHandlerContext context, ByteBuf in) {
     if (in.readableBytes() < 2) {
       return false;
     }
@@ -176,12 +178,12 @@ final class LiveClient extends ByteToMessageDecoder {
     in.skipBytes(header);
     if (opcode == PING) {
       ByteBuf payload = in.readBytes((int) length);
-      context.write(head(PONG, (int) length), context.voidPromise());
+      context.write(frameHeader(PONG, (int) length), context.voidPromise());
       context.writeAndFlush(payload, context.voidPromise());
     } else if (opcode == CLOSE || opcode == PONG) {
       in.skipBytes((int) length);
     } else {
-      hear(context, in.readSlice((int) length));
+      handlePayload(context, in.readSlice((int) length));
     }
     return true;
   }
@@ -190,22 +192,22 @@ final class LiveClient extends ByteToMessageDecoder {
    * Prepends unconsumed bytes to the payload, because some servers split protocol messages across
    * frames.
    */
-  private void hear(ChannelHandlerContext context, ByteBuf payload) {
-    ByteBuf before = said;
-    if (before == null) {
-      words.hear(this, payload);
+  private void handlePayload(ChannelHandlerContext context, ByteBuf payload) {
+    ByteBuf buffered = remainder;
+    if (buffered == null) {
+      wireProtocol.onData(this, payload);
       if (payload.isReadable()) {
-        said = context.alloc().buffer().writeBytes(payload);
+        remainder = context.alloc().buffer().writeBytes(payload);
       }
       return;
     }
-    before.writeBytes(payload);
-    words.hear(this, before);
-    if (before.isReadable()) {
-      before.discardReadBytes();
+    buffered.writeBytes(payload);
+    wireProtocol.onData(this, buffered);
+    if (buffered.isReadable()) {
+      buffered.discardReadBytes();
     } else {
-      before.release();
-      said = null;
+      buffered.release();
+      remainder = null;
     }
   }
 
@@ -213,9 +215,9 @@ final class LiveClient extends ByteToMessageDecoder {
   public void channelInactive(ChannelHandlerContext context) throws Exception {
     super.channelInactive(context);
     ready.completeExceptionally(new IllegalStateException("the connection was lost"));
-    if (said != null) {
-      said.release();
-      said = null;
+    if (remainder != null) {
+      remainder.release();
+      remainder = null;
     }
   }
 

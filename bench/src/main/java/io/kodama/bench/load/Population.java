@@ -1,7 +1,7 @@
 package io.kodama.bench.load;
 
 import io.kodama.bench.wire.SendTemplate;
-import io.kodama.bench.wire.Sockets;
+import io.kodama.bench.wire.WebSocketConnector;
 import io.kodama.client.frame.FrameCodec;
 import io.kodama.client.http.AdminApi;
 import io.kodama.client.http.NewRoom;
@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The users and rooms of a run, newly created through {@code /admin}. Immutable. */
-public record Population(List<Member> members, List<Room> rooms) {
+public record Population(List<SimulatedUser> members, List<SimulatedRoom> rooms) {
 
   /** Number of users or tokens created per request. */
-  private static final int USERS = 2000;
+  private static final int USER_BATCH_SIZE = 2000;
 
-  private static final int ROOMS = 500;
-  private static final int ROOM_MEMBERS = 50_000;
-  private static final Duration TOKENS_LAST = Duration.ofDays(2);
+  private static final int ROOM_BATCH_SIZE = 500;
+  private static final int MEMBERS_PER_BATCH = 50_000;
+  private static final Duration TOKEN_LIFETIME = Duration.ofDays(2);
 
   /** Connections per loopback source address. One address has at most 28,000 ports per server. */
-  private static final int PER_ADDRESS = 10_000;
+  private static final int CONNECTIONS_PER_ADDRESS = 10_000;
 
   public Population {
     members = List.copyOf(members);
@@ -51,37 +51,39 @@ public record Population(List<Member> members, List<Room> rooms) {
     }
 
     /** Returns one room that contains all users. */
-    public static List<int[]> everybody(int users) {
+    public static List<int[]> singleRoom(int users) {
       return List.of(IntStream.range(0, users).toArray());
     }
   }
 
-  public static Population make(AdminApi api, Plan plan, Ledger ledger, Sockets sockets) {
+  public static Population create(
+      AdminApi api, Plan plan, MessageLedger ledger, WebSocketConnector sockets) {
     List<UserToken> tokens = new ArrayList<>(plan.users);
-    for (int from = 0; from < plan.users; from += USERS) {
-      List<NewUser> wanted =
-          IntStream.range(from, Math.min(plan.users, from + USERS))
+    for (int from = 0; from < plan.users; from += USER_BATCH_SIZE) {
+      List<NewUser> newUsers =
+          IntStream.range(from, Math.min(plan.users, from + USER_BATCH_SIZE))
               .mapToObj(i -> new NewUser(plan.name + "-" + i, null))
               .toList();
-      List<String> ids = api.createUsers(wanted).stream().map(User::userId).toList();
-      tokens.addAll(api.createTokens(ids, TOKENS_LAST));
+      List<String> ids = api.createUsers(newUsers).stream().map(User::userId).toList();
+      tokens.addAll(api.createTokens(ids, TOKEN_LIFETIME));
     }
-    List<Room> rooms = rooms(api, plan, tokens, ledger);
-    List<List<Room>> roomsOf = new ArrayList<>();
+    List<SimulatedRoom> rooms = rooms(api, plan, tokens, ledger);
+    List<List<SimulatedRoom>> roomsOf = new ArrayList<>();
     for (int i = 0; i < plan.users; i++) {
       roomsOf.add(new ArrayList<>(1));
     }
-    for (Room room : rooms) {
+    for (SimulatedRoom room : rooms) {
       for (int member : plan.rooms.get(room.number())) {
         roomsOf.get(member).add(room);
       }
     }
-    List<Member> members = new ArrayList<>(plan.users);
+    List<SimulatedUser> members = new ArrayList<>(plan.users);
     for (int i = 0; i < plan.users; i++) {
       UserToken token = tokens.get(i);
-      String from = plan.firstAddress == 0 ? null : address(plan.firstAddress + i / PER_ADDRESS);
+      String from =
+          plan.firstAddress == 0 ? null : address(plan.firstAddress + i / CONNECTIONS_PER_ADDRESS);
       members.add(
-          new Member(
+          new SimulatedUser(
               i, token.userId(), token.accessToken(), ledger, sockets, roomsOf.get(i), from));
     }
     return new Population(members, rooms);
@@ -92,20 +94,21 @@ public record Population(List<Member> members, List<Room> rooms) {
   }
 
   /** Returns the number of source addresses needed for that many connections. */
-  public static int addresses(int users) {
-    return (users + PER_ADDRESS - 1) / PER_ADDRESS;
+  public static int addressCount(int users) {
+    return (users + CONNECTIONS_PER_ADDRESS - 1) / CONNECTIONS_PER_ADDRESS;
   }
 
-  private static List<Room> rooms(AdminApi api, Plan plan, List<UserToken> users, Ledger ledger) {
+  private static List<SimulatedRoom> rooms(
+      AdminApi api, Plan plan, List<UserToken> users, MessageLedger ledger) {
     FrameCodec codec = new FrameCodec();
     String content = "x".repeat(plan.contentChars);
-    List<Room> rooms = new ArrayList<>(plan.rooms.size());
+    List<SimulatedRoom> rooms = new ArrayList<>(plan.rooms.size());
     int from = 0;
     while (from < plan.rooms.size()) {
       List<NewRoom> batch = new ArrayList<>();
       int size = 0;
       int to = from;
-      while (to < plan.rooms.size() && batch.size() < ROOMS && size < ROOM_MEMBERS) {
+      while (to < plan.rooms.size() && batch.size() < ROOM_BATCH_SIZE && size < MEMBERS_PER_BATCH) {
         int[] numbers = plan.rooms.get(to);
         List<String> ids = IntStream.of(numbers).mapToObj(i -> users.get(i).userId()).toList();
         batch.add(
@@ -118,7 +121,7 @@ public record Population(List<Member> members, List<Room> rooms) {
       for (String id : api.createRooms(batch)) {
         int number = rooms.size();
         SendTemplate template = new SendTemplate(ledger.ids(), codec, id, content);
-        rooms.add(new Room(number, id, template, plan.rooms.get(number).length));
+        rooms.add(new SimulatedRoom(number, id, template, plan.rooms.get(number).length));
       }
       from = to;
     }

@@ -36,16 +36,16 @@ public record Reconciliation(
     Map<String, Long> events,
     List<String> problems) {
 
-  private static final int PAGE = 200;
-  private static final int READERS = 4;
+  private static final int PAGE_SIZE = 200;
+  private static final int READER_THREADS = 4;
   private static final int MAX_PROBLEMS = 50;
 
-  public boolean held() {
+  public boolean passed() {
     return problems.isEmpty();
   }
 
   /** Merges the results of two parts of a run that share no rooms. */
-  public Reconciliation plus(Reconciliation other) {
+  public Reconciliation merge(Reconciliation other) {
     return new Reconciliation(
         sent + other.sent,
         acked + other.acked,
@@ -66,7 +66,7 @@ public record Reconciliation(
   /**
    * Reads the whole history and compares it with the ledger. Call when no messages are in flight.
    */
-  public static Reconciliation of(Ledger ledger, Population population, KodamaApi api) {
+  public static Reconciliation of(MessageLedger ledger, Population population, KodamaApi api) {
     List<String> problems = new ArrayList<>(ledger.violations());
     if (ledger.violationCount() > problems.size()) {
       problems.add(ledger.violationCount() + " promises broken in all");
@@ -80,7 +80,7 @@ public record Reconciliation(
     if (acked != ledger.sent()) {
       problems.add(ledger.sent() - acked + " messages without an ack");
     }
-    List<RoomHistory> histories = histories(ledger, population, api);
+    List<RoomHistory> histories = readHistories(ledger, population, api);
     long history = 0;
     for (RoomHistory room : histories) {
       history += room.messages;
@@ -90,14 +90,14 @@ public record Reconciliation(
       }
       problems.addAll(room.problems);
     }
-    problems.addAll(members(population));
+    problems.addAll(checkPositions(population));
     return new Reconciliation(
         ledger.sent(),
         acked,
         history,
-        ledger.copiesDue(),
-        ledger.copiesDelivered(),
-        ledger.refusals(),
+        ledger.expectedDeliveries(),
+        ledger.completedDeliveries(),
+        ledger.rejections(),
         ledger.events(),
         problems.stream().limit(MAX_PROBLEMS).toList());
   }
@@ -106,10 +106,10 @@ public record Reconciliation(
    * Checks each member's position. A position identifies the received set, because it advances by
    * one for each message, and each message is checked against the other members and the history.
    */
-  private static List<String> members(Population population) {
+  private static List<String> checkPositions(Population population) {
     List<String> problems = new ArrayList<>();
-    for (Member member : population.members()) {
-      for (Room room : member.rooms()) {
+    for (SimulatedUser member : population.members()) {
+      for (SimulatedRoom room : member.rooms()) {
         if (member.position(room) != room.sent()) {
           problems.add(
               "user "
@@ -126,19 +126,21 @@ public record Reconciliation(
     return problems;
   }
 
-  private record RoomHistory(Room room, BitSet stored, long messages, List<String> problems) {}
+  private record RoomHistory(
+      SimulatedRoom room, BitSet stored, long messages, List<String> problems) {}
 
-  private static List<RoomHistory> histories(Ledger ledger, Population population, KodamaApi api) {
-    Map<Integer, Member> readers =
+  private static List<RoomHistory> readHistories(
+      MessageLedger ledger, Population population, KodamaApi api) {
+    Map<Integer, SimulatedUser> readers =
         population.members().stream()
             .flatMap(m -> m.rooms().stream().map(room -> Map.entry(room.number(), m)))
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a));
-    try (ExecutorService threads = Executors.newFixedThreadPool(READERS)) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(READER_THREADS)) {
       List<Future<RoomHistory>> reading = new ArrayList<>();
-      for (Room room : population.rooms()) {
-        Member reader = readers.get(room.number());
+      for (SimulatedRoom room : population.rooms()) {
+        SimulatedUser reader = readers.get(room.number());
         if (reader != null && room.sent() > 0) {
-          reading.add(threads.submit(() -> read(ledger, room, api.as(reader.token()))));
+          reading.add(threads.submit(() -> readHistory(ledger, room, api.as(reader.token()))));
         }
       }
       List<RoomHistory> histories = new ArrayList<>();
@@ -154,22 +156,22 @@ public record Reconciliation(
     }
   }
 
-  private static RoomHistory read(Ledger ledger, Room room, KodamaApi api) {
+  private static RoomHistory readHistory(MessageLedger ledger, SimulatedRoom room, KodamaApi api) {
     BitSet stored = new BitSet();
     List<String> problems = new ArrayList<>();
-    int[] heard = room.order();
+    int[] received = room.receivedOrder();
     long seq = 0;
     boolean more = true;
     while (more) {
-      MessagePage page = api.messages(room.id(), seq, null, PAGE);
+      MessagePage page = api.messages(room.id(), seq, null, PAGE_SIZE);
       for (Message message : page.messages()) {
         seq++;
-        long number = ledger.ids().number(message.clientId());
+        long number = ledger.ids().parse(message.clientId());
         if (message.seq() != seq || number < 0 || stored.get((int) number)) {
           problems.add("the history of room " + room.id() + " is wrong at seq " + seq);
           return new RoomHistory(room, stored, seq, problems);
         }
-        if (seq > heard.length || heard[(int) seq - 1] != number) {
+        if (seq > received.length || received[(int) seq - 1] != number) {
           problems.add("room " + room.id() + " was heard otherwise than stored at seq " + seq);
         }
         stored.set((int) number);

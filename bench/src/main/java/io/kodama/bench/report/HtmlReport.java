@@ -13,30 +13,30 @@ import java.util.Objects;
  */
 final class HtmlReport {
 
-  private final Result result;
+  private final BenchmarkResult result;
 
-  HtmlReport(Result result) {
+  HtmlReport(BenchmarkResult result) {
     this.result = result;
   }
 
-  String page() {
+  String render() {
     StringBuilder page = new StringBuilder(32 * 1024);
     String title = "Kodama bench: " + result.scenario() + ", " + result.target();
     page.append("<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\">")
         .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"><title>")
         .append(escape(title))
         .append("</title><style>")
-        .append(style())
+        .append(loadStylesheet())
         .append("</style></head><body><h1>")
         .append(escape(title))
         .append("</h1>");
-    verdict(page);
+    appendVerdict(page);
     page.append("<ul class=\"figures\">");
-    for (Figure figure : result.figures()) {
+    for (ResultMetric metric : result.figures()) {
       page.append("<li><b>")
-          .append(escape(figure.text()))
+          .append(escape(metric.format()))
           .append("</b><span>")
-          .append(escape(figure.label()))
+          .append(escape(metric.label()))
           .append("</span></li>");
     }
     page.append("</ul>");
@@ -44,16 +44,16 @@ final class HtmlReport {
       page.append("<figure><figcaption>")
           .append(escape(chart.title()))
           .append("</figcaption>")
-          .append(new SvgChart(chart).svg())
+          .append(new SvgChart(chart).render())
           .append("</figure>");
     }
-    result.tables().forEach(table -> table(page, table));
-    account(page);
-    circumstances(page);
+    result.tables().forEach(table -> appendTable(page, table));
+    appendReconciliation(page);
+    appendEnvironment(page);
     return page.append("</body></html>\n").toString();
   }
 
-  private void verdict(StringBuilder page) {
+  private void appendVerdict(StringBuilder page) {
     page.append("<p>")
         .append(
             result.held()
@@ -64,32 +64,32 @@ final class HtmlReport {
     if (!result.machine().quiet()) {
       page.append(
           "<p class=\"bad\">Taken on a loaded machine: load average %s before the run.</p>"
-              .formatted(Numbers.text(result.machine().loadBefore())));
+              .formatted(NumberFormats.format(result.machine().loadBefore())));
     }
   }
 
-  private void account(StringBuilder page) {
-    var account = result.reconciliation();
-    table(
+  private void appendReconciliation(StringBuilder page) {
+    var reconciliation = result.reconciliation();
+    appendTable(
         page,
-        new Table(
+        new ReportTable(
             "Reconciliation",
             List.of("", "messages"),
             List.of(
-                List.of("sent", Numbers.text(account.sent())),
-                List.of("acked", Numbers.text(account.acked())),
-                List.of("in the history", Numbers.text(account.history())),
-                List.of("copies due to members", Numbers.text(account.copiesDue())),
-                List.of("copies delivered", Numbers.text(account.copiesDelivered())),
-                List.of("refused for now and repeated", account.refusals().toString()),
-                List.of("noticed", account.events().toString()))));
-    items(page, account.problems());
+                List.of("sent", NumberFormats.format(reconciliation.sent())),
+                List.of("acked", NumberFormats.format(reconciliation.acked())),
+                List.of("in the history", NumberFormats.format(reconciliation.history())),
+                List.of("copies due to members", NumberFormats.format(reconciliation.copiesDue())),
+                List.of("copies delivered", NumberFormats.format(reconciliation.copiesDelivered())),
+                List.of("refused for now and repeated", reconciliation.refusals().toString()),
+                List.of("noticed", reconciliation.events().toString()))));
+    appendList(page, reconciliation.problems());
   }
 
-  private void circumstances(StringBuilder page) {
+  private void appendEnvironment(StringBuilder page) {
     var machine = result.machine();
     page.append("<h2>How it was taken</h2>");
-    items(page, result.notes());
+    appendList(page, result.notes());
     page.append("<p class=\"dim\"><code>")
         .append(escape(result.command()))
         .append("</code><br>")
@@ -101,7 +101,7 @@ final class HtmlReport {
         .append("</p>");
   }
 
-  private static void items(StringBuilder page, List<String> items) {
+  private static void appendList(StringBuilder page, List<String> items) {
     if (!items.isEmpty()) {
       page.append("<ul>");
       items.forEach(item -> page.append("<li>").append(escape(item)).append("</li>"));
@@ -109,7 +109,7 @@ final class HtmlReport {
     }
   }
 
-  private static void table(StringBuilder page, Table table) {
+  private static void appendTable(StringBuilder page, ReportTable table) {
     page.append("<h2>")
         .append(escape(table.title()))
         .append("</h2><div class=\"wide\"><table><tr>");
@@ -123,7 +123,7 @@ final class HtmlReport {
     page.append("</table></div>");
   }
 
-  private static String style() {
+  private static String loadStylesheet() {
     try (InputStream in =
         Objects.requireNonNull(HtmlReport.class.getResourceAsStream("report.css"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

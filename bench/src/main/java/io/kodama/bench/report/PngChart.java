@@ -17,15 +17,15 @@ import java.util.Locale;
 import javax.imageio.ImageIO;
 
 /** Renders a chart and its title as a dark-on-white PNG image, for documents and print. */
-final class PngChart implements Canvas {
+final class PngChart implements ChartCanvas {
 
   /** Pixels per chart unit. */
-  private static final int SHARPNESS = 3;
+  private static final int SCALE = 3;
 
-  private static final int TITLE = 34;
-  private static final Color INK = new Color(0x1f2328);
-  private static final Color DIM = new Color(0x59636e);
-  private static final Color GRID = new Color(0xd1d9e0);
+  private static final int TITLE_HEIGHT = 34;
+  private static final Color TITLE_COLOR = new Color(0x1f2328);
+  private static final Color LABEL_COLOR = new Color(0x59636e);
+  private static final Color GRID_COLOR = new Color(0xd1d9e0);
 
   private final Graphics2D graphics;
 
@@ -42,52 +42,52 @@ final class PngChart implements Canvas {
   /** Writes each chart to a file named after its title. */
   static void write(List<Chart> charts, Path folder) throws IOException {
     for (Chart chart : charts) {
-      ImageIO.write(picture(chart), "png", folder.resolve(fileName(chart)).toFile());
+      ImageIO.write(render(chart), "png", folder.resolve(fileName(chart)).toFile());
     }
   }
 
   static String fileName(Chart chart) {
-    String words = chart.title().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-    return words.replaceAll("^-|-$", "") + ".png";
+    String slug = chart.title().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    return slug.replaceAll("^-|-$", "") + ".png";
   }
 
-  static BufferedImage picture(Chart chart) {
+  static BufferedImage render(Chart chart) {
     BufferedImage image =
         new BufferedImage(
-            SHARPNESS * Drawing.WIDTH,
-            SHARPNESS * (TITLE + Drawing.HEIGHT),
+            SCALE * ChartRenderer.WIDTH,
+            SCALE * (TITLE_HEIGHT + ChartRenderer.HEIGHT),
             BufferedImage.TYPE_INT_RGB);
     Graphics2D graphics = image.createGraphics();
     try {
-      PngChart picture = new PngChart(graphics);
-      graphics.scale(SHARPNESS, SHARPNESS);
-      picture.background(chart.title());
-      graphics.translate(0, TITLE);
-      graphics.setFont(new Font(Font.SANS_SERIF, Font.PLAIN, Drawing.FONT));
-      Drawing.draw(chart, picture);
+      PngChart canvas = new PngChart(graphics);
+      graphics.scale(SCALE, SCALE);
+      canvas.drawBackground(chart.title());
+      graphics.translate(0, TITLE_HEIGHT);
+      graphics.setFont(new Font(Font.SANS_SERIF, Font.PLAIN, ChartRenderer.FONT_SIZE));
+      ChartRenderer.draw(chart, canvas);
     } finally {
       graphics.dispose();
     }
     return image;
   }
 
-  private void background(String title) {
+  private void drawBackground(String title) {
     graphics.setColor(Color.WHITE);
-    graphics.fillRect(0, 0, Drawing.WIDTH, TITLE + Drawing.HEIGHT);
-    graphics.setColor(INK);
-    graphics.setFont(new Font(Font.SANS_SERIF, Font.BOLD, Drawing.FONT + 2));
-    graphics.drawString(title, 4, TITLE - 12);
+    graphics.fillRect(0, 0, ChartRenderer.WIDTH, TITLE_HEIGHT + ChartRenderer.HEIGHT);
+    graphics.setColor(TITLE_COLOR);
+    graphics.setFont(new Font(Font.SANS_SERIF, Font.BOLD, ChartRenderer.FONT_SIZE + 2));
+    graphics.drawString(title, 4, TITLE_HEIGHT - 12);
   }
 
   @Override
-  public void grid(double x1, double y1, double x2, double y2) {
-    graphics.setColor(GRID);
+  public void drawGridLine(double x1, double y1, double x2, double y2) {
+    graphics.setColor(GRID_COLOR);
     graphics.setStroke(new BasicStroke(1));
     graphics.draw(new Line2D.Double(x1, y1, x2, y2));
   }
 
   @Override
-  public void line(List<Point> points, Pen pen) {
+  public void drawLine(List<Point> points, Pen pen) {
     if (points.isEmpty()) {
       return;
     }
@@ -112,25 +112,25 @@ final class PngChart implements Canvas {
   }
 
   @Override
-  public void dot(double x, double y, Pen pen) {
+  public void drawDot(double x, double y, Pen pen) {
     graphics.setColor(Color.decode(pen.colour()));
     graphics.fill(new Ellipse2D.Double(x - 3.5, y - 3.5, 7, 7));
   }
 
   @Override
-  public void text(double x, double y, Anchor anchor, String text) {
+  public void drawText(double x, double y, Anchor anchor, String text) {
     double shift =
         switch (anchor) {
           case START -> 0;
-          case MIDDLE -> width(text) / 2;
-          case END -> width(text);
+          case MIDDLE -> textWidth(text) / 2;
+          case END -> textWidth(text);
         };
-    graphics.setColor(DIM);
+    graphics.setColor(LABEL_COLOR);
     graphics.drawString(text, (float) (x - shift), (float) y);
   }
 
   @Override
-  public double width(String text) {
+  public double textWidth(String text) {
     return graphics.getFontMetrics().getStringBounds(text, graphics).getWidth();
   }
 }

@@ -7,44 +7,44 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Renders a chart as inline SVG without scripts or embedded fonts. */
-final class SvgChart implements Canvas {
+final class SvgChart implements ChartCanvas {
 
   /** Character width of the widest common system font, as a fraction of the font size. */
-  private static final double LETTER = 0.58;
+  private static final double CHAR_WIDTH_RATIO = 0.58;
 
   private final Chart chart;
   private final StringBuilder svg = new StringBuilder(4096);
-  private final Formatter form = new Formatter(svg, Locale.ROOT);
+  private final Formatter formatter = new Formatter(svg, Locale.ROOT);
 
   SvgChart(Chart chart) {
     this.chart = chart;
   }
 
-  String svg() {
+  String render() {
     svg.setLength(0);
     svg.append(
             "<svg role=\"img\" viewBox=\"0 0 %d %d\"><title>"
-                .formatted(Drawing.WIDTH, Drawing.HEIGHT))
+                .formatted(ChartRenderer.WIDTH, ChartRenderer.HEIGHT))
         .append(HtmlReport.escape(chart.title()))
         .append("</title>");
-    Drawing.draw(chart, this);
+    ChartRenderer.draw(chart, this);
     return svg.append("</svg>").toString();
   }
 
   @Override
-  public void grid(double x1, double y1, double x2, double y2) {
-    form.format(
+  public void drawGridLine(double x1, double y1, double x2, double y2) {
+    formatter.format(
         "<line class=\"grid\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>", x1, y1, x2, y2);
   }
 
   @Override
-  public void line(List<Point> points, Pen pen) {
+  public void drawLine(List<Point> points, Pen pen) {
     String path =
         points.stream()
             .map(point -> String.format(Locale.ROOT, "%.1f %.1f", point.x(), point.y()))
             .collect(Collectors.joining("L"));
     String dash = pen.dash().stream().map(String::valueOf).collect(Collectors.joining(" "));
-    form.format(
+    formatter.format(
         "<path d=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"2.5\"%s/>",
         path.isEmpty() ? "" : "M" + path,
         pen.colour(),
@@ -52,19 +52,19 @@ final class SvgChart implements Canvas {
   }
 
   @Override
-  public void dot(double x, double y, Pen pen) {
-    form.format("<circle cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\" fill=\"%s\"/>", x, y, pen.colour());
+  public void drawDot(double x, double y, Pen pen) {
+    formatter.format("<circle cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\" fill=\"%s\"/>", x, y, pen.colour());
   }
 
   @Override
-  public void text(double x, double y, Anchor anchor, String text) {
-    form.format(
+  public void drawText(double x, double y, Anchor anchor, String text) {
+    formatter.format(
         "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>",
         x, y, anchor.name().toLowerCase(Locale.ROOT), HtmlReport.escape(text));
   }
 
   @Override
-  public double width(String text) {
-    return LETTER * Drawing.FONT * text.length();
+  public double textWidth(String text) {
+    return CHAR_WIDTH_RATIO * ChartRenderer.FONT_SIZE * text.length();
   }
 }

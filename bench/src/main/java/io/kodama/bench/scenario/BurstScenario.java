@@ -1,11 +1,11 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.load.Pacer;
+import io.kodama.bench.load.LatencyRecorder;
+import io.kodama.bench.load.LoadPacer;
 import io.kodama.bench.load.Population;
-import io.kodama.bench.load.Tally;
 import io.kodama.bench.report.Chart;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.target.Cpu;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.CpuSnapshot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,48 +15,53 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class BurstScenario implements Scenario {
 
-  private static final int USERS = 400;
-  private static final int MESSAGES = 100_000;
+  private static final int DEFAULT_USERS = 400;
+  private static final int DEFAULT_MESSAGES = 100_000;
   private static final double WARM_UP_RATE = 3000;
 
   /** By default, the warm-up lasts two seconds per this many messages in the burst. */
   private static final int WARM_UP_MESSAGES = 10_000;
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int messages = run.options().messages().orElse(MESSAGES);
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int messages = run.options().messages().orElse(DEFAULT_MESSAGES);
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
     String warmUp = run.warmUp(WARM_UP_RATE, messages / WARM_UP_MESSAGES);
-    Tally tally = run.ledger().newTally();
-    run.say("%,d messages at once".formatted(messages));
-    Cpu before = run.target().cpu();
+    LatencyRecorder latencies = run.ledger().newLatencyRecorder();
+    run.reportProgress("%,d messages at once".formatted(messages));
+    CpuSnapshot before = run.target().cpu();
     QueueSampler sampler = new QueueSampler(run.target(), run.ledger());
     double seconds;
-    boolean settled;
+    boolean drained;
     try (sampler) {
       long start = System.nanoTime();
-      CompletableFuture<Void> sending = Pacer.atOnce(run.members(), messages);
+      CompletableFuture<Void> sending = LoadPacer.burst(run.members(), messages);
       sending.join();
-      settled = run.settle();
+      drained = run.awaitDrained();
       seconds = (System.nanoTime() - start) / 1e9;
     }
-    Cpu after = run.target().cpu();
-    double refused = run.ledger().refusals().values().stream().mapToDouble(Long::doubleValue).sum();
-    return new Outcome(
+    CpuSnapshot after = run.target().cpu();
+    double rejected =
+        run.ledger().rejections().values().stream().mapToDouble(Long::doubleValue).sum();
+    return new ScenarioResult(
         List.of(
-            Figure.less("drain_seconds", messages + " messages drained in", seconds, "s"),
-            Figure.more("drain_rate", "that is", messages / seconds, "messages/s"),
-            Figure.less("longest_queue", "longest queue", sampler.longest(), "messages"),
-            Figure.less("refused", "refused for now and repeated", refused, ""),
-            Figure.less("ack_p99", "ack p99", tally.acks().getValueAtPercentile(99) / 1000.0, "ms"),
-            Figure.less("generator_cores", "generator", after.generatorCores(before), "cores"),
-            Figure.less("server_cores", "server", after.serverCores(before), "cores")),
+            ResultMetric.minimized(
+                "drain_seconds", messages + " messages drained in", seconds, "s"),
+            ResultMetric.maximized("drain_rate", "that is", messages / seconds, "messages/s"),
+            ResultMetric.minimized(
+                "longest_queue", "longest queue", sampler.maxQueueLength(), "messages"),
+            ResultMetric.minimized("refused", "refused for now and repeated", rejected, ""),
+            ResultMetric.minimized(
+                "ack_p99", "ack p99", latencies.acks().getValueAtPercentile(99) / 1000.0, "ms"),
+            ResultMetric.minimized(
+                "generator_cores", "generator", after.generatorCores(before), "cores"),
+            ResultMetric.minimized("server_cores", "server", after.serverCores(before), "cores")),
         List.of(),
         List.of(new Chart("What waits where", "seconds", "messages", false, sampler.series())),
         run.reconcile(),
-        settled ? List.of() : List.of("the burst did not drain"),
+        drained ? List.of() : List.of("the burst did not drain"),
         List.of(warmUp));
   }
 }

@@ -3,8 +3,8 @@ package io.kodama.bench.scenario;
 import io.kodama.bench.load.Population;
 import io.kodama.bench.load.Reconciliation;
 import io.kodama.bench.report.Chart;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.report.Table;
+import io.kodama.bench.report.ReportTable;
+import io.kodama.bench.report.ResultMetric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,129 +18,141 @@ import java.util.stream.Stream;
  */
 public final class CapacityScenario implements Scenario {
 
-  private static final int USERS = 400;
+  private static final int DEFAULT_USERS = 400;
   private static final int HOLD_SECONDS = 30;
   private static final double FIRST_RATE = 1000;
   static final double WARM_UP_RATE = 3000;
-  private static final double CLIMB = 1.3;
-  private static final double DESCEND = 0.9;
-  private static final int MOST_HOLDS = 6;
-  private static final double LONGEST_P99_MS = 1000;
+  private static final double RAMP_UP_FACTOR = 1.3;
+  private static final double RAMP_DOWN_FACTOR = 0.9;
+  private static final int MAX_HOLD_ATTEMPTS = 6;
+  private static final double MAX_P99_MS = 1000;
 
   /**
    * Messages still in flight after a step must be delivered in this time, or the server was falling
    * behind.
    */
-  private static final Duration REST = Duration.ofSeconds(2);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
     int hold = run.options().seconds().orElse(HOLD_SECONDS);
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
-    double climbSeconds = Math.clamp(hold / 5.0, 1, 5);
+    double rampSeconds = Math.clamp(hold / 5.0, 1, 5);
     // Warm up at a realistic rate, because the JIT optimizes for the load that it observes.
     List<Integer> rates = run.options().rates();
     String warmUp = run.warmUp(rates.isEmpty() ? WARM_UP_RATE : rates.getFirst(), hold);
-    List<Step> climb = steps(run, climbSeconds);
-    double best = best(climb);
-    List<Step> holds = new ArrayList<>();
+    List<LoadStep> rampSteps = rampUp(run, rampSeconds);
+    double best = bestRate(rampSteps);
+    List<LoadStep> holds = new ArrayList<>();
     double rate = best;
-    while (rate > 0 && holds.size() < MOST_HOLDS) {
-      Step step = attempt(run, rate, hold);
+    while (rate > 0 && holds.size() < MAX_HOLD_ATTEMPTS) {
+      LoadStep step = attempt(run, rate, hold);
       holds.add(step);
-      if (good(step)) {
+      if (isSustained(step)) {
         break;
       }
-      rate *= DESCEND;
+      rate *= RAMP_DOWN_FACTOR;
     }
-    Reconciliation account = run.reconcile();
-    return outcome(climb, holds, hold, account, warmUp);
+    Reconciliation reconciliation = run.reconcile();
+    return outcome(rampSteps, holds, hold, reconciliation, warmUp);
   }
 
   /** Returns the highest rate sustained for the given time, or 0 if there is none. */
-  static double climb(Run run, double seconds) {
-    return best(steps(run, seconds));
+  static double findMaxRate(ScenarioContext run, double seconds) {
+    return bestRate(rampUp(run, seconds));
   }
 
-  private static double best(List<Step> climb) {
-    return climb.stream().filter(CapacityScenario::good).mapToDouble(Step::rate).max().orElse(0);
+  private static double bestRate(List<LoadStep> rampSteps) {
+    return rampSteps.stream()
+        .filter(CapacityScenario::isSustained)
+        .mapToDouble(LoadStep::rate)
+        .max()
+        .orElse(0);
   }
 
-  private static List<Step> steps(Run run, double seconds) {
-    List<Step> climb = new ArrayList<>();
+  private static List<LoadStep> rampUp(ScenarioContext run, double seconds) {
+    List<LoadStep> rampSteps = new ArrayList<>();
     List<Integer> rates = run.options().rates();
     for (int i = 0; rates.isEmpty() || i < rates.size(); i++) {
-      double rate = rates.isEmpty() ? FIRST_RATE * Math.pow(CLIMB, i) : rates.get(i);
-      Step step = attempt(run, rate, seconds);
-      climb.add(step);
-      if (!good(step)) {
+      double rate = rates.isEmpty() ? FIRST_RATE * Math.pow(RAMP_UP_FACTOR, i) : rates.get(i);
+      LoadStep step = attempt(run, rate, seconds);
+      rampSteps.add(step);
+      if (!isSustained(step)) {
         break;
       }
     }
-    return climb;
+    return rampSteps;
   }
 
-  private static Step attempt(Run run, double rate, double seconds) {
-    Step step = run.step(rate, seconds, REST);
-    run.say(
+  private static LoadStep attempt(ScenarioContext run, double rate, double seconds) {
+    LoadStep step = run.runStep(rate, seconds, DRAIN_TIMEOUT);
+    run.reportProgress(
         "%,.0f/s: delivered p50 %.1f, p99 %.1f ms, generator %.2f and server %.2f cores: %s%n"
             .formatted(
                 rate,
-                step.delivered(50),
-                step.delivered(99),
+                step.deliveryMillis(50),
+                step.deliveryMillis(99),
                 step.generatorCores(),
                 step.serverCores(),
-                good(step) ? "held" : "not held"));
-    run.settle(); // drain first, so that the backlog does not affect the next step
+                isSustained(step) ? "held" : "not held"));
+    run.awaitDrained(); // drain first, so that the backlog does not affect the next step
     return step;
   }
 
-  private static boolean good(Step step) {
-    return step.settled() && step.delivered(99) <= LONGEST_P99_MS;
+  private static boolean isSustained(LoadStep step) {
+    return step.drained() && step.deliveryMillis(99) <= MAX_P99_MS;
   }
 
-  private static Outcome outcome(
-      List<Step> climb, List<Step> holds, int seconds, Reconciliation account, String warmUp) {
-    List<Step> held = holds.stream().filter(CapacityScenario::good).toList();
+  private static ScenarioResult outcome(
+      List<LoadStep> rampSteps,
+      List<LoadStep> holds,
+      int seconds,
+      Reconciliation reconciliation,
+      String warmUp) {
+    List<LoadStep> sustained = holds.stream().filter(CapacityScenario::isSustained).toList();
     List<String> problems =
-        held.isEmpty() ? List.of("no rate held for %d s".formatted(seconds)) : List.of();
-    List<Figure> figures = new ArrayList<>();
-    figures.add(
-        Figure.more(
+        sustained.isEmpty() ? List.of("no rate held for %d s".formatted(seconds)) : List.of();
+    List<ResultMetric> metrics = new ArrayList<>();
+    metrics.add(
+        ResultMetric.maximized(
             "capacity",
             "held for %d s".formatted(seconds),
-            held.isEmpty() ? 0 : held.getLast().rate(),
+            sustained.isEmpty() ? 0 : sustained.getLast().rate(),
             "messages/s"));
-    for (Step step : held) {
-      figures.add(Figure.less("capacity_p50", "p50 there", step.delivered(50), "ms"));
-      figures.add(Figure.less("capacity_p99", "p99 there", step.delivered(99), "ms"));
-      figures.add(Figure.less("generator_cores", "generator", step.generatorCores(), "cores"));
-      figures.add(Figure.less("server_cores", "server", step.serverCores(), "cores"));
+    for (LoadStep step : sustained) {
+      metrics.add(
+          ResultMetric.minimized("capacity_p50", "p50 there", step.deliveryMillis(50), "ms"));
+      metrics.add(
+          ResultMetric.minimized("capacity_p99", "p99 there", step.deliveryMillis(99), "ms"));
+      metrics.add(
+          ResultMetric.minimized("generator_cores", "generator", step.generatorCores(), "cores"));
+      metrics.add(ResultMetric.minimized("server_cores", "server", step.serverCores(), "cores"));
     }
-    return new Outcome(
-        figures,
+    return new ScenarioResult(
+        metrics,
         List.of(
-            new Table("Held for " + seconds + " s", Step.COLUMNS, rows(holds)),
-            new Table("On the way up", Step.COLUMNS, rows(climb)),
-            Step.processorTime(Stream.concat(climb.stream(), holds.stream()).toList())),
+            new ReportTable("Held for " + seconds + " s", LoadStep.COLUMNS, rows(holds)),
+            new ReportTable("On the way up", LoadStep.COLUMNS, rows(rampSteps)),
+            LoadStep.cpuTimeTable(Stream.concat(rampSteps.stream(), holds.stream()).toList())),
         List.of(
-            LatencyScenario.chart("From due to delivered, on the way up", climb, Step::delivered),
+            LatencyScenario.chart(
+                "From due to delivered, on the way up", rampSteps, LoadStep::deliveryMillis),
             new Chart(
                 "Cores kept busy, on the way up",
                 "messages/s",
                 "cores",
                 false,
                 List.of(
-                    LatencyScenario.series("generator", climb, Step::generatorCores),
-                    LatencyScenario.series("server", climb, Step::serverCores)))),
-        account,
+                    LatencyScenario.series("generator", rampSteps, LoadStep::generatorCores),
+                    LatencyScenario.series("server", rampSteps, LoadStep::serverCores)))),
+        reconciliation,
         problems,
         List.of(warmUp));
   }
 
-  private static List<List<String>> rows(List<Step> steps) {
-    return steps.stream().map(Step::row).toList();
+  private static List<List<String>> rows(List<LoadStep> steps) {
+    return steps.stream().map(LoadStep::row).toList();
   }
 }

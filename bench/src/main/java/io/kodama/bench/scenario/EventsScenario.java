@@ -1,17 +1,17 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.live.Crowds;
-import io.kodama.bench.live.Crowds.Shape;
-import io.kodama.bench.live.LiveCrowd;
-import io.kodama.bench.live.LiveCrowd.Flood;
-import io.kodama.bench.live.Peer;
-import io.kodama.bench.load.Member;
+import io.kodama.bench.live.LiveClientGroup;
+import io.kodama.bench.live.LiveClientGroup.Throughput;
+import io.kodama.bench.live.LiveClientGroups;
+import io.kodama.bench.live.LiveClientGroups.Topology;
+import io.kodama.bench.live.ReferenceServer;
 import io.kodama.bench.load.Population;
-import io.kodama.bench.load.Room;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.report.Numbers;
-import io.kodama.bench.report.Table;
-import io.kodama.bench.target.Workplace;
+import io.kodama.bench.load.SimulatedRoom;
+import io.kodama.bench.load.SimulatedUser;
+import io.kodama.bench.report.NumberFormats;
+import io.kodama.bench.report.ReportTable;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.TempWorkspace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +32,18 @@ import org.HdrHistogram.Histogram;
  */
 public final class EventsScenario implements Scenario {
 
-  private static final int USERS = 10_000;
-  private static final int SECONDS = 8;
-  private static final int SINGLES = 100;
-  private static final int SMALL = 10;
+  private static final int DEFAULT_USERS = 10_000;
+  private static final int DEFAULT_SECONDS = 8;
+  private static final int LATENCY_SAMPLES = 100;
+  private static final int SMALL_ROOM_SIZE = 10;
 
   /** Maximum events in flight during a throughput run, for one room and for many rooms. */
-  private static final int ONE_WINDOW = 40;
+  private static final int SINGLE_ROOM_WINDOW = 40;
 
-  private static final int MANY_WINDOW = 10_000;
-  private static final int RATE = 1_200;
-  private static final int BESIDE_WATCHERS = 1_000;
-  private static final double BESIDE_EVENTS = 100;
+  private static final int MANY_ROOMS_WINDOW = 10_000;
+  private static final int MESSAGE_RATE = 1_200;
+  private static final int BACKGROUND_WATCHERS = 1_000;
+  private static final double BACKGROUND_EVENT_RATE = 100;
 
   private static final List<String> COLUMNS =
       List.of(
@@ -59,152 +59,170 @@ public final class EventsScenario implements Scenario {
    * generator the bottleneck.
    */
   @Override
-  public int threads(int cores) {
+  public int defaultThreads(int cores) {
     return cores;
   }
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int seconds = run.options().seconds().orElse(SECONDS);
-    Shape one = Shape.one(users);
-    Shape many = Shape.many(users, SMALL);
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    Topology one = Topology.singleRoom(users);
+    Topology many = Topology.manyRooms(users, SMALL_ROOM_SIZE);
     List<List<String>> rows = new ArrayList<>();
-    List<Figure> figures = new ArrayList<>();
+    List<ResultMetric> metrics = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    Found large = measure(run, one, seconds, () -> kodama(run, one));
-    Found small = measure(run, many, seconds, () -> kodama(run, many));
-    figures.add(Figure.less("last_p50", "to the last watcher, p50", large.p50(), "ms"));
-    figures.add(Figure.less("last_p99", "to the last watcher, p99", large.p99(), "ms"));
-    figures.add(Figure.more("one_room", "one room", large.flood().deliveriesPerSecond(), "/s"));
-    figures.add(
-        Figure.more("many_rooms", "small rooms", small.flood().deliveriesPerSecond(), "/s"));
-    rows.add(new Measured(large, small).row("Kodama"));
-    try (Workplace place = Workplace.open()) {
-      for (Peer peer : Peer.values()) {
-        if (peer.isThere()) {
-          run.say(peer.title());
-          Measured found =
-              new Measured(
-                  measure(run, one, seconds, peer, place),
-                  measure(run, many, seconds, peer, place));
-          rows.add(found.row(peer.title()));
-          figures.add(
-              Figure.more(
+    Measurement large = measure(run, one, seconds, () -> connectToKodama(run, one));
+    Measurement small = measure(run, many, seconds, () -> connectToKodama(run, many));
+    metrics.add(ResultMetric.minimized("last_p50", "to the last watcher, p50", large.p50(), "ms"));
+    metrics.add(ResultMetric.minimized("last_p99", "to the last watcher, p99", large.p99(), "ms"));
+    metrics.add(
+        ResultMetric.maximized(
+            "one_room", "one room", large.throughput().deliveriesPerSecond(), "/s"));
+    metrics.add(
+        ResultMetric.maximized(
+            "many_rooms", "small rooms", small.throughput().deliveriesPerSecond(), "/s"));
+    rows.add(new ServerMeasurements(large, small).row("Kodama"));
+    try (TempWorkspace workspace = TempWorkspace.open()) {
+      for (ReferenceServer peer : ReferenceServer.values()) {
+        if (peer.isInstalled()) {
+          run.reportProgress(peer.title());
+          ServerMeasurements measurements =
+              new ServerMeasurements(
+                  measure(run, one, seconds, peer, workspace),
+                  measure(run, many, seconds, peer, workspace));
+          rows.add(measurements.row(peer.title()));
+          metrics.add(
+              ResultMetric.maximized(
                   peer.name().toLowerCase(Locale.ROOT),
                   peer.title() + ", one room",
-                  found.one().flood().deliveriesPerSecond(),
+                  measurements.one().throughput().deliveriesPerSecond(),
                   "/s"));
         } else {
-          run.say(peer.title() + " is not installed");
+          run.reportProgress(peer.title() + " is not installed");
         }
       }
     } catch (IOException e) {
-      throw new ScenarioFailure("another server could not be started: " + e.getMessage());
+      throw new ScenarioException("another server could not be started: " + e.getMessage());
     }
-    int watchers = Math.min(users, BESIDE_WATCHERS);
-    double growth = beside(run, Shape.one(watchers), seconds, problems);
-    figures.add(Figure.less("beside", "p95 of messages longer by", growth, "ms"));
-    return new Outcome(
-        figures,
-        List.of(new Table(users + " clients, events of 100 bytes", COLUMNS, rows)),
+    int watchers = Math.min(users, BACKGROUND_WATCHERS);
+    double growth = measureInterference(run, Topology.singleRoom(watchers), seconds, problems);
+    metrics.add(ResultMetric.minimized("beside", "p95 of messages longer by", growth, "ms"));
+    return new ScenarioResult(
+        metrics,
+        List.of(new ReportTable(users + " clients, events of 100 bytes", COLUMNS, rows)),
         List.of(),
         run.reconcile(),
         problems,
         List.of(
             "A flood publishes as fast as events arrive. Beside messages go %,.0f events/s to %,d clients."
-                .formatted(BESIDE_EVENTS, watchers)));
+                .formatted(BACKGROUND_EVENT_RATE, watchers)));
   }
 
-  private record Found(double p50, double p99, Flood flood) {}
+  private record Measurement(double p50, double p99, Throughput throughput) {}
 
-  private record Measured(Found one, Found many) {
+  private record ServerMeasurements(Measurement one, Measurement many) {
 
     List<String> row(String name) {
       return List.of(
           name,
-          Numbers.text(one.p50()),
-          Numbers.text(one.p99()),
-          Numbers.text(one.flood().deliveriesPerSecond()),
-          Numbers.text(many.flood().deliveriesPerSecond()),
-          Numbers.text(one.flood().lost() + many.flood().lost()));
+          NumberFormats.format(one.p50()),
+          NumberFormats.format(one.p99()),
+          NumberFormats.format(one.throughput().deliveriesPerSecond()),
+          NumberFormats.format(many.throughput().deliveriesPerSecond()),
+          NumberFormats.format(one.throughput().lost() + many.throughput().lost()));
     }
   }
 
-  private interface Making {
-    LiveCrowd make();
+  private interface ClientGroupFactory {
+    LiveClientGroup create();
   }
 
-  private static Found measure(Run run, Shape shape, int seconds, Peer peer, Workplace place)
+  private static Measurement measure(
+      ScenarioContext run,
+      Topology topology,
+      int seconds,
+      ReferenceServer peer,
+      TempWorkspace workspace)
       throws IOException {
-    try (Peer.Running running = place.add(peer.start(place.folder(), shape))) {
+    try (ReferenceServer.Running running =
+        workspace.register(peer.start(workspace.folder(), topology))) {
       return measure(
           run,
-          shape,
+          topology,
           seconds,
-          () -> Crowds.of(peer, run.options().threads(), running.server(), shape));
+          () -> LiveClientGroups.of(peer, run.options().threads(), running.server(), topology));
     }
   }
 
-  private static Found measure(Run run, Shape shape, int seconds, Making making) {
-    try (LiveCrowd crowd = making.make()) {
-      int window = shape.rooms() == 1 ? ONE_WINDOW : Math.min(MANY_WINDOW, SMALL * shape.rooms());
-      crowd.flood(window, Double.POSITIVE_INFINITY, run.warmUpSeconds(seconds) / 2.0);
-      Flood flood = crowd.flood(window, Double.POSITIVE_INFINITY, seconds);
-      Histogram last = shape.rooms() == 1 ? crowd.singles(SINGLES) : new Histogram(3);
-      run.say(
+  private static Measurement measure(
+      ScenarioContext run, Topology topology, int seconds, ClientGroupFactory factory) {
+    try (LiveClientGroup group = factory.create()) {
+      int window =
+          topology.rooms() == 1
+              ? SINGLE_ROOM_WINDOW
+              : Math.min(MANY_ROOMS_WINDOW, SMALL_ROOM_SIZE * topology.rooms());
+      group.measureThroughput(window, Double.POSITIVE_INFINITY, run.warmUpSeconds(seconds) / 2.0);
+      Throughput throughput = group.measureThroughput(window, Double.POSITIVE_INFINITY, seconds);
+      Histogram last =
+          topology.rooms() == 1 ? group.measureLatency(LATENCY_SAMPLES) : new Histogram(3);
+      run.reportProgress(
           "%,.0f deliveries/s, one event to the last after %.1f ms at p99"
-              .formatted(flood.deliveriesPerSecond(), last.getValueAtPercentile(99) / 1000.0));
-      return new Found(
-          last.getValueAtPercentile(50) / 1000.0, last.getValueAtPercentile(99) / 1000.0, flood);
+              .formatted(throughput.deliveriesPerSecond(), last.getValueAtPercentile(99) / 1000.0));
+      return new Measurement(
+          last.getValueAtPercentile(50) / 1000.0,
+          last.getValueAtPercentile(99) / 1000.0,
+          throughput);
     }
   }
 
-  private static LiveCrowd kodama(Run run, Shape shape) {
+  private static LiveClientGroup connectToKodama(ScenarioContext run, Topology topology) {
     run.populate(
-        shape.clients(),
-        shape.rooms() == 1 ? Population.Plan.everybody(shape.clients()) : members(shape));
-    return Crowds.kodama(
+        topology.clients(),
+        topology.rooms() == 1 ? Population.Plan.singleRoom(topology.clients()) : members(topology));
+    return LiveClientGroups.kodama(
         run.options().threads(),
         run.target().gateways().getFirst(),
-        shape,
-        run.members().stream().map(Member::token).toList(),
-        run.rooms().stream().map(Room::id).toList());
+        topology,
+        run.members().stream().map(SimulatedUser::token).toList(),
+        run.rooms().stream().map(SimulatedRoom::id).toList());
   }
 
   /** Returns the members of each room, which are its watchers. */
-  private static List<int[]> members(Shape shape) {
-    return IntStream.range(0, shape.rooms())
+  private static List<int[]> members(Topology topology) {
+    return IntStream.range(0, topology.rooms())
         .mapToObj(
             room ->
-                IntStream.range(0, shape.watchers())
-                    .map(i -> Math.floorMod(room - i, shape.clients()))
+                IntStream.range(0, topology.watchers())
+                    .map(i -> Math.floorMod(room - i, topology.clients()))
                     .toArray())
         .toList();
   }
 
   /** Returns the increase in p95 message latency under live event load, in milliseconds. */
-  private static double beside(Run run, Shape shape, int seconds, List<String> problems) {
-    try (LiveCrowd crowd = kodama(run, shape);
+  private static double measureInterference(
+      ScenarioContext run, Topology topology, int seconds, List<String> problems) {
+    try (LiveClientGroup group = connectToKodama(run, topology);
         ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
       run.populate(200, Population.Plan.pairs(200));
       run.connectAll();
-      IntFunction<CompletableFuture<Flood>> events =
+      IntFunction<CompletableFuture<Throughput>> events =
           time ->
               CompletableFuture.supplyAsync(
-                  () -> crowd.flood(MANY_WINDOW, BESIDE_EVENTS, time), other);
+                  () -> group.measureThroughput(MANY_ROOMS_WINDOW, BACKGROUND_EVENT_RATE, time),
+                  other);
       // Warm up both loads together: the JIT would recompile code that was optimized for only one.
-      CompletableFuture<Flood> warming = events.apply(run.warmUpSeconds(seconds));
-      run.warmUp(RATE, seconds);
+      CompletableFuture<Throughput> warming = events.apply(run.warmUpSeconds(seconds));
+      run.warmUp(MESSAGE_RATE, seconds);
       warming.join();
-      Step without = run.step(RATE, seconds);
-      CompletableFuture<Flood> flooding = events.apply(seconds);
-      Step with = run.step(RATE, seconds);
+      LoadStep without = run.runStep(MESSAGE_RATE, seconds);
+      CompletableFuture<Throughput> flooding = events.apply(seconds);
+      LoadStep with = run.runStep(MESSAGE_RATE, seconds);
       flooding.join();
-      if (!without.settled() || !with.settled()) {
+      if (!without.drained() || !with.drained()) {
         problems.add("not all messages were delivered");
       }
-      return with.delivered(95) - without.delivered(95);
+      return with.deliveryMillis(95) - without.deliveryMillis(95);
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.load.Pacer;
+import io.kodama.bench.load.LatencyRecorder;
+import io.kodama.bench.load.LoadPacer;
 import io.kodama.bench.load.Population;
-import io.kodama.bench.load.Tally;
 import io.kodama.bench.report.Chart;
 import io.kodama.bench.report.Chart.Point;
 import io.kodama.bench.report.Chart.Series;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.target.Cpu;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.CpuSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,70 +19,71 @@ import org.HdrHistogram.Histogram;
  */
 public final class FanoutScenario implements Scenario {
 
-  private static final int USERS = 10_000;
-  private static final int SINGLES = 100;
-  private static final int WARM_UPS = 3;
+  private static final int DEFAULT_USERS = 10_000;
+  private static final int LATENCY_SAMPLES = 100;
+  private static final int MIN_WARM_UP_MESSAGES = 3;
 
   /** By default, the warm-up time grows in proportion to the room size divided by this number. */
   private static final int WARM_UP_USERS = 500;
 
-  private static final int COPIES = 1_000_000;
+  private static final int BURST_DELIVERIES = 1_000_000;
 
   /**
    * Uses all cores: reading a delivery costs as much as writing it, so fewer loops would make the
    * generator the bottleneck.
    */
   @Override
-  public int threads(int cores) {
+  public int defaultThreads(int cores) {
     return cores;
   }
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int flood = run.options().messages().orElse(Math.max(10, COPIES / users));
-    run.populate(users, Population.Plan.everybody(users));
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int burstSize = run.options().messages().orElse(Math.max(10, BURST_DELIVERIES / users));
+    run.populate(users, Population.Plan.singleRoom(users));
     run.connectAll();
     List<String> problems = new ArrayList<>();
     int warmUp = run.warmUpSeconds(users / WARM_UP_USERS);
-    long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmUp);
-    for (int i = 0; i < WARM_UPS || System.nanoTime() < warm; i++) {
-      Pacer.atOnce(run.members().subList(i % users, i % users + 1), 1).join();
-      run.settle();
+    long warmUpDeadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmUp);
+    for (int i = 0; i < MIN_WARM_UP_MESSAGES || System.nanoTime() < warmUpDeadline; i++) {
+      LoadPacer.burst(run.members().subList(i % users, i % users + 1), 1).join();
+      run.awaitDrained();
     }
     Histogram last = new Histogram(3);
     List<Point> points = new ArrayList<>();
-    for (int i = 0; i < SINGLES; i++) {
-      Tally tally = run.ledger().newTally();
-      Pacer.atOnce(run.members().subList(i % users, i % users + 1), 1).join();
-      if (!run.settle()) {
+    for (int i = 0; i < LATENCY_SAMPLES; i++) {
+      LatencyRecorder latencies = run.ledger().newLatencyRecorder();
+      LoadPacer.burst(run.members().subList(i % users, i % users + 1), 1).join();
+      if (!run.awaitDrained()) {
         problems.add("a message did not reach everybody");
       }
-      long micros = tally.deliveries().getMaxValue();
+      long micros = latencies.deliveries().getMaxValue();
       last.recordValue(micros);
       points.add(new Point(i + 1, micros / 1000.0));
-      run.say("message %d reached all after %.1f ms".formatted(i + 1, micros / 1000.0));
+      run.reportProgress("message %d reached all after %.1f ms".formatted(i + 1, micros / 1000.0));
     }
-    run.say("%,d messages to %,d members at once".formatted(flood, users));
-    Cpu before = run.target().cpu();
-    run.ledger().newTally();
-    long copiesBefore = run.ledger().copiesDelivered();
+    run.reportProgress("%,d messages to %,d members at once".formatted(burstSize, users));
+    CpuSnapshot before = run.target().cpu();
+    run.ledger().newLatencyRecorder();
+    long deliveredBefore = run.ledger().completedDeliveries();
     long start = System.nanoTime();
-    Pacer.atOnce(run.members(), flood).join();
-    if (!run.settle()) {
+    LoadPacer.burst(run.members(), burstSize).join();
+    if (!run.awaitDrained()) {
       problems.add("the flood did not reach everybody");
     }
     double seconds = (System.nanoTime() - start) / 1e9;
-    double copies = run.ledger().copiesDelivered() - copiesBefore;
-    Cpu after = run.target().cpu();
-    return new Outcome(
+    double delivered = run.ledger().completedDeliveries() - deliveredBefore;
+    CpuSnapshot after = run.target().cpu();
+    return new ScenarioResult(
         List.of(
-            Figure.more("members", "members online", users, ""),
-            Figure.less("last_p50", "to the last member, p50", ms(last, 50), "ms"),
-            Figure.less("last_p99", "to the last member, p99", ms(last, 99), "ms"),
-            Figure.more("deliveries", "deliveries", copies / seconds, "/s"),
-            Figure.less("generator_cores", "generator", after.generatorCores(before), "cores"),
-            Figure.less("server_cores", "server", after.serverCores(before), "cores")),
+            ResultMetric.maximized("members", "members online", users, ""),
+            ResultMetric.minimized("last_p50", "to the last member, p50", ms(last, 50), "ms"),
+            ResultMetric.minimized("last_p99", "to the last member, p99", ms(last, 99), "ms"),
+            ResultMetric.maximized("deliveries", "deliveries", delivered / seconds, "/s"),
+            ResultMetric.minimized(
+                "generator_cores", "generator", after.generatorCores(before), "cores"),
+            ResultMetric.minimized("server_cores", "server", after.serverCores(before), "cores")),
         List.of(),
         List.of(
             new Chart(

@@ -1,13 +1,13 @@
 package io.kodama.bench.scenario;
 
 import io.kodama.bench.load.Population;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.report.Numbers;
-import io.kodama.bench.report.Table;
-import io.kodama.bench.target.Cpu;
-import io.kodama.bench.transfer.Transfers;
-import io.kodama.bench.transfer.Transfers.Kind;
-import io.kodama.bench.transfer.Transfers.Moved;
+import io.kodama.bench.report.NumberFormats;
+import io.kodama.bench.report.ReportTable;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.CpuSnapshot;
+import io.kodama.bench.transfer.FileTransferLoad;
+import io.kodama.bench.transfer.FileTransferLoad.TransferKind;
+import io.kodama.bench.transfer.FileTransferLoad.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,12 +21,12 @@ import java.util.concurrent.Executors;
  */
 public final class FilesScenario implements Scenario {
 
-  private static final int RATE = 1_200;
-  private static final int USERS = 200;
-  private static final int SECONDS = 8;
-  private static final int AT_ONCE = 100;
-  private static final double DOWN = 400e6;
-  private static final double UP = 160e6;
+  private static final int DEFAULT_RATE = 1_200;
+  private static final int DEFAULT_USERS = 200;
+  private static final int DEFAULT_SECONDS = 8;
+  private static final int CONCURRENT_TRANSFERS = 100;
+  private static final double DOWNLOAD_BYTES_PER_SECOND = 400e6;
+  private static final double UPLOAD_BYTES_PER_SECOND = 160e6;
 
   private static final List<String> COLUMNS =
       List.of(
@@ -40,43 +40,51 @@ public final class FilesScenario implements Scenario {
           "more memory, MB");
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int seconds = run.options().seconds().orElse(SECONDS);
-    int rate = run.options().rates().isEmpty() ? RATE : run.options().rates().getFirst();
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    int rate = run.options().rates().isEmpty() ? DEFAULT_RATE : run.options().rates().getFirst();
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
-    Transfers transfers = Transfers.make(run.target().api(), run.target().apis().getFirst());
+    FileTransferLoad transfers =
+        FileTransferLoad.create(run.target().api(), run.target().apis().getFirst());
     String warmUp = run.warmUp(rate, seconds);
-    Findings found = new Findings();
-    try (MemoryPeak memory = new MemoryPeak(run.target())) {
-      int practice = run.warmUpSeconds(seconds);
-      if (practice > 0) {
-        warmUp(run, transfers, practice);
-        found.figures.add(
-            Figure.less("memory_alone", "memory for files alone", memory.megabytes(), "MB"));
-        warmUpTogether(run, transfers, rate, practice);
+    ResultCollector results = new ResultCollector();
+    try (PeakMemorySampler memory = new PeakMemorySampler(run.target())) {
+      int warmUpSeconds = run.warmUpSeconds(seconds);
+      if (warmUpSeconds > 0) {
+        warmUp(run, transfers, warmUpSeconds);
+        results.metrics.add(
+            ResultMetric.minimized(
+                "memory_alone", "memory for files alone", memory.megabytes(), "MB"));
+        warmUpTogether(run, transfers, rate, warmUpSeconds);
       }
-      Step without = run.step(rate, seconds);
-      found.messages(without);
-      beside(run, transfers, Kind.DOWN, DOWN, without, found, memory);
-      beside(run, transfers, Kind.UP, UP, without, found, memory);
-      found.figures.add(
-          Figure.less("memory", "with what messages took besides", memory.megabytes(), "MB"));
-      for (Kind kind : Kind.values()) {
-        run.say("%s, as fast as they go".formatted(name(kind)));
-        Cpu before = run.target().cpu();
-        Moved moved =
-            transfers.run(kind, AT_ONCE, Double.POSITIVE_INFINITY, Math.max(1, seconds / 2.0));
-        found.alone(kind, moved, run.target().cpu().serverCores(before), memory.megabytes());
+      LoadStep baseline = run.runStep(rate, seconds);
+      results.addBaseline(baseline);
+      measureWithMessages(
+          run, transfers, TransferKind.DOWN, DOWNLOAD_BYTES_PER_SECOND, baseline, results, memory);
+      measureWithMessages(
+          run, transfers, TransferKind.UP, UPLOAD_BYTES_PER_SECOND, baseline, results, memory);
+      results.metrics.add(
+          ResultMetric.minimized(
+              "memory", "with what messages took besides", memory.megabytes(), "MB"));
+      for (TransferKind kind : TransferKind.values()) {
+        run.reportProgress("%s, as fast as they go".formatted(name(kind)));
+        CpuSnapshot before = run.target().cpu();
+        TransferResult transferred =
+            transfers.run(
+                kind, CONCURRENT_TRANSFERS, Double.POSITIVE_INFINITY, Math.max(1, seconds / 2.0));
+        results.addUnthrottled(
+            kind, transferred, run.target().cpu().serverCores(before), memory.megabytes());
       }
     }
-    return new Outcome(
-        found.figures,
-        List.of(new Table(AT_ONCE + " transfers at once", COLUMNS, found.rows)),
+    return new ScenarioResult(
+        results.metrics,
+        List.of(
+            new ReportTable(CONCURRENT_TRANSFERS + " transfers at once", COLUMNS, results.rows)),
         List.of(),
         run.reconcile(),
-        found.problems,
+        results.problems,
         List.of(
             warmUp,
             "Files have 8 MiB and parts of them 1 MiB. What comes down is held to what was sent."));
@@ -86,119 +94,145 @@ public final class FilesScenario implements Scenario {
    * Warms up uploads longer, because they run ten times as much code as downloads and take seconds
    * to compile. No messages are sent, so the memory growth is due to files only.
    */
-  private static void warmUp(Run run, Transfers transfers, int seconds) {
-    run.say("files, before anything that counts");
-    transfers.run(Kind.UP, AT_ONCE, UP, seconds);
-    transfers.run(Kind.DOWN, AT_ONCE, DOWN, Math.max(1, seconds / 4.0));
+  private static void warmUp(ScenarioContext run, FileTransferLoad transfers, int seconds) {
+    run.reportProgress("files, before anything that counts");
+    transfers.run(TransferKind.UP, CONCURRENT_TRANSFERS, UPLOAD_BYTES_PER_SECOND, seconds);
+    transfers.run(
+        TransferKind.DOWN,
+        CONCURRENT_TRANSFERS,
+        DOWNLOAD_BYTES_PER_SECOND,
+        Math.max(1, seconds / 4.0));
   }
 
   /** Warms up both loads together: the JIT would recompile code that was optimized for only one. */
-  private static void warmUpTogether(Run run, Transfers transfers, int rate, int seconds) {
+  private static void warmUpTogether(
+      ScenarioContext run, FileTransferLoad transfers, int rate, int seconds) {
     try (ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
       other.execute(
           () -> {
-            transfers.run(Kind.UP, AT_ONCE, UP, seconds / 2.0);
-            transfers.run(Kind.DOWN, AT_ONCE, DOWN, seconds / 2.0);
+            transfers.run(
+                TransferKind.UP, CONCURRENT_TRANSFERS, UPLOAD_BYTES_PER_SECOND, seconds / 2.0);
+            transfers.run(
+                TransferKind.DOWN, CONCURRENT_TRANSFERS, DOWNLOAD_BYTES_PER_SECOND, seconds / 2.0);
           });
       run.warmUp(rate, seconds);
     }
   }
 
-  private static String name(Kind kind) {
+  private static String name(TransferKind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
   /** Runs transfers at the given byte rate while sending messages at the baseline rate. */
-  private static void beside(
-      Run run,
-      Transfers transfers,
-      Kind kind,
+  private static void measureWithMessages(
+      ScenarioContext run,
+      FileTransferLoad transfers,
+      TransferKind kind,
       double bytes,
-      Step without,
-      Findings found,
-      MemoryPeak memory) {
-    int rate = (int) without.rate();
-    int seconds = run.options().seconds().orElse(SECONDS);
+      LoadStep baseline,
+      ResultCollector results,
+      PeakMemorySampler memory) {
+    int rate = (int) baseline.rate();
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
     try (ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
-      CompletableFuture<Moved> moving =
-          CompletableFuture.supplyAsync(() -> transfers.run(kind, AT_ONCE, bytes, seconds), other);
-      Step step = run.step(rate, seconds);
-      found.beside(
+      CompletableFuture<TransferResult> transferring =
+          CompletableFuture.supplyAsync(
+              () -> transfers.run(kind, CONCURRENT_TRANSFERS, bytes, seconds), other);
+      LoadStep step = run.runStep(rate, seconds);
+      results.addWithMessages(
           kind,
-          moving.join(),
+          transferring.join(),
           step,
-          step.delivered(95) - without.delivered(95),
+          step.deliveryMillis(95) - baseline.deliveryMillis(95),
           memory.megabytes());
     }
   }
 
   /** Collects the results of a run in the order of measurement. */
-  private static final class Findings {
+  private static final class ResultCollector {
 
-    private final List<Figure> figures = new ArrayList<>();
+    private final List<ResultMetric> metrics = new ArrayList<>();
     private final List<List<String>> rows = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    void alone(Kind kind, Moved moved, double cores, double memory) {
-      figures.add(
-          kind == Kind.PREVIEWS
-              ? Figure.more(name(kind), name(kind), moved.requestsPerSecond(), "/s")
-              : Figure.more(name(kind), name(kind), moved.megabytesPerSecond(), "MB/s"));
-      row(
+    void addUnthrottled(
+        TransferKind kind, TransferResult transferred, double cores, double memory) {
+      metrics.add(
+          kind == TransferKind.PREVIEWS
+              ? ResultMetric.maximized(
+                  name(kind), name(kind), transferred.requestsPerSecond(), "/s")
+              : ResultMetric.maximized(
+                  name(kind), name(kind), transferred.megabytesPerSecond(), "MB/s"));
+      addRow(
           name(kind) + ", as fast as they go",
-          moved,
+          transferred,
           List.of("", "", ""),
           cores,
-          Numbers.text(memory));
+          NumberFormats.format(memory));
     }
 
-    void beside(Kind kind, Moved moved, Step step, double growth, double memory) {
-      figures.add(
-          Figure.more(
+    void addWithMessages(
+        TransferKind kind,
+        TransferResult transferred,
+        LoadStep step,
+        double growth,
+        double memory) {
+      metrics.add(
+          ResultMetric.maximized(
               name(kind) + "_beside",
               name(kind) + " beside messages",
-              moved.megabytesPerSecond(),
+              transferred.megabytesPerSecond(),
               "MB/s"));
-      figures.add(
-          Figure.less(name(kind) + "_p95_growth", "p95 of messages longer by", growth, "ms"));
-      row(
+      metrics.add(
+          ResultMetric.minimized(
+              name(kind) + "_p95_growth", "p95 of messages longer by", growth, "ms"));
+      addRow(
           name(kind) + " beside messages",
-          moved,
+          transferred,
           latencies(step),
           step.serverCores(),
-          Numbers.text(memory));
-      judge(step);
+          NumberFormats.format(memory));
+      checkDelivered(step);
     }
 
-    void messages(Step step) {
-      row("messages alone", new Moved(0, 0, 1, null), latencies(step), step.serverCores(), "");
-      judge(step);
+    void addBaseline(LoadStep step) {
+      addRow(
+          "messages alone",
+          new TransferResult(0, 0, 1, null),
+          latencies(step),
+          step.serverCores(),
+          "");
+      checkDelivered(step);
     }
 
-    private void judge(Step step) {
-      if (!step.settled()) {
+    private void checkDelivered(LoadStep step) {
+      if (!step.drained()) {
         problems.add("not all messages were delivered");
       }
     }
 
-    private static List<String> latencies(Step step) {
+    private static List<String> latencies(LoadStep step) {
       return List.of(
-          Numbers.text(step.delivered(50)),
-          Numbers.text(step.delivered(95)),
-          Numbers.text(step.delivered(99)));
+          NumberFormats.format(step.deliveryMillis(50)),
+          NumberFormats.format(step.deliveryMillis(95)),
+          NumberFormats.format(step.deliveryMillis(99)));
     }
 
-    private void row(
-        String name, Moved moved, List<String> latencies, double cores, String memory) {
+    private void addRow(
+        String name,
+        TransferResult transferred,
+        List<String> latencies,
+        double cores,
+        String memory) {
       List<String> row = new ArrayList<>(List.of(name));
-      row.add(Numbers.text(moved.megabytesPerSecond()));
-      row.add(Numbers.text(moved.requestsPerSecond()));
+      row.add(NumberFormats.format(transferred.megabytesPerSecond()));
+      row.add(NumberFormats.format(transferred.requestsPerSecond()));
       row.addAll(latencies);
-      row.add(Numbers.text(cores));
+      row.add(NumberFormats.format(cores));
       row.add(memory);
       rows.add(row);
-      if (moved.problem() != null) {
-        problems.add(moved.problem());
+      if (transferred.problem() != null) {
+        problems.add(transferred.problem());
       }
     }
   }

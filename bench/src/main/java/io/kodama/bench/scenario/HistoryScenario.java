@@ -1,16 +1,16 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.history.LongHistory;
-import io.kodama.bench.history.PageCheck;
-import io.kodama.bench.history.PageReader;
+import io.kodama.bench.history.HistoryPageReader;
+import io.kodama.bench.history.HistoryPageVerifier;
+import io.kodama.bench.history.SyntheticHistory;
 import io.kodama.bench.load.Population;
 import io.kodama.bench.load.Reconciliation;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.report.Numbers;
-import io.kodama.bench.report.Table;
-import io.kodama.bench.target.Cpu;
-import io.kodama.bench.target.Database;
-import io.kodama.bench.target.Scrape;
+import io.kodama.bench.report.NumberFormats;
+import io.kodama.bench.report.ReportTable;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.CpuSnapshot;
+import io.kodama.bench.target.MetricsSnapshot;
+import io.kodama.bench.target.TargetDatabase;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -30,129 +30,148 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryScenario implements Scenario {
 
-  private static final int MESSAGES = 1_000_000;
-  private static final int LEAST_MESSAGES = 1000;
-  private static final int SECONDS = 15;
-  private static final int USERS = 20;
+  private static final int DEFAULT_MESSAGES = 1_000_000;
+  private static final int MIN_MESSAGES = 1000;
+  private static final int DEFAULT_SECONDS = 15;
+  private static final int DEFAULT_USERS = 20;
   private static final int ROOMS = 100;
-  private static final int PAGE = 50;
-  private static final long MOST_CHANGED_AND_MOVED = 100_000;
+  private static final int PAGE_SIZE = 50;
+  private static final long MAX_CHANGED_BEFORE_MIGRATION = 100_000;
   private static final long SEED = 7;
   private static final String SERVER_HISTOGRAM = "kodama_history_page_seconds";
 
   @Override
-  public Outcome run(Run run) {
-    Database database = run.database();
-    if (run.options().messages().orElse(MESSAGES) < LEAST_MESSAGES) {
-      throw new ScenarioFailure("history needs %,d messages at least".formatted(LEAST_MESSAGES));
+  public ScenarioResult run(ScenarioContext run) {
+    TargetDatabase database = run.database();
+    if (run.options().messages().orElse(DEFAULT_MESSAGES) < MIN_MESSAGES) {
+      throw new ScenarioException("history needs %,d messages at least".formatted(MIN_MESSAGES));
     }
-    int users = run.options().users().orElse(USERS);
+    int users = run.options().users().orElse(DEFAULT_USERS);
     int rooms = run.options().oneRoom() ? 1 : ROOMS;
-    run.populate(users, IntStream.range(0, rooms).mapToObj(i -> everybody(users)).toList());
-    LongHistory history = history(run);
-    double fillSeconds = fill(run, history, database);
-    Optional<Runnable> move = run.target().historyMove();
-    move.ifPresent(_ -> history.change(database, changedAndMoved(history)));
-    List<Figure> moved = move.map(there -> List.of(move(run, history, there))).orElse(List.of());
-    return measure(run, history, database, fillSeconds, moved);
+    run.populate(users, IntStream.range(0, rooms).mapToObj(i -> allUsers(users)).toList());
+    SyntheticHistory history = history(run);
+    double fillSeconds = populate(run, history, database);
+    Optional<Runnable> migration = run.target().historyMigration();
+    migration.ifPresent(_ -> history.addChanges(database, changedBeforeMigration(history)));
+    List<ResultMetric> migrationMetrics =
+        migration.map(task -> List.of(migrate(run, history, task))).orElse(List.of());
+    return measure(run, history, database, fillSeconds, migrationMetrics);
   }
 
   /**
    * Returns how many messages are changed before a migration. Only the start of the room is
    * changed.
    */
-  private static long changedAndMoved(LongHistory history) {
-    return Math.min(MOST_CHANGED_AND_MOVED, history.largeRoomMessages() / 2);
+  private static long changedBeforeMigration(SyntheticHistory history) {
+    return Math.min(MAX_CHANGED_BEFORE_MIGRATION, history.largeRoomMessages() / 2);
   }
 
   /**
    * Returns a supplier of random positions in the given {@code seq} range, each preceded by a full
    * page.
    */
-  private static Supplier<@Nullable Long> places(SplittableRandom random, long after, long upTo) {
-    return () -> random.nextLong(Math.min(after + PAGE, upTo), upTo + 1) + 1;
+  private static Supplier<@Nullable Long> randomPositions(
+      SplittableRandom random, long after, long upTo) {
+    return () -> random.nextLong(Math.min(after + PAGE_SIZE, upTo), upTo + 1) + 1;
   }
 
-  private static int[] everybody(int users) {
-    return Population.Plan.everybody(users).getFirst();
+  private static int[] allUsers(int users) {
+    return Population.Plan.singleRoom(users).getFirst();
   }
 
-  private static LongHistory history(Run run) {
+  private static SyntheticHistory history(ScenarioContext run) {
     List<Long> rooms = run.rooms().stream().map(room -> Long.valueOf(room.id())).toList();
-    return new LongHistory(
+    return new SyntheticHistory(
         rooms.getFirst(),
         rooms.subList(1, rooms.size()),
         run.members().stream().map(member -> Long.valueOf(member.userId())).toList(),
-        run.options().messages().orElse(MESSAGES),
+        run.options().messages().orElse(DEFAULT_MESSAGES),
         run.options().contentChars(),
         List.of());
   }
 
-  private static double fill(Run run, LongHistory history, Database database) {
+  private static double populate(
+      ScenarioContext run, SyntheticHistory history, TargetDatabase database) {
     long start = System.nanoTime();
-    history.fill(
+    history.populate(
         database,
-        now -> run.say("writing history: %,d of %,d messages".formatted(now, history.messages())));
+        now ->
+            run.reportProgress(
+                "writing history: %,d of %,d messages".formatted(now, history.messages())));
     double seconds = (System.nanoTime() - start) / 1e9;
-    run.say("%,d messages written in %.0f s%n".formatted(history.messages(), seconds));
+    run.reportProgress("%,d messages written in %.0f s%n".formatted(history.messages(), seconds));
     return seconds;
   }
 
-  private static Figure move(Run run, LongHistory history, Runnable move) {
-    run.say("moving history to where the server keeps it");
+  private static ResultMetric migrate(
+      ScenarioContext run, SyntheticHistory history, Runnable migration) {
+    run.reportProgress("moving history to where the server keeps it");
     long start = System.nanoTime();
-    move.run();
+    migration.run();
     double perSecond = history.messages() / ((System.nanoTime() - start) / 1e9);
-    return Figure.more("moved", "moved by kodama history move", perSecond, "messages/s");
+    return ResultMetric.maximized("moved", "moved by kodama history move", perSecond, "messages/s");
   }
 
   /**
-   * @param moved the migration metric, or empty if history was not migrated
+   * @param migrationMetrics the migration metric, or empty if history was not migrated
    */
-  private Outcome measure(
-      Run run, LongHistory history, Database database, double fillSeconds, List<Figure> moved) {
-    int seconds = run.options().seconds().orElse(SECONDS);
-    PageCheck check = new PageCheck(history, PAGE);
+  private ScenarioResult measure(
+      ScenarioContext run,
+      SyntheticHistory history,
+      TargetDatabase database,
+      double fillSeconds,
+      List<ResultMetric> migrationMetrics) {
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    HistoryPageVerifier verifier = new HistoryPageVerifier(history, PAGE_SIZE);
     SplittableRandom random = new SplittableRandom(SEED);
     long end = history.largeRoomMessages();
-    long changedUpTo = moved.isEmpty() ? end : changedAndMoved(history);
-    Supplier<@Nullable Long> anywhere = places(random, moved.isEmpty() ? 0 : changedUpTo, end);
-    Supplier<@Nullable Long> amongChanged = places(random, 0, changedUpTo);
+    long changedUpTo = migrationMetrics.isEmpty() ? end : changedBeforeMigration(history);
+    Supplier<@Nullable Long> anywhere =
+        randomPositions(random, migrationMetrics.isEmpty() ? 0 : changedUpTo, end);
+    Supplier<@Nullable Long> amongChanged = randomPositions(random, 0, changedUpTo);
     URI api = run.target().apis().getFirst();
-    try (PageReader reader = new PageReader(api, run.members().getFirst().token())) {
+    try (HistoryPageReader reader = new HistoryPageReader(api, run.members().getFirst().token())) {
       int warmUp = run.warmUpSeconds(seconds);
-      read(run, reader, check, anywhere, warmUp, "warming up");
-      Scrape before = run.target().scrape();
-      Cpu cpuBefore = run.target().cpu();
-      Histogram places = read(run, reader, check, anywhere, seconds, "random places");
-      Cpu cpuAfter = run.target().cpu();
-      Scrape after = run.target().scrape();
-      Histogram newest = read(run, reader, check, () -> null, seconds, "newest pages");
-      if (moved.isEmpty()) {
-        run.say("having the messages edited, answered and reacted to");
-        history.change(database, changedUpTo);
+      readPages(run, reader, verifier, anywhere, warmUp, "warming up");
+      MetricsSnapshot before = run.target().scrape();
+      CpuSnapshot cpuBefore = run.target().cpu();
+      Histogram randomPages = readPages(run, reader, verifier, anywhere, seconds, "random places");
+      CpuSnapshot cpuAfter = run.target().cpu();
+      MetricsSnapshot after = run.target().scrape();
+      Histogram newest = readPages(run, reader, verifier, () -> null, seconds, "newest pages");
+      if (migrationMetrics.isEmpty()) {
+        run.reportProgress("having the messages edited, answered and reacted to");
+        history.addChanges(database, changedUpTo);
       }
-      read(run, reader, check, amongChanged, warmUp, "warming up");
-      Histogram changed = read(run, reader, check, amongChanged, seconds, "changed messages");
-      List<Figure> figures = new ArrayList<>(moved);
-      figures.add(Figure.more("messages", "messages", (double) history.messages(), ""));
-      figures.add(Figure.more("room", "in the room", (double) history.largeRoomMessages(), ""));
-      figures(figures, "random", "random page", places);
-      figures(figures, "newest", "newest page", newest);
-      figures(figures, "changed", "page of changed messages", changed);
+      readPages(run, reader, verifier, amongChanged, warmUp, "warming up");
+      Histogram changed =
+          readPages(run, reader, verifier, amongChanged, seconds, "changed messages");
+      List<ResultMetric> metrics = new ArrayList<>(migrationMetrics);
+      metrics.add(ResultMetric.maximized("messages", "messages", (double) history.messages(), ""));
+      metrics.add(
+          ResultMetric.maximized("room", "in the room", (double) history.largeRoomMessages(), ""));
+      addPercentiles(metrics, "random", "random page", randomPages);
+      addPercentiles(metrics, "newest", "newest page", newest);
+      addPercentiles(metrics, "changed", "page of changed messages", changed);
       double inServer = 1000 * after.quantileSince(before, SERVER_HISTOGRAM, 0.99);
       if (!Double.isNaN(inServer)) {
-        figures.add(Figure.less("server_p99", "random page p99 in the server", inServer, "ms"));
+        metrics.add(
+            ResultMetric.minimized("server_p99", "random page p99 in the server", inServer, "ms"));
       }
-      figures.add(Figure.less("fill_seconds", "filled in", fillSeconds, "s"));
-      figures.add(
-          Figure.less("generator_cores", "generator", cpuAfter.generatorCores(cpuBefore), "cores"));
-      figures.add(Figure.less("server_cores", "server", cpuAfter.serverCores(cpuBefore), "cores"));
-      return new Outcome(
-          figures,
-          List.of(table(places, newest, changed)),
+      metrics.add(ResultMetric.minimized("fill_seconds", "filled in", fillSeconds, "s"));
+      metrics.add(
+          ResultMetric.minimized(
+              "generator_cores", "generator", cpuAfter.generatorCores(cpuBefore), "cores"));
+      metrics.add(
+          ResultMetric.minimized(
+              "server_cores", "server", cpuAfter.serverCores(cpuBefore), "cores"));
+      return new ScenarioResult(
+          metrics,
+          List.of(table(randomPages, newest, changed)),
           List.of(),
-          account(check, places.getTotalCount() + newest.getTotalCount() + changed.getTotalCount()),
+          toReconciliation(
+              verifier,
+              randomPages.getTotalCount() + newest.getTotalCount() + changed.getTotalCount()),
           List.of(),
           List.of(
               "The messages were written straight into the store, every tenth or all to the room that is"
@@ -163,34 +182,34 @@ public final class HistoryScenario implements Scenario {
               "Times are those of the client, one page after the other on one kept connection: what"
                   + " the server took is less."));
     } catch (IOException e) {
-      throw new ScenarioFailure("a page could not be read: " + e.getMessage());
+      throw new ScenarioException("a page could not be read: " + e.getMessage());
     }
   }
 
-  private static Histogram read(
-      Run run,
-      PageReader reader,
-      PageCheck check,
-      Supplier<@Nullable Long> place,
+  private static Histogram readPages(
+      ScenarioContext run,
+      HistoryPageReader reader,
+      HistoryPageVerifier verifier,
+      Supplier<@Nullable Long> position,
       double seconds,
-      String what)
+      String label)
       throws IOException {
     Histogram micros = new Histogram(3);
     String room = run.rooms().getFirst().id();
     long end = System.nanoTime() + (long) (seconds * 1e9);
-    long told = 0;
+    long lastReportNanos = 0;
     for (long now = System.nanoTime();
         now < end || micros.getTotalCount() == 0;
         now = System.nanoTime()) {
-      Long before = place.get();
+      Long before = position.get();
       long start = System.nanoTime();
-      byte[] body = reader.page(room, before, PAGE);
+      byte[] body = reader.fetchPage(room, before, PAGE_SIZE);
       micros.recordValue((System.nanoTime() - start) / 1000);
-      check.check(body, before);
-      if (now - told > 500_000_000) {
-        told = now;
-        run.say(
-            "%s: %,d pages, p99 %.2f ms".formatted(what, micros.getTotalCount(), ms(micros, 99)));
+      verifier.verify(body, before);
+      if (now - lastReportNanos > 500_000_000) {
+        lastReportNanos = now;
+        run.reportProgress(
+            "%s: %,d pages, p99 %.2f ms".formatted(label, micros.getTotalCount(), ms(micros, 99)));
       }
     }
     return micros;
@@ -200,36 +219,44 @@ public final class HistoryScenario implements Scenario {
     return micros.getValueAtPercentile(percentile) / 1000.0;
   }
 
-  private static void figures(List<Figure> figures, String name, String label, Histogram micros) {
+  private static void addPercentiles(
+      List<ResultMetric> metrics, String name, String label, Histogram micros) {
     for (int percentile : new int[] {50, 95, 99}) {
-      figures.add(
-          Figure.less(
+      metrics.add(
+          ResultMetric.minimized(
               name + "_p" + percentile, label + " p" + percentile, ms(micros, percentile), "ms"));
     }
   }
 
-  private static Table table(Histogram places, Histogram newest, Histogram changed) {
+  private static ReportTable table(Histogram randomPages, Histogram newest, Histogram changed) {
     List<List<String>> rows =
         List.of(
-            row("random places", places),
+            row("random places", randomPages),
             row("newest", newest),
             row("random places, with reactions and threads", changed));
-    return new Table(
-        "Pages of %d, by the client's clock, ms".formatted(PAGE),
+    return new ReportTable(
+        "Pages of %d, by the client's clock, ms".formatted(PAGE_SIZE),
         List.of("", "pages", "p50", "p95", "p99", "p99.9", "max"),
         rows);
   }
 
   private static List<String> row(String name, Histogram micros) {
-    List<String> row = new ArrayList<>(List.of(name, Numbers.text(micros.getTotalCount())));
+    List<String> row = new ArrayList<>(List.of(name, NumberFormats.format(micros.getTotalCount())));
     for (double percentile : new double[] {50, 95, 99, 99.9, 100}) {
-      row.add(Numbers.text(ms(micros, percentile)));
+      row.add(NumberFormats.format(ms(micros, percentile)));
     }
     return row;
   }
 
-  private static Reconciliation account(PageCheck check, long pages) {
+  private static Reconciliation toReconciliation(HistoryPageVerifier verifier, long pages) {
     return new Reconciliation(
-        0, 0, check.messages(), 0, 0, Map.of(), Map.of("pages measured", pages), check.problems());
+        0,
+        0,
+        verifier.messages(),
+        0,
+        0,
+        Map.of(),
+        Map.of("pages measured", pages),
+        verifier.problems());
   }
 }

@@ -4,8 +4,8 @@ import io.kodama.bench.load.Population;
 import io.kodama.bench.report.Chart;
 import io.kodama.bench.report.Chart.Point;
 import io.kodama.bench.report.Chart.Series;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.report.Table;
+import io.kodama.bench.report.ReportTable;
+import io.kodama.bench.report.ResultMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -13,66 +13,68 @@ import java.util.function.ToDoubleFunction;
 /** Measures latency percentiles at increasing rates, with one room for each pair of users. */
 public final class LatencyScenario implements Scenario {
 
-  private static final List<Integer> RATES = List.of(100, 300, 600, 1200, 2400);
-  private static final int USERS = 200;
-  private static final int SECONDS = 15;
+  private static final List<Integer> DEFAULT_RATES = List.of(100, 300, 600, 1200, 2400);
+  private static final int DEFAULT_USERS = 200;
+  private static final int DEFAULT_SECONDS = 15;
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int seconds = run.options().seconds().orElse(SECONDS);
-    List<Integer> rates = run.options().rates().isEmpty() ? RATES : run.options().rates();
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    List<Integer> rates = run.options().rates().isEmpty() ? DEFAULT_RATES : run.options().rates();
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
     String warmUp = run.warmUp(rates.getLast(), seconds);
-    List<Step> steps = new ArrayList<>();
+    List<LoadStep> steps = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (int rate : rates) {
-      Step step = run.step(rate, seconds);
+      LoadStep step = run.runStep(rate, seconds);
       steps.add(step);
-      run.say(
+      run.reportProgress(
           "%,d/s: delivered p50 %.1f, p95 %.1f, p99 %.1f ms%n"
-              .formatted(rate, step.delivered(50), step.delivered(95), step.delivered(99)));
-      if (!step.settled()) {
+              .formatted(
+                  rate, step.deliveryMillis(50), step.deliveryMillis(95), step.deliveryMillis(99)));
+      if (!step.drained()) {
         problems.add("at " + rate + "/s not all was delivered");
         break;
       }
     }
-    return new Outcome(
-        figures(steps),
+    return new ScenarioResult(
+        toMetrics(steps),
         List.of(
-            new Table("By rate", Step.COLUMNS, steps.stream().map(Step::row).toList()),
-            Step.processorTime(steps)),
+            new ReportTable(
+                "By rate", LoadStep.COLUMNS, steps.stream().map(LoadStep::row).toList()),
+            LoadStep.cpuTimeTable(steps)),
         List.of(
-            chart("From due to delivered", steps, Step::delivered),
-            chart("From due to ack", steps, Step::acked)),
+            chart("From due to delivered", steps, LoadStep::deliveryMillis),
+            chart("From due to ack", steps, LoadStep::ackMillis)),
         run.reconcile(),
         problems,
         List.of(warmUp));
   }
 
-  private static List<Figure> figures(List<Step> steps) {
-    List<Figure> figures = new ArrayList<>();
-    for (Step step : steps) {
+  private static List<ResultMetric> toMetrics(List<LoadStep> steps) {
+    List<ResultMetric> metrics = new ArrayList<>();
+    for (LoadStep step : steps) {
       String at = "%.0f/s".formatted(step.rate());
       for (int percentile : new int[] {50, 95, 99}) {
-        figures.add(
-            Figure.less(
+        metrics.add(
+            ResultMetric.minimized(
                 "delivered_p" + percentile + "_at_" + (int) step.rate(),
                 "p" + percentile + " at " + at,
-                step.delivered(percentile),
+                step.deliveryMillis(percentile),
                 "ms"));
       }
     }
-    return figures;
+    return metrics;
   }
 
   @FunctionalInterface
   interface Percentile {
-    double of(Step step, double percentile);
+    double of(LoadStep step, double percentile);
   }
 
-  static Chart chart(String title, List<Step> steps, Percentile value) {
+  static Chart chart(String title, List<LoadStep> steps, Percentile value) {
     return new Chart(
         title,
         "messages/s",
@@ -84,7 +86,7 @@ public final class LatencyScenario implements Scenario {
             series("p99", steps, step -> value.of(step, 99))));
   }
 
-  static Series series(String name, List<Step> steps, ToDoubleFunction<Step> y) {
+  static Series series(String name, List<LoadStep> steps, ToDoubleFunction<LoadStep> y) {
     return new Series(
         name,
         steps.stream()

@@ -1,11 +1,11 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.load.Pacer;
+import io.kodama.bench.load.LatencyRecorder;
+import io.kodama.bench.load.LoadPacer;
 import io.kodama.bench.load.Population;
-import io.kodama.bench.load.Tally;
 import io.kodama.bench.report.Chart;
-import io.kodama.bench.report.Figure;
-import io.kodama.bench.target.Cpu;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.CpuSnapshot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,76 +17,85 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class OverloadScenario implements Scenario {
 
-  private static final int USERS = 400;
-  private static final int SECONDS = 60;
-  private static final int TIMES = 4;
-  private static final double CLIMB_SECONDS = 3;
-  private static final double LEAST_GOODPUT = 0.8;
+  private static final int DEFAULT_USERS = 400;
+  private static final int DEFAULT_SECONDS = 60;
+  private static final int OVERLOAD_FACTOR = 4;
+  private static final double RAMP_STEP_SECONDS = 3;
+  private static final double MIN_GOODPUT_RATIO = 0.8;
 
   /** Each message is delivered to both users of a pair. */
-  private static final int COPIES = 2;
+  private static final int DELIVERIES_PER_MESSAGE = 2;
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int seconds = run.options().seconds().orElse(SECONDS);
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
     String warmUp = run.warmUp(CapacityScenario.WARM_UP_RATE, seconds);
-    double capacity = CapacityScenario.climb(run, CLIMB_SECONDS);
+    double capacity = CapacityScenario.findMaxRate(run, RAMP_STEP_SECONDS);
     if (capacity == 0) {
-      throw new ScenarioFailure("not even the lowest rate was held");
+      throw new ScenarioException("not even the lowest rate was held");
     }
     long memory = run.target().residentBytes();
-    Tally tally = run.ledger().newTally();
-    long delivered = run.ledger().copiesDelivered();
-    Cpu before = run.target().cpu();
+    LatencyRecorder latencies = run.ledger().newLatencyRecorder();
+    long delivered = run.ledger().completedDeliveries();
+    CpuSnapshot before = run.target().cpu();
     long start = System.nanoTime();
     double goodput;
-    Cpu after;
-    boolean settled;
+    CpuSnapshot after;
+    boolean drained;
     QueueSampler sampler = new QueueSampler(run.target(), run.ledger());
     try (sampler) {
       CompletableFuture<Void> sending =
-          Pacer.run(run.members(), TIMES * capacity, seconds, run.ledger().sent());
-      run.say(
+          LoadPacer.run(run.members(), OVERLOAD_FACTOR * capacity, seconds, run.ledger().sent());
+      run.reportProgress(
           "%,.0f/s for %d s, %d times what it can take"
-              .formatted(TIMES * capacity, seconds, TIMES));
+              .formatted(OVERLOAD_FACTOR * capacity, seconds, OVERLOAD_FACTOR));
       sending.join();
-      double took = (System.nanoTime() - start) / 1e9;
-      goodput = (run.ledger().copiesDelivered() - delivered) / (COPIES * took);
+      double elapsedSeconds = (System.nanoTime() - start) / 1e9;
+      goodput =
+          (run.ledger().completedDeliveries() - delivered)
+              / (DELIVERIES_PER_MESSAGE * elapsedSeconds);
       after = run.target().cpu();
       memory = run.target().residentBytes() - memory;
-      run.say("what was refused is repeated until it is delivered");
-      settled = run.settle();
+      run.reportProgress("what was refused is repeated until it is delivered");
+      drained = run.awaitDrained();
     }
-    double ackP99 = tally.acks().getValueAtPercentile(99) / 1000.0;
-    Step afterwards = run.step(capacity / 2, CLIMB_SECONDS);
-    double refused = run.ledger().refusals().values().stream().mapToDouble(Long::doubleValue).sum();
-    return new Outcome(
+    double ackP99 = latencies.acks().getValueAtPercentile(99) / 1000.0;
+    LoadStep recovery = run.runStep(capacity / 2, RAMP_STEP_SECONDS);
+    double rejected =
+        run.ledger().rejections().values().stream().mapToDouble(Long::doubleValue).sum();
+    return new ScenarioResult(
         List.of(
-            Figure.more("capacity", "what it can take", capacity, "messages/s"),
-            Figure.more("goodput", TIMES + " times that; delivered", goodput, "messages/s"),
-            Figure.more("goodput_share", "that is", 100 * goodput / capacity, "% of capacity"),
-            Figure.less("longest_queue", "longest queue", sampler.longest(), "messages"),
-            Figure.less("memory", "memory grew by", memory / 1048576.0, "MiB"),
-            Figure.less("refused", "refused for now and repeated", refused, ""),
-            Figure.less("ack_p99", "ack p99, repeats included", ackP99, "ms"),
-            Figure.less("after_p99", "p99 right after", afterwards.delivered(99), "ms"),
-            Figure.less("generator_cores", "generator", after.generatorCores(before), "cores"),
-            Figure.less("server_cores", "server", after.serverCores(before), "cores")),
+            ResultMetric.maximized("capacity", "what it can take", capacity, "messages/s"),
+            ResultMetric.maximized(
+                "goodput", OVERLOAD_FACTOR + " times that; delivered", goodput, "messages/s"),
+            ResultMetric.maximized(
+                "goodput_share", "that is", 100 * goodput / capacity, "% of capacity"),
+            ResultMetric.minimized(
+                "longest_queue", "longest queue", sampler.maxQueueLength(), "messages"),
+            ResultMetric.minimized("memory", "memory grew by", memory / 1048576.0, "MiB"),
+            ResultMetric.minimized("refused", "refused for now and repeated", rejected, ""),
+            ResultMetric.minimized("ack_p99", "ack p99, repeats included", ackP99, "ms"),
+            ResultMetric.minimized(
+                "after_p99", "p99 right after", recovery.deliveryMillis(99), "ms"),
+            ResultMetric.minimized(
+                "generator_cores", "generator", after.generatorCores(before), "cores"),
+            ResultMetric.minimized("server_cores", "server", after.serverCores(before), "cores")),
         List.of(),
         List.of(new Chart("What waits where", "seconds", "messages", false, sampler.series())),
         run.reconcile(),
-        problems(settled, goodput / capacity),
+        problems(drained, goodput / capacity),
         List.of(warmUp));
   }
 
-  private static List<String> problems(boolean settled, double share) {
-    return !settled
+  private static List<String> problems(boolean drained, double share) {
+    return !drained
         ? List.of("what was refused was not delivered in the end")
-        : share < LEAST_GOODPUT
-            ? List.of("less than %.0f %% of capacity was delivered".formatted(100 * LEAST_GOODPUT))
+        : share < MIN_GOODPUT_RATIO
+            ? List.of(
+                "less than %.0f %% of capacity was delivered".formatted(100 * MIN_GOODPUT_RATIO))
             : List.of();
   }
 }

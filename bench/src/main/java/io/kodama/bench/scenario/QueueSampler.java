@@ -1,10 +1,10 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.load.Ledger;
+import io.kodama.bench.load.MessageLedger;
 import io.kodama.bench.report.Chart.Point;
 import io.kodama.bench.report.Chart.Series;
-import io.kodama.bench.target.Scrape;
-import io.kodama.bench.target.Target;
+import io.kodama.bench.target.MetricsSnapshot;
+import io.kodama.bench.target.ServerUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,30 +17,30 @@ import java.util.concurrent.TimeUnit;
  */
 final class QueueSampler implements AutoCloseable {
 
-  static final Duration EVERY = Duration.ofMillis(200);
+  static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
   private record Sample(double seconds, double queue, double window, double missing) {}
 
   private final List<Sample> samples = new ArrayList<>();
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
 
-  QueueSampler(Target target, Ledger ledger) {
+  QueueSampler(ServerUnderTest target, MessageLedger ledger) {
     long start = System.nanoTime();
     thread = Thread.ofVirtual().start(() -> sample(target, ledger, start));
   }
 
-  private void sample(Target target, Ledger ledger, long start) {
+  private void sample(ServerUnderTest target, MessageLedger ledger, long start) {
     try {
       do {
-        Scrape scrape = target.scrape();
+        MetricsSnapshot scrape = target.scrape();
         samples.add(
             new Sample(
                 (System.nanoTime() - start) / 1e9,
                 scrape.value("kodama_ingest_queue_drafts"),
                 scrape.value("kodama_ingest_window_drafts"),
-                ledger.copiesDue() - ledger.copiesDelivered()));
-      } while (!ended.await(EVERY.toMillis(), TimeUnit.MILLISECONDS));
+                ledger.expectedDeliveries() - ledger.completedDeliveries()));
+      } while (!stopped.await(SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -49,7 +49,7 @@ final class QueueSampler implements AutoCloseable {
   /** Stops sampling. The series are complete when this method returns. */
   @Override
   public void close() {
-    ended.countDown();
+    stopped.countDown();
     try {
       thread.join();
     } catch (InterruptedException e) {
@@ -58,7 +58,7 @@ final class QueueSampler implements AutoCloseable {
   }
 
   /** Returns the largest queue length sampled. */
-  double longest() {
+  double maxQueueLength() {
     return samples.stream().mapToDouble(Sample::queue).max().orElse(0);
   }
 

@@ -7,12 +7,12 @@ public interface Scenario {
   /**
    * Runs the scenario and blocks until it ends.
    *
-   * @throws ScenarioFailure if the scenario cannot be run
+   * @throws ScenarioException if the scenario cannot be run
    */
-  Outcome run(Run run);
+  ScenarioResult run(ScenarioContext run);
 
   /** Returns the default number of generator event loops. */
-  default int threads(int cores) {
+  default int defaultThreads(int cores) {
     return Math.max(1, cores / 2);
   }
 }

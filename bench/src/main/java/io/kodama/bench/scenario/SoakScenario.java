@@ -1,14 +1,14 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.load.Member;
-import io.kodama.bench.load.Pacer;
+import io.kodama.bench.load.LatencyRecorder;
+import io.kodama.bench.load.LoadPacer;
 import io.kodama.bench.load.Population;
-import io.kodama.bench.load.Room;
-import io.kodama.bench.load.Tally;
+import io.kodama.bench.load.SimulatedRoom;
+import io.kodama.bench.load.SimulatedUser;
 import io.kodama.bench.report.Chart;
 import io.kodama.bench.report.Chart.Point;
 import io.kodama.bench.report.Chart.Series;
-import io.kodama.bench.report.Figure;
+import io.kodama.bench.report.ResultMetric;
 import io.kodama.client.frame.ClientFrame;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
  */
 public final class SoakScenario implements Scenario {
 
-  private static final int USERS = 500;
-  private static final int SECONDS = 60;
-  private static final double RATE = 50;
+  private static final int DEFAULT_USERS = 500;
+  private static final int DEFAULT_SECONDS = 60;
+  private static final double DEFAULT_RATE = 50;
   private static final long SEED = 42;
   private static final Duration TICK = Duration.ofMillis(100);
 
@@ -34,40 +34,47 @@ public final class SoakScenario implements Scenario {
    * Shorter runs report memory growth but do not fail on it, because a new JVM is still growing its
    * heap.
    */
-  private static final int JUDGED_SECONDS = 600;
+  private static final int MIN_SECONDS_FOR_GROWTH_CHECK = 600;
 
-  private static final double MOST_GROWTH = 1.15;
+  private static final double MAX_MEMORY_GROWTH = 1.15;
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int seconds = run.options().seconds().orElse(SECONDS);
-    double rate = run.options().rates().isEmpty() ? RATE : run.options().rates().getFirst();
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    double rate = run.options().rates().isEmpty() ? DEFAULT_RATE : run.options().rates().getFirst();
     SplittableRandom random = new SplittableRandom(SEED);
     run.populate(users, rooms(users, random));
     run.connectAll();
-    watchEachOther(run);
-    Tally tally = run.ledger().newTally();
-    CompletableFuture<Void> sending = Pacer.run(run.members(), rate, seconds, SEED);
-    List<Point> memory = live(run, sending, random);
-    boolean settled = run.settle();
+    subscribeToPresence(run);
+    LatencyRecorder latencies = run.ledger().newLatencyRecorder();
+    CompletableFuture<Void> sending = LoadPacer.run(run.members(), rate, seconds, SEED);
+    List<Point> memory = simulateActivity(run, sending, random);
+    boolean drained = run.awaitDrained();
     double growth = growth(memory);
     List<String> problems = new ArrayList<>();
-    if (!settled) {
+    if (!drained) {
       problems.add("not everything was delivered");
     }
-    if (seconds >= JUDGED_SECONDS && growth > MOST_GROWTH) {
+    if (seconds >= MIN_SECONDS_FOR_GROWTH_CHECK && growth > MAX_MEMORY_GROWTH) {
       problems.add("memory grew by a factor of %.2f".formatted(growth));
     }
-    return new Outcome(
+    return new ScenarioResult(
         List.of(
-            Figure.more("messages", "messages", run.ledger().sent(), ""),
-            Figure.more("copies", "copies", (double) run.ledger().copiesDelivered(), ""),
-            Figure.less(
-                "delivered_p50", "p50", tally.deliveries().getValueAtPercentile(50) / 1000.0, "ms"),
-            Figure.less(
-                "delivered_p99", "p99", tally.deliveries().getValueAtPercentile(99) / 1000.0, "ms"),
-            Figure.less("memory_growth", "memory, last quarter to second", growth, "×")),
+            ResultMetric.maximized("messages", "messages", run.ledger().sent(), ""),
+            ResultMetric.maximized(
+                "copies", "copies", (double) run.ledger().completedDeliveries(), ""),
+            ResultMetric.minimized(
+                "delivered_p50",
+                "p50",
+                latencies.deliveries().getValueAtPercentile(50) / 1000.0,
+                "ms"),
+            ResultMetric.minimized(
+                "delivered_p99",
+                "p99",
+                latencies.deliveries().getValueAtPercentile(99) / 1000.0,
+                "ms"),
+            ResultMetric.minimized("memory_growth", "memory, last quarter to second", growth, "×")),
         List.of(),
         List.of(
             new Chart(
@@ -101,40 +108,41 @@ public final class SoakScenario implements Scenario {
     return rooms;
   }
 
-  private static void watchEachOther(Run run) {
-    List<String> everybody = run.members().stream().map(Member::userId).toList();
-    int most = Math.min(20, everybody.size());
-    run.members().forEach(m -> m.say(new ClientFrame.WatchPresence(everybody.subList(0, most))));
+  private static void subscribeToPresence(ScenarioContext run) {
+    List<String> userIds = run.members().stream().map(SimulatedUser::userId).toList();
+    int count = Math.min(20, userIds.size());
+    run.members()
+        .forEach(m -> m.sendFrame(new ClientFrame.WatchPresence(userIds.subList(0, count))));
   }
 
-  private static List<Point> live(
-      Run run, CompletableFuture<Void> sending, SplittableRandom random) {
+  private static List<Point> simulateActivity(
+      ScenarioContext run, CompletableFuture<Void> sending, SplittableRandom random) {
     List<Point> memory = new ArrayList<>();
     long start = System.nanoTime();
     for (int tick = 0; tick == 0 || !sending.isDone(); tick++) {
-      Member member = run.members().get(random.nextInt(run.members().size()));
+      SimulatedUser member = run.members().get(random.nextInt(run.members().size()));
       if (!member.rooms().isEmpty()) {
-        Room room = member.rooms().get(random.nextInt(member.rooms().size()));
-        member.say(new ClientFrame.Typing(room.id(), true));
+        SimulatedRoom room = member.rooms().get(random.nextInt(member.rooms().size()));
+        member.sendFrame(new ClientFrame.Typing(room.id(), true));
         member.markRead();
         if (tick % 10 == 0) {
           run.target().api().as(member.token()).messages(room.id(), null, null, 50);
         }
       }
       if (tick % 5 == 0) {
-        run.members().get(random.nextInt(run.members().size())).drop();
+        run.members().get(random.nextInt(run.members().size())).dropConnection();
       }
       double seconds = (System.nanoTime() - start) / 1e9;
       if (tick % 10 == 0) {
         memory.add(new Point(seconds, run.target().residentBytes() / 1048576.0));
-        run.say(
+        run.reportProgress(
             "%.0f s, %,d messages, %,d copies on their way"
                 .formatted(
                     seconds,
                     run.ledger().sent(),
-                    run.ledger().copiesDue() - run.ledger().copiesDelivered()));
+                    run.ledger().expectedDeliveries() - run.ledger().completedDeliveries()));
       }
-      Run.pause(TICK);
+      ScenarioContext.pause(TICK);
     }
     return memory;
   }

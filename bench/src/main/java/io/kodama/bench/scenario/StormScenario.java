@@ -1,13 +1,13 @@
 package io.kodama.bench.scenario;
 
-import io.kodama.bench.load.Member;
-import io.kodama.bench.load.Pacer;
+import io.kodama.bench.load.LoadPacer;
 import io.kodama.bench.load.Population;
+import io.kodama.bench.load.SimulatedUser;
 import io.kodama.bench.report.Chart;
 import io.kodama.bench.report.Chart.Point;
 import io.kodama.bench.report.Chart.Series;
-import io.kodama.bench.report.Figure;
-import io.kodama.local.Part;
+import io.kodama.bench.report.ResultMetric;
+import io.kodama.local.ClusterComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,37 +22,37 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class StormScenario implements Scenario {
 
-  private static final int USERS = 2000;
-  private static final int SECONDS = 20;
-  private static final double RATE = 200;
-  private static final Duration BEFORE = Duration.ofSeconds(2);
-  private static final Duration LONGEST = Duration.ofMinutes(2);
-  private static final Duration POLL = Duration.ofMillis(5);
+  private static final int DEFAULT_USERS = 2000;
+  private static final int DEFAULT_SECONDS = 20;
+  private static final double DEFAULT_RATE = 200;
+  private static final Duration KILL_DELAY = Duration.ofSeconds(2);
+  private static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   @Override
-  public Outcome run(Run run) {
-    int users = run.options().users().orElse(USERS);
-    int seconds = run.options().seconds().orElse(SECONDS);
-    double rate = run.options().rates().isEmpty() ? RATE : run.options().rates().getFirst();
-    List<Part> holders = run.target().connectionHolders();
+  public ScenarioResult run(ScenarioContext run) {
+    int users = run.options().users().orElse(DEFAULT_USERS);
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    double rate = run.options().rates().isEmpty() ? DEFAULT_RATE : run.options().rates().getFirst();
+    List<ClusterComponent> holders = run.target().connectionHolders();
     if (holders.isEmpty()) {
-      throw new ScenarioFailure("storm kills a server, so it needs one that it starts itself");
+      throw new ScenarioException("storm kills a server, so it needs one that it starts itself");
     }
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
-    CompletableFuture<Void> sending = Pacer.run(run.members(), rate, seconds, users);
-    Run.pause(BEFORE);
-    Part victim = holders.getFirst();
-    run.say("killing " + victim.name());
+    CompletableFuture<Void> sending = LoadPacer.run(run.members(), rate, seconds, users);
+    ScenarioContext.pause(KILL_DELAY);
+    ClusterComponent victim = holders.getFirst();
+    run.reportProgress("killing " + victim.name());
     long killed = System.nanoTime();
     victim.kill();
-    long lost = awaitLoss(run, killed);
+    long lost = awaitDisconnects(run, killed);
     if (holders.size() == 1) {
       victim.start();
     }
-    boolean back = awaitAll(run, killed);
+    boolean reconnected = awaitReconnects(run, killed);
     sending.join();
-    boolean settled = run.settle();
+    boolean drained = run.awaitDrained();
     List<Double> resumed =
         run.members().stream()
             .filter(member -> member.welcomedNanos() > killed)
@@ -60,17 +60,19 @@ public final class StormScenario implements Scenario {
             .sorted()
             .toList();
     List<String> problems = new ArrayList<>();
-    if (!back) {
-      problems.add("not everybody came back in " + LONGEST.toSeconds() + " s");
+    if (!reconnected) {
+      problems.add("not everybody came back in " + RECONNECT_TIMEOUT.toSeconds() + " s");
     }
-    if (!settled) {
+    if (!drained) {
       problems.add("not everything was delivered after the kill");
     }
-    return new Outcome(
+    return new ScenarioResult(
         List.of(
-            Figure.more("lost", "connections lost", (double) Math.max(lost, resumed.size()), ""),
-            Figure.less("resumed_half", "half resumed after", at(resumed, 0.5), "s"),
-            Figure.less("resumed_all", "all resumed after", at(resumed, 1), "s")),
+            ResultMetric.maximized(
+                "lost", "connections lost", (double) Math.max(lost, resumed.size()), ""),
+            ResultMetric.minimized(
+                "resumed_half", "half resumed after", quantile(resumed, 0.5), "s"),
+            ResultMetric.minimized("resumed_all", "all resumed after", quantile(resumed, 1), "s")),
         List.of(),
         List.of(
             new Chart(
@@ -84,28 +86,29 @@ public final class StormScenario implements Scenario {
   }
 
   /** Waits one second for clients to detect the loss and returns the peak number offline. */
-  private static long awaitLoss(Run run, long since) {
-    long most = 0;
+  private static long awaitDisconnects(ScenarioContext run, long since) {
+    long maxOffline = 0;
     while (System.nanoTime() - since < Duration.ofSeconds(1).toNanos()) {
-      most = Math.max(most, run.members().stream().filter(member -> !member.online()).count());
-      Run.pause(POLL);
+      maxOffline =
+          Math.max(maxOffline, run.members().stream().filter(member -> !member.isOnline()).count());
+      ScenarioContext.pause(POLL_INTERVAL);
     }
-    return most;
+    return maxOffline;
   }
 
-  private static boolean awaitAll(Run run, long since) {
-    while (System.nanoTime() - since < LONGEST.toNanos()) {
-      long away = run.members().stream().filter(member -> !member.online()).count();
-      if (away == 0) {
+  private static boolean awaitReconnects(ScenarioContext run, long since) {
+    while (System.nanoTime() - since < RECONNECT_TIMEOUT.toNanos()) {
+      long offline = run.members().stream().filter(member -> !member.isOnline()).count();
+      if (offline == 0) {
         return true;
       }
-      run.say("%,d connections still away".formatted(away));
-      Run.pause(Duration.ofMillis(50));
+      run.reportProgress("%,d connections still away".formatted(offline));
+      ScenarioContext.pause(Duration.ofMillis(50));
     }
-    return run.members().stream().allMatch(Member::online);
+    return run.members().stream().allMatch(SimulatedUser::isOnline);
   }
 
-  private static double at(List<Double> sorted, double share) {
+  private static double quantile(List<Double> sorted, double share) {
     return sorted.isEmpty()
         ? Double.NaN
         : sorted.get(Math.max(0, (int) Math.ceil(share * sorted.size()) - 1));
@@ -114,8 +117,8 @@ public final class StormScenario implements Scenario {
   private static List<Point> curve(List<Double> sorted) {
     List<Point> points = new ArrayList<>();
     points.add(new Point(0, 0));
-    int every = Math.max(1, sorted.size() / 200);
-    for (int i = 0; i < sorted.size(); i += every) {
+    int stride = Math.max(1, sorted.size() / 200);
+    for (int i = 0; i < sorted.size(); i += stride) {
       points.add(new Point(sorted.get(i), i + 1));
     }
     if (!sorted.isEmpty()) {

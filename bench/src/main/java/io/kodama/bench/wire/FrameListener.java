@@ -6,14 +6,14 @@ import io.kodama.client.frame.ServerFrame;
 public interface FrameListener {
 
   /** Called when the WebSocket upgrade succeeds. The listener should now send {@code hello}. */
-  void upgraded(LeanSocket socket);
+  void onUpgraded(MinimalWebSocket socket);
 
   /**
    * Called when a {@code send} is acked.
    *
    * @param message the message number, or a negative value if it is not from this run
    */
-  void acked(long message);
+  void onAck(long message);
 
   /**
    * Called for a live message.
@@ -22,11 +22,11 @@ public interface FrameListener {
    *     {@code roomTo}
    * @param message the message number, or a negative value if it is not from this run
    */
-  void delivered(byte[] text, int roomFrom, int roomTo, long seq, long message);
+  void onMessage(byte[] text, int roomFrom, int roomTo, long seq, long message);
 
   /** Called for any other frame. */
-  void heard(ServerFrame frame);
+  void onFrame(ServerFrame frame);
 
   /** Called once when the connection closes or cannot be established. */
-  void closed(String why);
+  void onClosed(String reason);
 }

@@ -11,15 +11,15 @@ import java.nio.charset.StandardCharsets;
  */
 public final class SendTemplate {
 
-  private final MessageIds ids;
+  private final ClientIdCodec ids;
   private final byte[] frame;
-  private final int idAt;
+  private final int idOffset;
 
-  public SendTemplate(MessageIds ids, FrameCodec codec, String roomId, String content) {
+  public SendTemplate(ClientIdCodec ids, FrameCodec codec, String roomId, String content) {
     this.ids = ids;
-    String mark = ids.text(0);
-    frame = codec.encodeUtf8(new ClientFrame.Send(mark, roomId, content, "text"));
-    idAt = new String(frame, StandardCharsets.ISO_8859_1).indexOf(mark);
+    String placeholder = ids.format(0);
+    frame = codec.encodeUtf8(new ClientFrame.Send(placeholder, roomId, content, "text"));
+    idOffset = new String(frame, StandardCharsets.ISO_8859_1).indexOf(placeholder);
   }
 
   int length() {
@@ -30,6 +30,6 @@ public final class SendTemplate {
   void write(long message, ByteBuf out) {
     int start = out.writerIndex();
     out.writeBytes(frame);
-    ids.write(message, out, start + idAt);
+    ids.write(message, out, start + idOffset);
   }
 }

@@ -3,9 +3,9 @@ package io.kodama.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kodama.bench.wire.MessageIds;
+import io.kodama.bench.wire.ClientIdCodec;
 import io.kodama.bench.wire.SendTemplate;
-import io.kodama.bench.wire.Sockets;
+import io.kodama.bench.wire.WebSocketConnector;
 import io.kodama.client.frame.FrameCodec;
 import io.kodama.client.http.KodamaApi;
 import java.io.IOException;
@@ -28,12 +28,12 @@ class ReconciliationTest {
 
   private static final int MESSAGES = 3;
 
-  private final MessageIds ids = new MessageIds(UUID.randomUUID());
-  private final Ledger ledger = new Ledger(ids);
-  private final Sockets sockets = new Sockets(1, ids);
-  private final Room room = new Room(0, "r1", template(), 2);
-  private final Member alice = member(0);
-  private final Member bob = member(1);
+  private final ClientIdCodec ids = new ClientIdCodec(UUID.randomUUID());
+  private final MessageLedger ledger = new MessageLedger(ids);
+  private final WebSocketConnector sockets = new WebSocketConnector(1, ids);
+  private final SimulatedRoom room = new SimulatedRoom(0, "r1", template(), 2);
+  private final SimulatedUser alice = member(0);
+  private final SimulatedUser bob = member(1);
   private List<Integer> stored = List.of(0, 1, 2);
   private HttpServer history;
 
@@ -45,8 +45,8 @@ class ReconciliationTest {
     return new SendTemplate(ids, new FrameCodec(), "r1", "x");
   }
 
-  private Member member(int number) {
-    return new Member(number, "u" + number, "token", ledger, sockets, List.of(room), null);
+  private SimulatedUser member(int number) {
+    return new SimulatedUser(number, "u" + number, "token", ledger, sockets, List.of(room), null);
   }
 
   @BeforeEach
@@ -61,7 +61,7 @@ class ReconciliationTest {
         });
     history.start();
     for (int i = 0; i < MESSAGES; i++) {
-      ledger.enter(System.nanoTime(), 0, room);
+      ledger.register(System.nanoTime(), 0, room);
     }
   }
 
@@ -78,117 +78,119 @@ class ReconciliationTest {
                 """
                 {"room_id":"r1","seq":%d,"message_id":"1","user_id":"u0","client_id":"%s",\
                 "content":"x","message_type":"text","timestamp":"2026-01-01T00:00:00.000Z"}"""
-                    .formatted(i + 1, ids.text(stored.get(i))))
+                    .formatted(i + 1, ids.format(stored.get(i))))
         .collect(Collectors.joining(",", "{\"messages\":[", "],\"has_more\":false}"));
   }
 
   private void ack(int... messages) {
-    IntStream.of(messages).forEach(alice::acked);
+    IntStream.of(messages).forEach(alice::onAck);
   }
 
   /** Delivers the messages to a member, starting at seq 1. */
-  private void hears(Member member, int... messages) {
+  private void deliver(SimulatedUser member, int... messages) {
     for (int i = 0; i < messages.length; i++) {
-      member.delivered("r1".getBytes(StandardCharsets.UTF_8), 0, 2, i + 1L, messages[i]);
+      member.onMessage("r1".getBytes(StandardCharsets.UTF_8), 0, 2, i + 1L, messages[i]);
     }
   }
 
-  private Reconciliation account() {
+  private Reconciliation reconcile() {
     URI base = URI.create("http://127.0.0.1:" + history.getAddress().getPort());
     return Reconciliation.of(
         ledger, new Population(List.of(alice, bob), List.of(room)), KodamaApi.at(base));
   }
 
   @Test
-  void shouldHoldWhenAllAgree() {
+  void shouldPassWhenAllSetsMatch() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1, 2);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1, 2);
 
-    Reconciliation account = account();
+    Reconciliation reconciliation = reconcile();
 
-    assertThat(account.problems()).isEmpty();
-    assertThat(account.history()).isEqualTo(MESSAGES);
-    assertThat(account.copiesDelivered()).isEqualTo(account.copiesDue()).isEqualTo(2 * MESSAGES);
-    assertThat(ledger.settled()).isTrue();
+    assertThat(reconciliation.problems()).isEmpty();
+    assertThat(reconciliation.history()).isEqualTo(MESSAGES);
+    assertThat(reconciliation.copiesDelivered())
+        .isEqualTo(reconciliation.copiesDue())
+        .isEqualTo(2 * MESSAGES);
+    assertThat(ledger.isDrained()).isTrue();
   }
 
   @Test
-  void shouldMissAnAck() {
+  void shouldDetectMissingAck() {
     ack(0, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1, 2);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1, 2);
 
-    assertThat(account().problems()).containsExactly("1 messages without an ack");
+    assertThat(reconcile().problems()).containsExactly("1 messages without an ack");
   }
 
   @Test
-  void shouldMissAMessageInTheHistory() {
+  void shouldDetectMessageMissingFromHistory() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1, 2);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1, 2);
     stored = List.of(0, 1);
 
-    assertThat(account().problems())
+    assertThat(reconcile().problems())
         .containsExactly("the history of room r1 is not what was sent to it");
   }
 
   @Test
-  void shouldFindAMessageStoredTwice() {
+  void shouldDetectMessageStoredTwice() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1, 2);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1, 2);
     stored = List.of(0, 1, 2, 2);
 
-    assertThat(account().problems()).containsExactly("the history of room r1 is wrong at seq 4");
+    assertThat(reconcile().problems()).containsExactly("the history of room r1 is wrong at seq 4");
   }
 
   @Test
-  void shouldFindAnOrderThatDiffersFromTheHistory() {
+  void shouldDetectOrderDifferingFromHistory() {
     ack(0, 1, 2);
-    hears(alice, 1, 0, 2);
-    hears(bob, 1, 0, 2);
+    deliver(alice, 1, 0, 2);
+    deliver(bob, 1, 0, 2);
 
-    assertThat(account().problems()).contains("room r1 was heard otherwise than stored at seq 1");
+    assertThat(reconcile().problems()).contains("room r1 was heard otherwise than stored at seq 1");
   }
 
   @Test
-  void shouldFindAnOrderThatDiffersBetweenMembers() {
+  void shouldDetectOrderDifferingBetweenMembers() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 2, 1);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 2, 1);
 
-    assertThat(account().problems()).contains("room r1 has two messages at 2");
+    assertThat(reconcile().problems()).contains("room r1 has two messages at 2");
   }
 
   @Test
-  void shouldMissACopy() {
+  void shouldDetectMissingDelivery() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1);
 
-    assertThat(account().problems()).containsExactly("user u1 has 2 of 3 messages of room r1");
-    assertThat(ledger.settled()).isFalse();
+    assertThat(reconcile().problems()).containsExactly("user u1 has 2 of 3 messages of room r1");
+    assertThat(ledger.isDrained()).isFalse();
   }
 
   @Test
-  void shouldNotCountACopyTwice() {
+  void shouldNotCountDuplicateDelivery() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1, 2);
-    hears(bob, 0);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1, 2);
+    deliver(bob, 0);
 
-    assertThat(account().held()).isTrue();
-    assertThat(ledger.copiesDelivered()).isEqualTo(2 * MESSAGES);
+    assertThat(reconcile().passed()).isTrue();
+    assertThat(ledger.completedDeliveries()).isEqualTo(2 * MESSAGES);
     assertThat(ledger.events()).containsEntry("messages delivered again", 1L);
   }
 
   @Test
-  void shouldFindAMessageThatNobodySent() {
+  void shouldDetectMessageThatWasNeverSent() {
     ack(0, 1, 2);
-    hears(alice, 0, 1, 2);
-    hears(bob, 0, 1, 2, 77);
+    deliver(alice, 0, 1, 2);
+    deliver(bob, 0, 1, 2, 77);
 
-    assertThat(account().problems()).contains("room r1 holds at 4 what was not sent to it");
+    assertThat(reconcile().problems()).contains("room r1 holds at 4 what was not sent to it");
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.bench.load.Reconciliation;
 import io.kodama.bench.report.Chart.Point;
 import io.kodama.bench.report.Chart.Series;
-import io.kodama.bench.target.Machine;
+import io.kodama.bench.target.MachineInfo;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.StringReader;
@@ -21,17 +21,19 @@ import org.xml.sax.InputSource;
 @Tag("system")
 class HtmlReportTest {
 
-  private static Result result(boolean held, double load, double value) {
-    List<String> problems = held ? List.of() : List.of("1 messages without an ack");
-    return new Result(
+  private static BenchmarkResult result(boolean passed, double load, double value) {
+    List<String> problems = passed ? List.of() : List.of("1 messages without an ack");
+    return new BenchmarkResult(
         "latency",
         "embedded",
         "./kodama bench latency",
         "2026-01-01T00:00:00Z",
-        held,
-        new Machine("cpu <&>", 2, "Linux", "JVM", "-Xmx1g", load, load < 0.5, "abc"),
-        List.of(Figure.less("p99", "p99", value, "ms"), Figure.more("rate", "rate", 5, "/s")),
-        List.of(new Table("T", List.of("a"), List.of(List.of("b")))),
+        passed,
+        new MachineInfo("cpu <&>", 2, "Linux", "JVM", "-Xmx1g", load, load < 0.5, "abc"),
+        List.of(
+            ResultMetric.minimized("p99", "p99", value, "ms"),
+            ResultMetric.maximized("rate", "rate", 5, "/s")),
+        List.of(new ReportTable("T", List.of("a"), List.of(List.of("b")))),
         List.of(
             new Chart("log", "x", "y", true, List.of(series(0.3, 40, 1500))),
             new Chart("even", "x", "y", false, List.of(series(0, 5, 7))),
@@ -49,9 +51,9 @@ class HtmlReportTest {
   }
 
   @Test
-  void shouldDrawEveryChartAsWellFormedSvgInsideItsFrame() throws Exception {
+  void shouldRenderChartsAsWellFormedSvg() throws Exception {
     for (Chart chart : result(true, 0, 1).charts()) {
-      String svg = new SvgChart(chart).svg();
+      String svg = new SvgChart(chart).render();
       javax.xml.parsers.DocumentBuilderFactory.newInstance()
           .newDocumentBuilder()
           .parse(new InputSource(new StringReader(svg)));
@@ -61,31 +63,31 @@ class HtmlReportTest {
 
   /** Clipped content would leave non-white pixels on the border. */
   @Test
-  void shouldDrawEveryPictureInsideItsFrame() {
+  void shouldRenderPngChartsWithoutClipping() {
     List<Chart> charts = new java.util.ArrayList<>(result(true, 0, 1).charts());
     charts.add(
         new Chart("big", "seconds", "messages", false, List.of(series(0, 2_345_678), series(5))));
     for (Chart chart : charts) {
-      BufferedImage picture = PngChart.picture(chart);
-      int right = picture.getWidth() - 1;
-      int bottom = picture.getHeight() - 1;
-      assertThat(IntStream.rangeClosed(0, bottom).map(y -> picture.getRGB(0, y)))
+      BufferedImage image = PngChart.render(chart);
+      int right = image.getWidth() - 1;
+      int bottom = image.getHeight() - 1;
+      assertThat(IntStream.rangeClosed(0, bottom).map(y -> image.getRGB(0, y)))
           .containsOnly(0xFFFFFFFF);
-      assertThat(IntStream.rangeClosed(0, bottom).map(y -> picture.getRGB(right, y)))
+      assertThat(IntStream.rangeClosed(0, bottom).map(y -> image.getRGB(right, y)))
           .containsOnly(0xFFFFFFFF);
-      assertThat(IntStream.rangeClosed(0, right).map(x -> picture.getRGB(x, 0)))
+      assertThat(IntStream.rangeClosed(0, right).map(x -> image.getRGB(x, 0)))
           .containsOnly(0xFFFFFFFF);
-      assertThat(IntStream.rangeClosed(0, right).map(x -> picture.getRGB(x, bottom)))
+      assertThat(IntStream.rangeClosed(0, right).map(x -> image.getRGB(x, bottom)))
           .containsOnly(0xFFFFFFFF);
-      assertThat(IntStream.range(0, right).map(x -> picture.getRGB(x, picture.getHeight() / 2)))
+      assertThat(IntStream.range(0, right).map(x -> image.getRGB(x, image.getHeight() / 2)))
           .as("the chart itself")
           .anyMatch(colour -> colour != 0xFFFFFFFF);
     }
   }
 
   @Test
-  void shouldNeedNothingFromOutside() {
-    String page = new HtmlReport(result(true, 0, 1)).page();
+  void shouldNotReferenceExternalResources() {
+    String page = new HtmlReport(result(true, 0, 1)).render();
 
     assertThat(page)
         .doesNotContain("http:")
@@ -97,28 +99,28 @@ class HtmlReportTest {
   }
 
   @Test
-  void shouldSayWhenFiguresCannotBeTrusted() {
-    assertThat(new HtmlReport(result(false, 0, 1)).page())
+  void shouldWarnWhenResultIsUnreliable() {
+    assertThat(new HtmlReport(result(false, 0, 1)).render())
         .contains("Not reconciled")
         .contains("1 messages without an ack");
-    assertThat(new HtmlReport(result(true, 9, 1)).page()).contains("loaded machine");
-    assertThat(result(true, 9, 1).line()).endsWith("nothing lost, on a loaded machine");
-    assertThat(result(false, 0, 1).line()).endsWith("NOT RECONCILED");
+    assertThat(new HtmlReport(result(true, 9, 1)).render()).contains("loaded machine");
+    assertThat(result(true, 9, 1).summary()).endsWith("nothing lost, on a loaded machine");
+    assertThat(result(false, 0, 1).summary()).endsWith("NOT RECONCILED");
   }
 
   @Test
-  void shouldReadWhatItWrote(@TempDir Path folder) throws IOException {
-    Result written = result(true, 0, 1.5);
+  void shouldRoundTripResult(@TempDir Path folder) throws IOException {
+    BenchmarkResult written = result(true, 0, 1.5);
     assertThat(written.write(folder)).isEmpty();
 
-    assertThat(Result.read(folder)).isEqualTo(written);
+    assertThat(BenchmarkResult.read(folder)).isEqualTo(written);
     assertThat(folder.resolve("log.png")).isNotEmptyFile();
-    assertThat(Result.read(folder.resolve("result.json"))).isEqualTo(written);
+    assertThat(BenchmarkResult.read(folder.resolve("result.json"))).isEqualTo(written);
   }
 
   @Test
-  void shouldSayWhichResultIsBetter() {
-    String text = new Comparison(result(true, 0, 10), result(true, 0, 5)).text();
+  void shouldMarkBetterResultInComparison() {
+    String text = new ResultComparison(result(true, 0, 10), result(true, 0, 5)).toText();
 
     assertThat(text.lines().filter(line -> line.startsWith("p99")))
         .singleElement()

@@ -30,7 +30,7 @@ class WireExamplesTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final MessageIds ids = new MessageIds(UUID.randomUUID());
+  private final ClientIdCodec ids = new ClientIdCodec(UUID.randomUUID());
   private final FrameCodec codec = new FrameCodec();
 
   private static Stream<JsonNode> examples(String file) throws IOException {
@@ -58,39 +58,39 @@ class WireExamplesTest {
   }
 
   /** Records the frame fields that the load generator uses. */
-  private static final class Ear implements FrameListener {
-    final List<String> heard = new ArrayList<>();
+  private static final class RecordingListener implements FrameListener {
+    final List<String> received = new ArrayList<>();
 
     @Override
-    public void upgraded(LeanSocket socket) {}
+    public void onUpgraded(MinimalWebSocket socket) {}
 
     @Override
-    public void acked(long message) {
-      heard.add("ack");
+    public void onAck(long message) {
+      received.add("ack");
     }
 
     @Override
-    public void delivered(byte[] text, int roomFrom, int roomTo, long seq, long message) {
+    public void onMessage(byte[] text, int roomFrom, int roomTo, long seq, long message) {
       String room = new String(text, roomFrom, roomTo - roomFrom, StandardCharsets.UTF_8);
-      heard.add("message " + room + " " + seq);
+      received.add("message " + room + " " + seq);
     }
 
     @Override
-    public void heard(ServerFrame frame) {
+    public void onFrame(ServerFrame frame) {
       switch (frame) {
-        case ServerFrame.Ack _ -> heard.add("ack");
+        case ServerFrame.Ack _ -> received.add("ack");
         case ServerFrame.Live(var message) ->
-            heard.add("message " + message.roomId() + " " + message.seq());
+            received.add("message " + message.roomId() + " " + message.seq());
         case ServerFrame.Unknown _ -> {}
-        default -> heard.add("another");
+        default -> received.add("another");
       }
     }
 
     @Override
-    public void closed(String why) {}
+    public void onClosed(String why) {}
   }
 
-  private static String asHeard(JsonNode frame) {
+  private static String describe(JsonNode frame) {
     return switch (frame.get("type").textValue()) {
       case "ack" -> "ack";
       case "message" -> "message " + frame.get("room_id").textValue() + " " + frame.get("seq");
@@ -100,26 +100,26 @@ class WireExamplesTest {
 
   @ParameterizedTest
   @MethodSource("serverFrames")
-  void shouldHearWhatTheServerSays(JsonNode example) {
+  void shouldParseServerFrameExamples(JsonNode example) {
     String text =
         example.has("text") ? example.get("text").textValue() : example.get("frame").toString();
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    Ear ear = new Ear();
+    RecordingListener listener = new RecordingListener();
 
-    new ServerText(ids, codec).read(bytes, bytes.length, ear);
+    new FastFrameParser(ids, codec).parse(bytes, bytes.length, listener);
 
     List<String> expected = new ArrayList<>();
     if (example.has("means")) {
-      example.get("means").forEach(frame -> expected.add(asHeard(frame)));
+      example.get("means").forEach(frame -> expected.add(describe(frame)));
     } else {
-      expected.add(asHeard(example.get("frame")));
+      expected.add(describe(example.get("frame")));
     }
-    assertThat(ear.heard).isEqualTo(expected);
+    assertThat(listener.received).isEqualTo(expected);
   }
 
   @ParameterizedTest
   @MethodSource("sends")
-  void shouldSendWhatAClientSends(JsonNode frame) throws IOException {
+  void shouldEncodeSendLikeTheClient(JsonNode frame) throws IOException {
     SendTemplate template =
         new SendTemplate(
             ids, codec, frame.get("room_id").textValue(), frame.get("content").textValue());
@@ -128,7 +128,7 @@ class WireExamplesTest {
     template.write(7, written);
 
     ObjectNode expected = frame.deepCopy();
-    expected.put("client_id", ids.text(7)).put("message_type", "text");
+    expected.put("client_id", ids.format(7)).put("message_type", "text");
     assertThat(JSON.readTree(written.toString(StandardCharsets.UTF_8))).isEqualTo(expected);
   }
 }

@@ -16,13 +16,13 @@ import java.util.UUID;
  */
 public final class FileChanges implements ChangeStore {
 
-  private static final String KIND = "KDMCHG1\n";
+  private static final String MAGIC = "KDMCHG1\n";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final KeptRecords records;
+  private final PendingRecordFile records;
 
   private FileChanges(Path file) {
-    this.records = new KeptRecords(file, KIND);
+    this.records = new PendingRecordFile(file, MAGIC);
   }
 
   /**
@@ -37,10 +37,10 @@ public final class FileChanges implements ChangeStore {
 
   @Override
   public List<Change> load() {
-    return records.all((id, json) -> change(json));
+    return records.readAll((id, json) -> decode(json));
   }
 
-  private static Change change(byte[] json) {
+  private static Change decode(byte[] json) {
     try {
       return JSON.readValue(json, Change.class);
     } catch (IOException e) {

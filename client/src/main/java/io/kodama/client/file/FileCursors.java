@@ -18,29 +18,29 @@ import java.util.Map;
  */
 public final class FileCursors implements Cursors {
 
-  private static final String KIND = "KDMCUR1\n";
+  private static final String MAGIC = "KDMCUR1\n";
 
   /** Smaller files are not compacted. */
-  private static final long SMALL = 256 * 1024;
+  private static final long MIN_COMPACTION_BYTES = 256 * 1024;
 
   /** The file is compacted when it exceeds its live data by this factor. */
-  private static final int WASTE = 4;
+  private static final int COMPACTION_FACTOR = 4;
 
   /** Marks a cursor without a revision, as written by release 1. */
-  private static final long UNKNOWN = -1;
+  private static final long UNKNOWN_REV = -1;
 
-  private record Place(long seq, long rev) {}
+  private record Cursor(long seq, long rev) {}
 
-  private final Map<String, Place> cursors = new HashMap<>();
+  private final Map<String, Cursor> cursors = new HashMap<>();
 
   /** Revisions of rooms that have no {@code seq} yet. */
-  private final Map<String, Long> early = new HashMap<>();
+  private final Map<String, Long> pendingRevs = new HashMap<>();
 
   private final RecordLog log;
-  private long neededBytes;
+  private long liveBytes;
 
   private FileCursors(Path file) {
-    this.log = new RecordLog(file, KIND, this::replay);
+    this.log = new RecordLog(file, MAGIC, this::replay);
   }
 
   /**
@@ -57,27 +57,27 @@ public final class FileCursors implements Cursors {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(record))) {
       String roomId = in.readUTF();
       long seq = in.readLong();
-      moved(roomId, new Place(seq, in.available() > 0 ? in.readLong() : rev(roomId)), record);
+      update(roomId, new Cursor(seq, in.available() > 0 ? in.readLong() : rev(roomId)), record);
     } catch (IOException e) {
       throw new UncheckedIOException("a record is whole but makes no sense", e);
     }
   }
 
-  private void moved(String roomId, Place place, byte[] record) {
-    if (cursors.put(roomId, place) == null) {
-      neededBytes += RecordLog.sizeOf(record);
+  private void update(String roomId, Cursor cursor, byte[] record) {
+    if (cursors.put(roomId, cursor) == null) {
+      liveBytes += RecordLog.sizeOf(record);
     }
   }
 
   private long rev(String roomId) {
-    Place place = cursors.get(roomId);
-    return place == null ? UNKNOWN : place.rev;
+    Cursor cursor = cursors.get(roomId);
+    return cursor == null ? UNKNOWN_REV : cursor.rev;
   }
 
   @Override
   public synchronized Map<String, Long> load() {
     Map<String, Long> seqs = new HashMap<>();
-    cursors.forEach((roomId, place) -> seqs.put(roomId, place.seq));
+    cursors.forEach((roomId, cursor) -> seqs.put(roomId, cursor.seq));
     return seqs;
   }
 
@@ -85,9 +85,9 @@ public final class FileCursors implements Cursors {
   public synchronized Map<String, Long> loadRevs() {
     Map<String, Long> revs = new HashMap<>();
     cursors.forEach(
-        (roomId, place) -> {
-          if (place.rev != UNKNOWN) {
-            revs.put(roomId, place.rev);
+        (roomId, cursor) -> {
+          if (cursor.rev != UNKNOWN_REV) {
+            revs.put(roomId, cursor.rev);
           }
         });
     return revs;
@@ -95,36 +95,36 @@ public final class FileCursors implements Cursors {
 
   @Override
   public synchronized void put(String roomId, long seq) {
-    Long rev = early.remove(roomId);
-    put(roomId, new Place(seq, rev == null ? rev(roomId) : rev));
+    Long rev = pendingRevs.remove(roomId);
+    put(roomId, new Cursor(seq, rev == null ? rev(roomId) : rev));
   }
 
   @Override
   public synchronized void putRev(String roomId, long rev) {
-    Place place = cursors.get(roomId);
-    if (place == null) {
-      early.put(roomId, rev);
+    Cursor cursor = cursors.get(roomId);
+    if (cursor == null) {
+      pendingRevs.put(roomId, rev);
     } else {
-      put(roomId, new Place(place.seq, rev));
+      put(roomId, new Cursor(cursor.seq, rev));
     }
   }
 
-  private void put(String roomId, Place place) {
-    byte[] record = record(roomId, place);
+  private void put(String roomId, Cursor cursor) {
+    byte[] record = encode(roomId, cursor);
     log.append(record, false);
-    moved(roomId, place, record);
-    if (log.size() > Math.max(SMALL, WASTE * neededBytes)) {
-      log.rewrite(cursors.entrySet().stream().map(e -> record(e.getKey(), e.getValue())).toList());
+    update(roomId, cursor, record);
+    if (log.size() > Math.max(MIN_COMPACTION_BYTES, COMPACTION_FACTOR * liveBytes)) {
+      log.rewrite(cursors.entrySet().stream().map(e -> encode(e.getKey(), e.getValue())).toList());
     }
   }
 
-  private static byte[] record(String roomId, Place place) {
+  private static byte[] encode(String roomId, Cursor cursor) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(48);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeUTF(roomId);
-      out.writeLong(place.seq);
-      if (place.rev != UNKNOWN) {
-        out.writeLong(place.rev);
+      out.writeLong(cursor.seq);
+      if (cursor.rev != UNKNOWN_REV) {
+        out.writeLong(cursor.rev);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("a room id that cannot be written down", e);

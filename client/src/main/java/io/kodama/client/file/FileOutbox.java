@@ -21,12 +21,12 @@ import java.util.UUID;
  */
 public final class FileOutbox implements OutboxStore {
 
-  private static final String KIND = "KDMOUT1\n";
+  private static final String MAGIC = "KDMOUT1\n";
 
-  private final KeptRecords records;
+  private final PendingRecordFile records;
 
   private FileOutbox(Path file) {
-    this.records = new KeptRecords(file, KIND);
+    this.records = new PendingRecordFile(file, MAGIC);
   }
 
   /**
@@ -46,14 +46,14 @@ public final class FileOutbox implements OutboxStore {
 
   @Override
   public List<NewPost> loadPosts() {
-    return records.all(FileOutbox::read);
+    return records.readAll(FileOutbox::decode);
   }
 
   /**
    * Decodes an entry. In release 1 it ends with the type; later entries may continue with named
    * options.
    */
-  private static NewPost read(UUID clientId, byte[] entry) {
+  private static NewPost decode(UUID clientId, byte[] entry) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(entry))) {
       String roomId = in.readUTF();
       String content = new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);

@@ -37,11 +37,11 @@ import org.slf4j.LoggerFactory;
  */
 final class RecordLog implements AutoCloseable {
 
-  static final int MAX_RECORD = 1024 * 1024;
+  static final int MAX_RECORD_BYTES = 1024 * 1024;
 
   private static final Logger LOG = LoggerFactory.getLogger(RecordLog.class);
   private static final int MAGIC_BYTES = 8;
-  private static final int HEAD_BYTES = 8;
+  private static final int HEADER_BYTES = 8;
 
   private final Path file;
   private final byte[] magic;
@@ -60,13 +60,13 @@ final class RecordLog implements AutoCloseable {
     this.file = file.toAbsolutePath();
     this.magic = kind.getBytes(StandardCharsets.US_ASCII);
     try {
-      Files.createDirectories(folder());
+      Files.createDirectories(directory());
       lockFile = lock();
       try {
         log = new RandomAccessFile(this.file.toFile(), "rw");
-        begin();
+        verifyOrWriteMagic();
         end = MAGIC_BYTES + replay(replay);
-        cut();
+        truncateTornTail();
       } catch (IOException | RuntimeException e) {
         lockFile.close();
         throw e;
@@ -76,7 +76,7 @@ final class RecordLog implements AutoCloseable {
     }
   }
 
-  private Path folder() {
+  private Path directory() {
     Path folder = file.getParent();
     return folder == null ? file : folder;
   }
@@ -100,7 +100,7 @@ final class RecordLog implements AutoCloseable {
   }
 
   /** Verifies the magic bytes. An incomplete prefix means that file creation was interrupted. */
-  private void begin() throws IOException {
+  private void verifyOrWriteMagic() throws IOException {
     byte[] found = new byte[(int) Math.min(MAGIC_BYTES, log.length())];
     log.readFully(found);
     if (!Arrays.equals(found, 0, found.length, magic, 0, found.length)) {
@@ -110,13 +110,13 @@ final class RecordLog implements AutoCloseable {
       log.seek(0);
       log.write(magic);
       log.getFD().sync();
-      syncFolder();
+      syncDirectory();
     }
   }
 
   /** Replays the valid records and returns their total size in bytes. */
   private long replay(Consumer<byte[]> sink) throws IOException {
-    long good = 0;
+    long validBytes = 0;
     try (InputStream stream = Files.newInputStream(file);
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream))) {
       in.skipNBytes(MAGIC_BYTES);
@@ -124,23 +124,24 @@ final class RecordLog implements AutoCloseable {
         int length = in.readInt();
         int crc = in.readInt();
         if (length < 1
-            || length > MAX_RECORD) { // a zero-filled hole would otherwise pass as empty records
-          return good;
+            || length
+                > MAX_RECORD_BYTES) { // a zero-filled hole would otherwise pass as empty records
+          return validBytes;
         }
         byte[] record = new byte[length];
         in.readFully(record);
         if (crc != crc(record)) {
-          return good;
+          return validBytes;
         }
         sink.accept(record);
-        good += HEAD_BYTES + length;
+        validBytes += HEADER_BYTES + length;
       }
     } catch (EOFException e) {
-      return good;
+      return validBytes;
     }
   }
 
-  private void cut() throws IOException {
+  private void truncateTornTail() throws IOException {
     long torn = log.length() - end;
     if (torn > 0) {
       LOG.atWarn().addKeyValue("file", file).log("{} bytes torn off the end are cut away", torn);
@@ -156,7 +157,7 @@ final class RecordLog implements AutoCloseable {
 
   /** Returns the size of a record on disk, including its header. */
   static int sizeOf(byte[] record) {
-    return HEAD_BYTES + record.length;
+    return HEADER_BYTES + record.length;
   }
 
   /**
@@ -165,7 +166,7 @@ final class RecordLog implements AutoCloseable {
    * @param sync whether it must also survive a machine crash once this method returns
    */
   void append(byte[] record, boolean sync) {
-    if (record.length < 1 || record.length > MAX_RECORD) {
+    if (record.length < 1 || record.length > MAX_RECORD_BYTES) {
       throw new IllegalArgumentException("record of " + record.length + " bytes");
     }
     if (broken) {
@@ -221,7 +222,7 @@ final class RecordLog implements AutoCloseable {
         stream.getFD().sync();
       }
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      syncFolder();
+      syncDirectory();
       RandomAccessFile old = log;
       log = new RandomAccessFile(file.toFile(), "rw");
       end = length;
@@ -236,8 +237,8 @@ final class RecordLog implements AutoCloseable {
   }
 
   /** Makes a new directory entry durable. Systems that cannot sync a directory do not need it. */
-  private void syncFolder() {
-    try (FileChannel folder = FileChannel.open(folder(), StandardOpenOption.READ)) {
+  private void syncDirectory() {
+    try (FileChannel folder = FileChannel.open(directory(), StandardOpenOption.READ)) {
       folder.force(true);
     } catch (IOException e) {
       LOG.debug("the folder of {} cannot be synced: {}", file, e.toString());

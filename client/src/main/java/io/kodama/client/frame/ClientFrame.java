@@ -66,7 +66,7 @@ public sealed interface ClientFrame {
      * @throws IllegalArgumentException if the data is not valid JSON
      */
     public Event {
-      data = JsonText.of(data);
+      data = JsonText.compact(data);
     }
   }
 

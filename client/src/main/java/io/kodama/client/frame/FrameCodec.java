@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
-import io.kodama.client.frame.FrameFields.Extent;
+import io.kodama.client.frame.FrameFields.ParseMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -66,11 +66,11 @@ public final class FrameCodec {
     }
   }
 
-  private interface Fields {
+  private interface FieldWriter {
     void write(JsonGenerator out) throws IOException;
   }
 
-  private static byte[] encode(Fields fields) {
+  private static byte[] encode(FieldWriter fields) {
     try (ByteArrayBuilder bytes = new ByteArrayBuilder(160)) {
       try (JsonGenerator out = JSON.createGenerator(bytes)) {
         out.writeStartObject();
@@ -109,7 +109,7 @@ public final class FrameCodec {
 
   private static void parse(JsonParser in, Consumer<? super ServerFrame> sink) throws IOException {
     while (isAtObject(in)) {
-      sink.accept(FrameReader.frame(FrameFields.read(in, Extent.PLAIN)));
+      sink.accept(FrameReader.toFrame(FrameFields.read(in, ParseMode.PLAIN)));
     }
   }
 
@@ -120,7 +120,7 @@ public final class FrameCodec {
   public void parsePosts(byte[] utf8, FrameHandler handler) {
     try (JsonParser in = JSON.createParser(utf8)) {
       while (isAtObject(in)) {
-        FrameReader.tell(FrameFields.read(in, Extent.POSTS), handler);
+        FrameReader.dispatch(FrameFields.read(in, ParseMode.POSTS), handler);
       }
     } catch (IOException e) {
       throw new FrameException("not a frame: " + e.getMessage(), e);

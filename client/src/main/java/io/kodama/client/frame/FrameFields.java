@@ -16,39 +16,40 @@ import org.jspecify.annotations.Nullable;
 final class FrameFields {
 
   /** Selects which array and object fields are parsed. The others are skipped. */
-  enum Extent {
+  enum ParseMode {
     /** The fields of release 1. */
     PLAIN,
     /** Also message changes and live events, whose data is kept as JSON text. */
     POSTS
   }
 
-  private record Objects(List<FrameFields> all) {}
+  private record ObjectList(List<FrameFields> all) {}
 
-  private record Texts(List<String> all) {}
+  private record StringList(List<String> all) {}
 
-  private record Numbers(List<Integer> all) {}
+  private record IntList(List<Integer> all) {}
 
   /** The message fields that hold arrays of objects. */
-  private static final Set<String> OBJECTS = Set.of("reactions", "mentions", "files", "buttons");
+  private static final Set<String> OBJECT_ARRAY_FIELDS =
+      Set.of("reactions", "mentions", "files", "buttons");
 
-  private final Extent extent;
+  private final ParseMode mode;
   private final Map<String, Object> values = new HashMap<>();
 
-  private FrameFields(Extent extent) {
-    this.extent = extent;
+  private FrameFields(ParseMode mode) {
+    this.mode = mode;
   }
 
   /** Reads from START_OBJECT to the matching END_OBJECT, skipping unknown structures. */
-  static FrameFields read(JsonParser in, Extent extent) throws IOException {
-    FrameFields fields = new FrameFields(extent);
+  static FrameFields read(JsonParser in, ParseMode mode) throws IOException {
+    FrameFields fields = new FrameFields(mode);
     while (in.nextToken() != JsonToken.END_OBJECT) {
       String name = in.currentName();
       JsonToken value = in.nextToken();
       if (value == null) {
         throw new FrameException("object without an end");
       }
-      if (extent == Extent.POSTS && name.equals("data")) {
+      if (mode == ParseMode.POSTS && name.equals("data")) {
         fields.values.put(name, JsonText.read(in));
         continue;
       }
@@ -74,21 +75,21 @@ final class FrameFields {
   }
 
   private void putObject(String name, JsonParser in) throws IOException {
-    if (extent == Extent.POSTS && name.equals("replies")) {
-      values.put(name, read(in, extent));
+    if (mode == ParseMode.POSTS && name.equals("replies")) {
+      values.put(name, read(in, mode));
     } else {
       in.skipChildren();
     }
   }
 
   private void putList(String name, JsonParser in) throws IOException {
-    boolean posts = extent == Extent.POSTS;
+    boolean posts = mode == ParseMode.POSTS;
     if (name.equals("rooms") || name.equals("messages")) {
       values.put(name, objects(name, in));
-    } else if (posts && OBJECTS.contains(name)) {
+    } else if (posts && OBJECT_ARRAY_FIELDS.contains(name)) {
       values.put(name, objects(name, in));
     } else if (posts && name.equals("preview")) {
-      values.put(name, new Numbers(numbers(in)));
+      values.put(name, new IntList(numbers(in)));
     } else if (posts && name.equals("user_ids")) {
       values.put(name, texts(name, in));
     } else {
@@ -96,18 +97,18 @@ final class FrameFields {
     }
   }
 
-  private Objects objects(String name, JsonParser in) throws IOException {
+  private ObjectList objects(String name, JsonParser in) throws IOException {
     List<FrameFields> list = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {
       if (in.currentToken() != JsonToken.START_OBJECT) {
         throw new FrameException("expected objects in " + name);
       }
-      list.add(read(in, extent));
+      list.add(read(in, mode));
     }
-    return new Objects(list);
+    return new ObjectList(list);
   }
 
-  private static Texts texts(String name, JsonParser in) throws IOException {
+  private static StringList texts(String name, JsonParser in) throws IOException {
     List<String> list = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {
       if (in.currentToken() != JsonToken.VALUE_STRING) {
@@ -115,7 +116,7 @@ final class FrameFields {
       }
       list.add(in.getText());
     }
-    return new Texts(list);
+    return new StringList(list);
   }
 
   private static List<Integer> numbers(JsonParser in) throws IOException {
@@ -130,16 +131,16 @@ final class FrameFields {
   }
 
   List<Integer> numbers(String name) {
-    return values.get(name) instanceof Numbers(List<Integer> all) ? all : List.of();
+    return values.get(name) instanceof IntList(List<Integer> all) ? all : List.of();
   }
 
   /** Returns the objects in an array field, or an empty list if it is absent. */
   List<FrameFields> objects(String name) {
-    return values.get(name) instanceof Objects(List<FrameFields> all) ? all : List.of();
+    return values.get(name) instanceof ObjectList(List<FrameFields> all) ? all : List.of();
   }
 
   List<String> texts(String name) {
-    return values.get(name) instanceof Texts(List<String> all) ? all : List.of();
+    return values.get(name) instanceof StringList(List<String> all) ? all : List.of();
   }
 
   @Nullable FrameFields objectOrNull(String name) {
@@ -158,9 +159,9 @@ final class FrameFields {
     return values.get(name) instanceof String value ? value : null;
   }
 
-  String textOr(String name, String otherwise) {
+  String textOr(String name, String defaultValue) {
     String value = textOrNull(name);
-    return value == null ? otherwise : value;
+    return value == null ? defaultValue : value;
   }
 
   long number(String name) {
@@ -175,9 +176,9 @@ final class FrameFields {
     return values.get(name) instanceof Long value ? value : null;
   }
 
-  long numberOr(String name, long otherwise) {
+  long numberOr(String name, long defaultValue) {
     Long value = numberOrNull(name);
-    return value == null ? otherwise : value;
+    return value == null ? defaultValue : value;
   }
 
   boolean flag(String name) {

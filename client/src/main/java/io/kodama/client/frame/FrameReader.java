@@ -11,7 +11,7 @@ final class FrameReader {
   private FrameReader() {}
 
   /** Returns the frame in its release 1 form, without message changes. */
-  static ServerFrame frame(FrameFields in) {
+  static ServerFrame toFrame(FrameFields in) {
     String type = in.text("type");
     return switch (type) {
       case "message" -> new ServerFrame.Live(message(in));
@@ -37,7 +37,7 @@ final class FrameReader {
   }
 
   /** Passes the frame to the handler, with the full state of each message. */
-  static void tell(FrameFields in, FrameHandler handler) {
+  static void dispatch(FrameFields in, FrameHandler handler) {
     switch (in.text("type")) {
       case "message" -> handler.onPost(post(in));
       case "sync" -> handler.onPage(in.text("room_id"), page(in));
@@ -48,7 +48,7 @@ final class FrameReader {
           handler.onUnread(
               new MarkedUnread(in.text("room_id"), in.number("read_seq"), in.number("unread")));
       case "event" -> handler.onEvent(event(in));
-      default -> handler.onOther(frame(in));
+      default -> handler.onOther(toFrame(in));
     }
   }
 
@@ -58,7 +58,7 @@ final class FrameReader {
         in.text("room_id"),
         in.text("name"),
         in.textOr("data", "null"),
-        keep == null ? null : Keep.of(keep),
+        keep == null ? null : Keep.fromWire(keep),
         in.textOrNull("user_id"),
         in.textOrNull("from"),
         in.instantOrNull("timestamp"),

@@ -29,7 +29,7 @@ final class JsonText {
    *
    * @throws IllegalArgumentException if the text is not exactly one JSON value
    */
-  static String of(String json) {
+  static String compact(String json) {
     try (JsonParser in = JSON.createParser(json)) {
       if (in.nextToken() == null) {
         throw new IllegalArgumentException("no JSON: " + json);

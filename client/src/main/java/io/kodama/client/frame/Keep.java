@@ -22,7 +22,7 @@ public enum Keep {
   }
 
   /** Maps unknown values from later versions to {@link #LAST}, because they also mean retained. */
-  static Keep of(String wire) {
+  static Keep fromWire(String wire) {
     return wire.equals(HERE.wire) ? HERE : LAST;
   }
 }

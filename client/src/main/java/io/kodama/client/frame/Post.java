@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Jackson serializes it in the wire format.
  */
-@JsonSerialize(using = PostJson.Writer.class)
-@JsonDeserialize(using = PostJson.Reader.class)
+@JsonSerialize(using = PostJson.Serializer.class)
+@JsonDeserialize(using = PostJson.Deserializer.class)
 public final class Post {
 
   /** The type of a deleted message. */
@@ -203,8 +203,8 @@ public final class Post {
       this.message = message;
     }
 
-    public Builder message(Message present) {
-      this.message = present;
+    public Builder message(Message current) {
+      this.message = current;
       return this;
     }
 

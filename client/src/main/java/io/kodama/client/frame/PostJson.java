@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
-import io.kodama.client.frame.FrameFields.Extent;
+import io.kodama.client.frame.FrameFields.ParseMode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -21,33 +21,33 @@ final class PostJson {
 
   private PostJson() {}
 
-  static final class Reader extends StdDeserializer<Post> {
+  static final class Deserializer extends StdDeserializer<Post> {
 
     private static final long serialVersionUID = 1L;
 
-    Reader() {
+    Deserializer() {
       super(Post.class);
     }
 
     @Override
     public Post deserialize(JsonParser in, DeserializationContext context) throws IOException {
       try {
-        return FrameReader.post(FrameFields.read(in, Extent.POSTS));
+        return FrameReader.post(FrameFields.read(in, ParseMode.POSTS));
       } catch (FrameException e) {
         throw JsonMappingException.from(in, "not a message: " + e.getMessage(), e);
       }
     }
   }
 
-  static final class Writer extends StdSerializer<Post> {
+  static final class Serializer extends StdSerializer<Post> {
 
     private static final long serialVersionUID = 1L;
 
     /** Always prints milliseconds, even if they are zero. */
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIME_FORMAT =
         new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
-    Writer() {
+    Serializer() {
       super(Post.class);
     }
 
@@ -190,7 +190,7 @@ final class PostJson {
     private static void write(String name, @Nullable Instant time, JsonGenerator out)
         throws IOException {
       if (time != null) {
-        out.writeStringField(name, TIME.format(time));
+        out.writeStringField(name, TIME_FORMAT.format(time));
       }
     }
 

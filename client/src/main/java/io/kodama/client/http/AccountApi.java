@@ -9,39 +9,40 @@ import java.util.Map;
  */
 public final class AccountApi {
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  AccountApi(HttpCalls calls) {
-    this.calls = calls;
+  AccountApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   /** Returns the caller's sessions, most recently used first. */
   public List<SignIn> signIns() {
-    return calls.call("GET", "/auth/sign-ins", null, SignIns.class).signIns();
+    return transport.call("GET", "/auth/sign-ins", null, SessionsResponse.class).signIns();
   }
 
   public void endSignIn(String signInId) {
-    calls.call("DELETE", "/auth/sign-ins/" + Query.encode(signInId), null);
+    transport.call("DELETE", "/auth/sign-ins/" + QueryBuilder.encode(signInId), null);
   }
 
   /** Revokes all sessions except the current one. */
   public void endOtherSignIns() {
-    calls.call("DELETE", "/auth/sign-ins", null);
+    transport.call("DELETE", "/auth/sign-ins", null);
   }
 
   /** Changes the password and revokes all other sessions. */
   public void changePassword(String password, String newPassword) {
-    calls.call("PUT", "/auth/password", Map.of("password", password, "new_password", newPassword));
+    transport.call(
+        "PUT", "/auth/password", Map.of("password", password, "new_password", newPassword));
   }
 
   /** Returns the push notification services that the server supports. */
   public PushOffer pushOffer() {
-    return calls.call("GET", "/push", null, PushOffer.class);
+    return transport.call("GET", "/push", null, PushOffer.class);
   }
 
   /** Returns the caller's devices that have a session or a push subscription. */
   public List<Device> devices() {
-    return calls.call("GET", "/devices", null, Devices.class).devices();
+    return transport.call("GET", "/devices", null, DevicesResponse.class).devices();
   }
 
   /**
@@ -49,27 +50,27 @@ public final class AccountApi {
    * registration ends with its session.
    */
   public void notify(String deviceId, PushAddress address) {
-    calls.call("PUT", push(deviceId), address);
+    transport.call("PUT", pushPath(deviceId), address);
   }
 
   public void stopNotifying(String deviceId) {
-    calls.call("DELETE", push(deviceId), null);
+    transport.call("DELETE", pushPath(deviceId), null);
   }
 
   /** Returns the caller's default notification settings, which rooms can override. */
   public NotificationSettings notifications() {
-    return calls.call("GET", "/users/me/notifications", null, NotificationSettings.class);
+    return transport.call("GET", "/users/me/notifications", null, NotificationSettings.class);
   }
 
   public void setNotifications(NotificationSettings settings) {
-    calls.call("PUT", "/users/me/notifications", settings);
+    transport.call("PUT", "/users/me/notifications", settings);
   }
 
-  private static String push(String deviceId) {
-    return "/devices/" + Query.encode(deviceId) + "/push";
+  private static String pushPath(String deviceId) {
+    return "/devices/" + QueryBuilder.encode(deviceId) + "/push";
   }
 
-  private record SignIns(List<SignIn> signIns) {}
+  private record SessionsResponse(List<SignIn> signIns) {}
 
-  private record Devices(List<Device> devices) {}
+  private record DevicesResponse(List<Device> devices) {}
 }

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdminApi {
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  AdminApi(HttpCalls calls) {
-    this.calls = calls;
+  AdminApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   /**
@@ -22,7 +22,9 @@ public final class AdminApi {
    * they are.
    */
   public List<User> createUsers(List<NewUser> users) {
-    return calls.call("POST", "/admin/users", Map.of("users", users), Users.class).users();
+    return transport
+        .call("POST", "/admin/users", Map.of("users", users), UsersResponse.class)
+        .users();
   }
 
   /**
@@ -32,7 +34,7 @@ public final class AdminApi {
    */
   public List<User> createNewUsers(List<NewUser> users) {
     Map<String, Object> body = Map.of("users", users, "reject_existing", true);
-    return calls.call("POST", "/admin/users", body, Users.class).users();
+    return transport.call("POST", "/admin/users", body, UsersResponse.class).users();
   }
 
   /**
@@ -44,7 +46,7 @@ public final class AdminApi {
         expiresIn == null
             ? Map.of("user_ids", userIds)
             : Map.of("user_ids", userIds, "expires_in", expiresIn.toSeconds());
-    return calls.call("POST", "/admin/tokens", body, Tokens.class).tokens();
+    return transport.call("POST", "/admin/tokens", body, TokensResponse.class).tokens();
   }
 
   /**
@@ -52,8 +54,11 @@ public final class AdminApi {
    * order.
    */
   public List<String> createRooms(List<NewRoom> rooms) {
-    return calls.call("POST", "/admin/rooms", Map.of("rooms", rooms), Rooms.class).rooms().stream()
-        .map(RoomId::roomId)
+    return transport
+        .call("POST", "/admin/rooms", Map.of("rooms", rooms), RoomsResponse.class)
+        .rooms()
+        .stream()
+        .map(CreatedRoom::roomId)
         .toList();
   }
 
@@ -63,20 +68,24 @@ public final class AdminApi {
    */
   public PersonPage people(
       @Nullable String query, @Nullable Integer limit, @Nullable String cursor) {
-    Query path =
-        new Query("/admin/users").with("query", query).with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, PersonPage.class);
+    QueryBuilder path =
+        new QueryBuilder("/admin/users")
+            .with("query", query)
+            .with("limit", limit)
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, PersonPage.class);
   }
 
   /** Updates a user. A deactivated user is signed out of all sessions within a second. */
   public Person changePerson(String userId, PersonChange change) {
-    return calls.call("PATCH", "/admin/users/" + Query.encode(userId), change, Person.class);
+    return transport.call(
+        "PATCH", "/admin/users/" + QueryBuilder.encode(userId), change, Person.class);
   }
 
   /** Creates a password reset link that is valid for a day. */
   public ResetLink resetPassword(String userId) {
-    return calls.call(
-        "POST", "/admin/users/" + Query.encode(userId) + "/reset", null, ResetLink.class);
+    return transport.call(
+        "POST", "/admin/users/" + QueryBuilder.encode(userId) + "/reset", null, ResetLink.class);
   }
 
   /**
@@ -85,14 +94,15 @@ public final class AdminApi {
    * @param deleteTexts whether to also delete the content of their messages
    */
   public void removePerson(String userId, boolean deleteTexts) {
-    String path = "/admin/users/" + Query.encode(userId);
-    calls.call("DELETE", new Query(path).with("messages", deleteTexts ? "delete" : "keep"), null);
+    String path = "/admin/users/" + QueryBuilder.encode(userId);
+    transport.call(
+        "DELETE", new QueryBuilder(path).with("messages", deleteTexts ? "delete" : "keep"), null);
   }
 
   /** Makes these users administrators and returns the user names that do not exist. */
   public List<String> nameAdmins(List<String> usernames) {
-    return calls
-        .call("POST", "/admin/admins", Map.of("usernames", usernames), Unknown.class)
+    return transport
+        .call("POST", "/admin/admins", Map.of("usernames", usernames), UnknownUsersResponse.class)
         .unknown();
   }
 
@@ -101,21 +111,21 @@ public final class AdminApi {
    * reference.
    */
   public String metrics() {
-    return calls.callText("GET", "/api/v1/admin/metrics", null);
+    return transport.callText("GET", "/api/v1/admin/metrics", null);
   }
 
   /** Returns the storage used by all files. */
   public StoredFiles files() {
-    return calls.call("GET", "/admin/files", null, StoredFiles.class);
+    return transport.call("GET", "/admin/files", null, StoredFiles.class);
   }
 
   public ServerSettings settings() {
-    return calls.call("GET", "/admin/settings", null, ServerSettings.class);
+    return transport.call("GET", "/admin/settings", null, ServerSettings.class);
   }
 
   /** Updates the server settings and returns the result. */
   public ServerSettings changeSettings(SettingsChange change) {
-    return calls.call("PATCH", "/admin/settings", change, ServerSettings.class);
+    return transport.call("PATCH", "/admin/settings", change, ServerSettings.class);
   }
 
   /**
@@ -123,8 +133,9 @@ public final class AdminApi {
    * from the previous page.
    */
   public AuditPage audit(@Nullable Integer limit, @Nullable String cursor) {
-    Query path = new Query("/admin/audit").with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, AuditPage.class);
+    QueryBuilder path =
+        new QueryBuilder("/admin/audit").with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, AuditPage.class);
   }
 
   /**
@@ -132,16 +143,16 @@ public final class AdminApi {
    * accepted or none.
    */
   public void sendEvents(List<NewEvent> events) {
-    calls.call("POST", "/admin/events", Map.of("events", events));
+    transport.call("POST", "/admin/events", Map.of("events", events));
   }
 
-  private record Users(List<User> users) {}
+  private record UsersResponse(List<User> users) {}
 
-  private record Tokens(List<UserToken> tokens) {}
+  private record TokensResponse(List<UserToken> tokens) {}
 
-  private record Unknown(List<String> unknown) {}
+  private record UnknownUsersResponse(List<String> unknown) {}
 
-  private record Rooms(List<RoomId> rooms) {}
+  private record RoomsResponse(List<CreatedRoom> rooms) {}
 
-  private record RoomId(String roomId) {}
+  private record CreatedRoom(String roomId) {}
 }

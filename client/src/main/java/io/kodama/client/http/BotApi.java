@@ -13,22 +13,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BotApi {
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  BotApi(HttpCalls calls) {
-    this.calls = calls;
+  BotApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   /** Sends a message with up to five buttons. For bots only. */
   public Accepted send(NewPost post, List<Button> buttons) {
     Map<String, Object> body = KodamaApi.body(post);
     body.put("buttons", List.copyOf(buttons));
-    return calls.call("POST", path(post.roomId()) + "/messages", body, Accepted.class);
+    return transport.call("POST", roomPath(post.roomId()) + "/messages", body, Accepted.class);
   }
 
   /** Returns the commands of the bots that are members of a room. */
   public List<Command> commands(String roomId) {
-    return calls.call("GET", path(roomId) + "/commands", null, Commands.class).commands();
+    return transport
+        .call("GET", roomPath(roomId) + "/commands", null, CommandsResponse.class)
+        .commands();
   }
 
   /**
@@ -39,7 +41,7 @@ public final class BotApi {
    */
   public @Nullable String run(String roomId, String name, String text) {
     Map<String, String> body = Map.of("name", name, "text", text);
-    return calls.call("POST", path(roomId) + "/commands", body, Told.class).text();
+    return transport.call("POST", roomPath(roomId) + "/commands", body, BotResponse.class).text();
   }
 
   /**
@@ -48,15 +50,16 @@ public final class BotApi {
    * @return the bot's private response to the caller, or null if there is none
    */
   public @Nullable String press(String roomId, long seq, String buttonId) {
-    String button = path(roomId) + "/messages/" + seq + "/buttons/" + Query.encode(buttonId);
-    return calls.call("POST", button, null, Told.class).text();
+    String button =
+        roomPath(roomId) + "/messages/" + seq + "/buttons/" + QueryBuilder.encode(buttonId);
+    return transport.call("POST", button, null, BotResponse.class).text();
   }
 
-  private static String path(String roomId) {
-    return "/rooms/" + Query.encode(roomId);
+  private static String roomPath(String roomId) {
+    return "/rooms/" + QueryBuilder.encode(roomId);
   }
 
-  private record Commands(List<Command> commands) {}
+  private record CommandsResponse(List<Command> commands) {}
 
-  private record Told(@Nullable String text) {}
+  private record BotResponse(@Nullable String text) {}
 }

@@ -10,15 +10,15 @@ import java.util.List;
  */
 public final class EmojiApi {
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  EmojiApi(HttpCalls calls) {
-    this.calls = calls;
+  EmojiApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   /** Returns all custom emoji, sorted by name. */
   public List<Emoji> list() {
-    return calls.call("GET", "/emoji", null, Listed.class).emoji();
+    return transport.call("GET", "/emoji", null, EmojiResponse.class).emoji();
   }
 
   /**
@@ -28,16 +28,16 @@ public final class EmojiApi {
    * @param picture a PNG, JPEG, WebP or GIF image of at most 256 KiB
    */
   public Emoji put(String name, byte[] picture) {
-    return calls.send("PUT", path(name), BodyPublishers.ofByteArray(picture), Emoji.class);
+    return transport.send("PUT", path(name), BodyPublishers.ofByteArray(picture), Emoji.class);
   }
 
   public void remove(String name) {
-    calls.call("DELETE", path(name), null);
+    transport.call("DELETE", path(name), null);
   }
 
   private static String path(String name) {
-    return "/emoji/" + Query.encode(name);
+    return "/emoji/" + QueryBuilder.encode(name);
   }
 
-  private record Listed(List<Emoji> emoji) {}
+  private record EmojiResponse(List<Emoji> emoji) {}
 }

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class FileApi {
 
   /** Files of at least this size use a resumable upload. */
-  private static final long LARGE_BYTES = 1 << 20;
+  private static final long RESUMABLE_THRESHOLD_BYTES = 1 << 20;
 
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  FileApi(HttpCalls calls) {
-    this.calls = calls;
+  FileApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   /**
@@ -53,15 +53,15 @@ public final class FileApi {
    */
   public Attachment send(String roomId, String name, Path file, LongConsumer onSent) {
     try {
-      if (Files.size(file) >= LARGE_BYTES) {
+      if (Files.size(file) >= RESUMABLE_THRESHOLD_BYTES) {
         Optional<Attachment> sent =
-            new Sending(calls, roomId, name, file, onSent, FIRST_PAUSE).send();
+            new ResumableUpload(transport, roomId, name, file, onSent, INITIAL_BACKOFF).send();
         if (sent.isPresent()) {
           return sent.get();
         }
       }
-      Query path = new Query(roomPath(roomId)).with("name", name);
-      Attachment sent = calls.send(path, BodyPublishers.ofFile(file), Attachment.class);
+      QueryBuilder path = new QueryBuilder(roomPath(roomId)).with("name", name);
+      Attachment sent = transport.send(path, BodyPublishers.ofFile(file), Attachment.class);
       onSent.accept(Files.size(file));
       return sent;
     } catch (IOException e) {
@@ -71,8 +71,8 @@ public final class FileApi {
 
   /** Uploads a file from memory. */
   public Attachment send(String roomId, String name, byte[] bytes) {
-    Query path = new Query(roomPath(roomId)).with("name", name);
-    return calls.send(path, BodyPublishers.ofByteArray(bytes), Attachment.class);
+    QueryBuilder path = new QueryBuilder(roomPath(roomId)).with("name", name);
+    return transport.send(path, BodyPublishers.ofByteArray(bytes), Attachment.class);
   }
 
   /**
@@ -91,17 +91,19 @@ public final class FileApi {
    * @param onReceived called on any thread with the number of bytes received
    */
   public void fetch(String fileId, Path target, LongConsumer onReceived) {
-    calls.fetch("/files/" + Query.encode(fileId), target, onReceived);
+    transport.download("/files/" + QueryBuilder.encode(fileId), target, onReceived);
   }
 
   /** Deletes an uploaded file that is not attached to a message. */
   public void remove(String fileId) {
-    calls.call("DELETE", "/files/" + Query.encode(fileId), null);
+    transport.call("DELETE", "/files/" + QueryBuilder.encode(fileId), null);
   }
 
   /** Returns download URLs for up to 200 files, valid for at least an hour. */
   public List<FileLink> links(List<String> fileIds) {
-    return calls.call("POST", "/files/links", Map.of("file_ids", fileIds), Links.class).links();
+    return transport
+        .call("POST", "/files/links", Map.of("file_ids", fileIds), LinksResponse.class)
+        .links();
   }
 
   /**
@@ -111,26 +113,28 @@ public final class FileApi {
    * @param cursor the cursor from the previous page
    */
   public FilePage list(String roomId, @Nullable Integer limit, @Nullable String cursor) {
-    Query path = new Query(roomPath(roomId)).with("limit", limit).with("cursor", cursor);
-    Page page = calls.call("GET", path, null, Page.class);
-    return new FilePage(page.files().stream().map(Listed::sent).toList(), page.nextCursor());
+    QueryBuilder path =
+        new QueryBuilder(roomPath(roomId)).with("limit", limit).with("cursor", cursor);
+    FilePageResponse page = transport.call("GET", path, null, FilePageResponse.class);
+    return new FilePage(
+        page.files().stream().map(FileEntry::toSentFile).toList(), page.nextCursor());
   }
 
   /** Returns the storage used by the caller's files in all rooms. */
   public StoredFiles stored() {
-    return calls.call("GET", "/users/me/files", null, StoredFiles.class);
+    return transport.call("GET", "/users/me/files", null, StoredFiles.class);
   }
 
   private static String roomPath(String roomId) {
-    return "/rooms/" + Query.encode(roomId) + "/files";
+    return "/rooms/" + QueryBuilder.encode(roomId) + "/files";
   }
 
-  private record Links(List<FileLink> links) {}
+  private record LinksResponse(List<FileLink> links) {}
 
-  private record Page(List<Listed> files, @Nullable String nextCursor) {}
+  private record FilePageResponse(List<FileEntry> files, @Nullable String nextCursor) {}
 
   /** The flat wire format of a listed file. */
-  private record Listed(
+  private record FileEntry(
       String fileId,
       String name,
       String contentType,
@@ -143,7 +147,7 @@ public final class FileApi {
       String userId,
       Instant timestamp) {
 
-    SentFile sent() {
+    SentFile toSentFile() {
       return new SentFile(
           new Attachment(
               fileId,

@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param matches the matching ranges of its content, in order; empty if only a file name matches
  */
-@JsonDeserialize(using = FoundPost.Reader.class)
+@JsonDeserialize(using = FoundPost.Deserializer.class)
 public record FoundPost(Post message, List<Match> matches) {
 
   public FoundPost {
@@ -29,11 +29,11 @@ public record FoundPost(Post message, List<Match> matches) {
   public record Match(int from, int to) {}
 
   /** In the wire format, the matches are a field of the message object. */
-  static final class Reader extends StdDeserializer<FoundPost> {
+  static final class Deserializer extends StdDeserializer<FoundPost> {
 
     private static final long serialVersionUID = 1L;
 
-    Reader() {
+    Deserializer() {
       super(FoundPost.class);
     }
 

@@ -22,10 +22,10 @@ public final class KodamaApi {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  private KodamaApi(HttpCalls calls) {
-    this.calls = calls;
+  private KodamaApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   /** Returns an unauthenticated API for {@code http(s)://host:port}. */
@@ -37,7 +37,7 @@ public final class KodamaApi {
    * Returns an unauthenticated API that uses the given HTTP client. Share one client among callers.
    */
   public static KodamaApi at(URI base, HttpClient http) {
-    return new KodamaApi(new HttpCalls(http, base, TIMEOUT, null));
+    return new KodamaApi(new HttpTransport(http, base, TIMEOUT, null));
   }
 
   /** Returns an API that authenticates with an access token or API key. */
@@ -47,7 +47,7 @@ public final class KodamaApi {
 
   /** Returns an API that gets a token from the supplier for each request. */
   public KodamaApi as(Supplier<String> token) {
-    return new KodamaApi(calls.withToken(token));
+    return new KodamaApi(transport.withToken(token));
   }
 
   /**
@@ -55,41 +55,41 @@ public final class KodamaApi {
    * history.
    */
   public KodamaApi inNameOf(String userId) {
-    return new KodamaApi(calls.inNameOf(userId));
+    return new KodamaApi(transport.onBehalfOf(userId));
   }
 
   /** Returns the administration API, which requires an administrator's token or an API key. */
   public AdminApi admin() {
-    return new AdminApi(calls);
+    return new AdminApi(transport);
   }
 
   /** Returns the API for the caller's account. */
   public AccountApi account() {
-    return new AccountApi(calls);
+    return new AccountApi(transport);
   }
 
   /** Returns the API for reading and changing messages. */
   public PostApi posts() {
-    return new PostApi(calls);
+    return new PostApi(transport);
   }
 
   /** Returns the API for files and images. */
   public FileApi files() {
-    return new FileApi(calls);
+    return new FileApi(transport);
   }
 
   /** Returns the API for bot commands and buttons. */
   public BotApi bots() {
-    return new BotApi(calls);
+    return new BotApi(transport);
   }
 
   /** Returns the API for custom emoji. */
   public EmojiApi emoji() {
-    return new EmojiApi(calls);
+    return new EmojiApi(transport);
   }
 
   public URI base() {
-    return calls.base();
+    return transport.base();
   }
 
   public Session register(String username, String password, @Nullable String displayName) {
@@ -116,7 +116,7 @@ public final class KodamaApi {
       @Nullable String displayName,
       @Nullable String deviceId,
       @Nullable String invite) {
-    return calls.call(
+    return transport.call(
         "POST",
         "/auth/register",
         body(
@@ -142,7 +142,7 @@ public final class KodamaApi {
    *     server assign one
    */
   public Session login(String username, String password, @Nullable String deviceId) {
-    return calls.call(
+    return transport.call(
         "POST",
         "/auth/login",
         body("username", username, "password", password, "device_id", deviceId),
@@ -155,7 +155,7 @@ public final class KodamaApi {
    * @param deviceId as for {@link #login(String, String, String)}
    */
   public Session resetPassword(String code, String password, @Nullable String deviceId) {
-    return calls.call(
+    return transport.call(
         "POST",
         "/auth/reset",
         body("code", code, "password", password, "device_id", deviceId),
@@ -167,34 +167,35 @@ public final class KodamaApi {
    * family.
    */
   public Session refresh(String refreshToken) {
-    return calls.call("POST", "/auth/refresh", body("refresh_token", refreshToken), Session.class);
+    return transport.call(
+        "POST", "/auth/refresh", body("refresh_token", refreshToken), Session.class);
   }
 
   public void logout(String refreshToken) {
-    calls.call("POST", "/auth/logout", body("refresh_token", refreshToken));
+    transport.call("POST", "/auth/logout", body("refresh_token", refreshToken));
   }
 
   public User me() {
-    return calls.call("GET", "/users/me", null, User.class);
+    return transport.call("GET", "/users/me", null, User.class);
   }
 
   public User rename(String displayName) {
-    return calls.call("PATCH", "/users/me", body("display_name", displayName), User.class);
+    return transport.call("PATCH", "/users/me", body("display_name", displayName), User.class);
   }
 
   /** Searches users by any part of the user name or display name, best matches first. */
   public List<User> findUsers(String text, @Nullable Integer limit) {
-    Query path = new Query("/users").with("query", text).with("limit", limit);
-    return calls.call("GET", path, null, Users.class).users();
+    QueryBuilder path = new QueryBuilder("/users").with("query", text).with("limit", limit);
+    return transport.call("GET", path, null, UsersResponse.class).users();
   }
 
   public User user(String userId) {
-    return calls.call("GET", "/users/" + Query.encode(userId), null, User.class);
+    return transport.call("GET", "/users/" + QueryBuilder.encode(userId), null, User.class);
   }
 
   public UserPresence presence(String userId) {
-    return calls.call(
-        "GET", "/users/" + Query.encode(userId) + "/presence", null, UserPresence.class);
+    return transport.call(
+        "GET", "/users/" + QueryBuilder.encode(userId) + "/presence", null, UserPresence.class);
   }
 
   /**
@@ -205,7 +206,7 @@ public final class KodamaApi {
    */
   public Invite invite(List<String> roomIds, @Nullable Duration expiresIn, @Nullable Integer uses) {
     Object seconds = expiresIn == null ? null : expiresIn.toSeconds();
-    return calls.call(
+    return transport.call(
         "POST",
         "/invites",
         body("room_ids", roomIds, "expires_in", seconds, "uses", uses),
@@ -217,25 +218,25 @@ public final class KodamaApi {
    * all users.
    */
   public List<Invite> invites() {
-    return calls.call("GET", "/invites", null, Invites.class).invites();
+    return transport.call("GET", "/invites", null, InvitesResponse.class).invites();
   }
 
   public void endInvite(String inviteId) {
-    calls.call("DELETE", invitePath(inviteId), null);
+    transport.call("DELETE", invitePath(inviteId), null);
   }
 
   /** Looks up an invitation by its code. Requires no token. */
   public Invitation invitation(String code) {
-    return calls.call("GET", invitePath(code), null, Invitation.class);
+    return transport.call("GET", invitePath(code), null, Invitation.class);
   }
 
   /** Joins the rooms of an invitation. */
   public void acceptInvite(String code) {
-    calls.call("POST", invitePath(code) + "/accept", null);
+    transport.call("POST", invitePath(code) + "/accept", null);
   }
 
   public Room createRoom(NewRoom room) {
-    return calls.call("POST", "/rooms", room, Room.class);
+    return transport.call("POST", "/rooms", room, Room.class);
   }
 
   /** Returns the direct room of the caller and another user, creating it if needed. */
@@ -265,51 +266,51 @@ public final class KodamaApi {
    */
   public RoomPage findRooms(
       @Nullable String text, @Nullable Integer limit, @Nullable String cursor) {
-    Query path =
-        new Query("/rooms").with("query", text).with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, RoomPage.class);
+    QueryBuilder path =
+        new QueryBuilder("/rooms").with("query", text).with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, RoomPage.class);
   }
 
   public Room room(String roomId) {
-    return calls.call("GET", roomPath(roomId), null, Room.class);
+    return transport.call("GET", roomPath(roomId), null, Room.class);
   }
 
   public Room renameRoom(String roomId, String name) {
-    return calls.call("PATCH", roomPath(roomId), body("name", name), Room.class);
+    return transport.call("PATCH", roomPath(roomId), body("name", name), Room.class);
   }
 
   /** Archives a room, which makes it read-only, or unarchives it. Only the owner may do this. */
   public Room archiveRoom(String roomId, boolean archived) {
-    return calls.call("PATCH", roomPath(roomId), body("archived", archived), Room.class);
+    return transport.call("PATCH", roomPath(roomId), body("archived", archived), Room.class);
   }
 
   /** Sets which senders may publish live events to a room. */
   public Room allowEvents(String roomId, EventsFrom who) {
-    return calls.call("PATCH", roomPath(roomId), body("events_from", who), Room.class);
+    return transport.call("PATCH", roomPath(roomId), body("events_from", who), Room.class);
   }
 
   public void deleteRoom(String roomId) {
-    calls.call("DELETE", roomPath(roomId), null);
+    transport.call("DELETE", roomPath(roomId), null);
   }
 
   /** Searches the public channels by any part of the name. */
   public List<Room> channels(@Nullable String query) {
-    Query path = new Query("/channels").with("query", query);
-    return calls.call("GET", path, null, Channels.class).rooms();
+    QueryBuilder path = new QueryBuilder("/channels").with("query", query);
+    return transport.call("GET", path, null, ChannelsResponse.class).rooms();
   }
 
   public void join(String roomId) {
-    calls.call("POST", roomPath(roomId) + "/join", null);
+    transport.call("POST", roomPath(roomId) + "/join", null);
   }
 
   public void leave(String roomId) {
-    calls.call("POST", roomPath(roomId) + "/leave", null);
+    transport.call("POST", roomPath(roomId) + "/leave", null);
   }
 
   public MemberPage members(String roomId, @Nullable Integer limit, @Nullable String cursor) {
-    Query path =
-        new Query(roomPath(roomId) + "/members").with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, MemberPage.class);
+    QueryBuilder path =
+        new QueryBuilder(roomPath(roomId) + "/members").with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, MemberPage.class);
   }
 
   /**
@@ -318,21 +319,21 @@ public final class KodamaApi {
    */
   public EventPage events(
       String roomId, @Nullable Long fromSeq, @Nullable Long toSeq, @Nullable Integer limit) {
-    Query path =
-        new Query(roomPath(roomId) + "/events")
+    QueryBuilder path =
+        new QueryBuilder(roomPath(roomId) + "/events")
             .with("from_seq", fromSeq)
             .with("to_seq", toSeq)
             .with("limit", limit);
-    return calls.call("GET", path, null, EventPage.class);
+    return transport.call("GET", path, null, EventPage.class);
   }
 
   /** Adds a member or changes a member's role. */
   public void putMember(String roomId, String userId, Role role) {
-    calls.call("PUT", memberPath(roomId, userId), Map.of("role", role));
+    transport.call("PUT", memberPath(roomId, userId), Map.of("role", role));
   }
 
   public void removeMember(String roomId, String userId) {
-    calls.call("DELETE", memberPath(roomId, userId), null);
+    transport.call("DELETE", memberPath(roomId, userId), null);
   }
 
   /** Sends a message. Retrying with the same {@code clientId} is idempotent. */
@@ -341,16 +342,17 @@ public final class KodamaApi {
   }
 
   public Accepted send(String roomId, UUID clientId, String content, @Nullable String messageType) {
-    return calls.call(
+    return transport.call(
         "POST",
         roomPath(roomId) + "/messages",
-        new NewMessage(clientId, content, messageType),
+        new SendMessageRequest(clientId, content, messageType),
         Accepted.class);
   }
 
   /** Sends a message with options, such as a reply, a thread or no notification. */
   public Accepted send(NewPost post) {
-    return calls.call("POST", roomPath(post.roomId()) + "/messages", body(post), Accepted.class);
+    return transport.call(
+        "POST", roomPath(post.roomId()) + "/messages", body(post), Accepted.class);
   }
 
   static Map<String, Object> body(NewPost post) {
@@ -372,17 +374,17 @@ public final class KodamaApi {
    */
   public MessagePage messages(
       String roomId, @Nullable Long afterSeq, @Nullable Long beforeSeq, @Nullable Integer limit) {
-    Query path =
-        new Query(roomPath(roomId) + "/messages")
+    QueryBuilder path =
+        new QueryBuilder(roomPath(roomId) + "/messages")
             .with("after_seq", afterSeq)
             .with("before_seq", beforeSeq)
             .with("limit", limit);
-    return calls.call("GET", path, null, MessagePage.class);
+    return transport.call("GET", path, null, MessagePage.class);
   }
 
   /** Moves the caller's read marker forward, never back. */
   public void markRead(String roomId, long seq) {
-    calls.call("POST", roomPath(roomId) + "/read", Map.of("seq", seq));
+    transport.call("POST", roomPath(roomId) + "/read", Map.of("seq", seq));
   }
 
   /**
@@ -390,7 +392,7 @@ public final class KodamaApi {
    * previous read position.
    */
   public void markUnread(String roomId, long seq) {
-    calls.call("POST", roomPath(roomId) + "/unread", Map.of("seq", seq));
+    transport.call("POST", roomPath(roomId) + "/unread", Map.of("seq", seq));
   }
 
   /**
@@ -398,17 +400,17 @@ public final class KodamaApi {
    * is 1 to 200, default 50; {@code cursor} comes from the previous page.
    */
   public MessageList mentions(@Nullable Integer limit, @Nullable String cursor) {
-    Query path = new Query("/mentions").with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, MessageList.class);
+    QueryBuilder path = new QueryBuilder("/mentions").with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, MessageList.class);
   }
 
   /** Adds a message to the caller's private list of saved messages. */
   public void save(String messageId) {
-    calls.call("PUT", savedPath(messageId), null);
+    transport.call("PUT", savedPath(messageId), null);
   }
 
   public void unsave(String messageId) {
-    calls.call("DELETE", savedPath(messageId), null);
+    transport.call("DELETE", savedPath(messageId), null);
   }
 
   /**
@@ -416,28 +418,28 @@ public final class KodamaApi {
    * default 50; {@code cursor} comes from the previous page.
    */
   public MessageList saved(@Nullable Integer limit, @Nullable String cursor) {
-    Query path = new Query("/saved").with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, MessageList.class);
+    QueryBuilder path = new QueryBuilder("/saved").with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, MessageList.class);
   }
 
   public List<DeviceCursor> cursors(String deviceId) {
-    Query path = new Query("/sync").with("device_id", deviceId);
-    return calls.call("GET", path, null, Cursors.class).rooms();
+    QueryBuilder path = new QueryBuilder("/sync").with("device_id", deviceId);
+    return transport.call("GET", path, null, CursorsResponse.class).rooms();
   }
 
   public void putCursors(String deviceId, Map<String, Long> cursors) {
-    calls.call("PUT", "/sync", Map.of("device_id", deviceId, "cursors", cursors));
+    transport.call("PUT", "/sync", Map.of("device_id", deviceId, "cursors", cursors));
   }
 
   /** Returns server statistics. For administrators only. */
   public Stats stats() {
-    return calls.call("GET", "/stats", null, Stats.class);
+    return transport.call("GET", "/stats", null, Stats.class);
   }
 
   /** Returns whether the server is reachable and all its dependencies respond. */
   public boolean ready() {
     try {
-      calls.callText("GET", "/health/ready", null);
+      transport.callText("GET", "/health/ready", null);
       return true;
     } catch (ProblemException | java.io.UncheckedIOException notReady) {
       return false;
@@ -445,19 +447,19 @@ public final class KodamaApi {
   }
 
   private static String roomPath(String roomId) {
-    return "/rooms/" + Query.encode(roomId);
+    return "/rooms/" + QueryBuilder.encode(roomId);
   }
 
   private static String memberPath(String roomId, String userId) {
-    return roomPath(roomId) + "/members/" + Query.encode(userId);
+    return roomPath(roomId) + "/members/" + QueryBuilder.encode(userId);
   }
 
   private static String savedPath(String messageId) {
-    return "/saved/" + Query.encode(messageId);
+    return "/saved/" + QueryBuilder.encode(messageId);
   }
 
   private static String invitePath(String invite) {
-    return "/invites/" + Query.encode(invite);
+    return "/invites/" + QueryBuilder.encode(invite);
   }
 
   /** Builds a body from alternating names and values, omitting null values. */
@@ -473,15 +475,15 @@ public final class KodamaApi {
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record NewMessage(UUID clientId, String content, @Nullable String messageType) {}
+  private record SendMessageRequest(UUID clientId, String content, @Nullable String messageType) {}
 
-  private record Users(List<User> users) {}
+  private record UsersResponse(List<User> users) {}
 
-  private record Invites(List<Invite> invites) {}
+  private record InvitesResponse(List<Invite> invites) {}
 
   /** The server returns public channels as either {@code rooms} or {@code channels}. */
-  private record Channels(
+  private record ChannelsResponse(
       @com.fasterxml.jackson.annotation.JsonAlias("channels") List<Room> rooms) {}
 
-  private record Cursors(List<DeviceCursor> rooms) {}
+  private record CursorsResponse(List<DeviceCursor> rooms) {}
 }

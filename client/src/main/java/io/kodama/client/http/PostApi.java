@@ -15,19 +15,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostApi {
 
-  private final HttpCalls calls;
+  private final HttpTransport transport;
 
-  PostApi(HttpCalls calls) {
-    this.calls = calls;
+  PostApi(HttpTransport transport) {
+    this.transport = transport;
   }
 
   public PostPage read(String roomId, PostRange range) {
-    Page page = calls.call("GET", range.in(roomPath(roomId) + "/messages"), null, Page.class);
+    PageResponse page =
+        transport.call(
+            "GET", range.toQuery(roomPath(roomId) + "/messages"), null, PageResponse.class);
     return new PostPage(page.messages, page.rev, page.hasMore, page.hasBefore, page.hasAfter);
   }
 
   public Post get(String roomId, long seq) {
-    return calls.call("GET", path(roomId, seq), null, Post.class);
+    return transport.call("GET", messagePath(roomId, seq), null, Post.class);
   }
 
   /**
@@ -41,12 +43,12 @@ public final class PostApi {
     if (rev != null) {
       body.put("rev", rev);
     }
-    return calls.call("PATCH", path(roomId, seq), body, Post.class);
+    return transport.call("PATCH", messagePath(roomId, seq), body, Post.class);
   }
 
   /** Deletes a message for all users. */
   public void delete(String roomId, long seq) {
-    calls.call("DELETE", path(roomId, seq), null);
+    transport.call("DELETE", messagePath(roomId, seq), null);
   }
 
   /**
@@ -55,41 +57,43 @@ public final class PostApi {
    * @param reaction an emoji, or a word of up to 32 characters
    */
   public void react(String roomId, long seq, String reaction) {
-    calls.call("PUT", reactionPath(roomId, seq, reaction), null);
+    transport.call("PUT", reactionPath(roomId, seq, reaction), null);
   }
 
   public void unreact(String roomId, long seq, String reaction) {
-    calls.call("DELETE", reactionPath(roomId, seq, reaction), null);
+    transport.call("DELETE", reactionPath(roomId, seq, reaction), null);
   }
 
   /** Returns the reactions, each with its first 100 users. */
   public List<Reaction> reactions(String roomId, long seq) {
-    return calls.call("GET", path(roomId, seq) + "/reactions", null, ReactorPage.class).reactions();
+    return transport
+        .call("GET", messagePath(roomId, seq) + "/reactions", null, ReactorPage.class)
+        .reactions();
   }
 
   /** Lists the users with one reaction. {@code cursor} comes from the previous page. */
   public ReactorPage reactors(
       String roomId, long seq, String reaction, @Nullable Integer limit, @Nullable String cursor) {
-    Query path =
-        new Query(path(roomId, seq) + "/reactions")
+    QueryBuilder path =
+        new QueryBuilder(messagePath(roomId, seq) + "/reactions")
             .with("reaction", reaction)
             .with("limit", limit)
             .with("cursor", cursor);
-    return calls.call("GET", path, null, ReactorPage.class);
+    return transport.call("GET", path, null, ReactorPage.class);
   }
 
   /** Pins a message. In a channel, only the owner and admins may do this. */
   public void pin(String roomId, long seq) {
-    calls.call("PUT", path(roomId, seq) + "/pin", null);
+    transport.call("PUT", messagePath(roomId, seq) + "/pin", null);
   }
 
   public void unpin(String roomId, long seq) {
-    calls.call("DELETE", path(roomId, seq) + "/pin", null);
+    transport.call("DELETE", messagePath(roomId, seq) + "/pin", null);
   }
 
   /** Returns the pinned messages, most recently pinned first. */
   public List<Post> pins(String roomId) {
-    return calls.call("GET", roomPath(roomId) + "/pins", null, Pins.class).messages();
+    return transport.call("GET", roomPath(roomId) + "/pins", null, PinsResponse.class).messages();
   }
 
   /**
@@ -103,18 +107,18 @@ public final class PostApi {
    */
   public Changes changes(
       String roomId, long afterRev, @Nullable Long minSeq, @Nullable Integer limit) {
-    Query path =
-        new Query(roomPath(roomId) + "/changes")
+    QueryBuilder path =
+        new QueryBuilder(roomPath(roomId) + "/changes")
             .with("after_rev", afterRev)
             .with("min_seq", minSeq)
             .with("limit", limit);
-    Page page = calls.call("GET", path, null, Page.class);
+    PageResponse page = transport.call("GET", path, null, PageResponse.class);
     return new Changes(roomId, afterRev, page.rev, page.messages, page.hasMore);
   }
 
   /** Searches the current content of the messages in the caller's rooms. */
   public FoundPage search(PostSearch search) {
-    return calls.call("GET", search.path(), null, FoundPage.class);
+    return transport.call("GET", search.toQuery(), null, FoundPage.class);
   }
 
   /**
@@ -122,8 +126,8 @@ public final class PostApi {
    * to 500, default 100; {@code cursor} comes from the previous page.
    */
   public PositionPage positions(@Nullable Integer limit, @Nullable String cursor) {
-    Query path = new Query("/rooms").with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, PositionPage.class);
+    QueryBuilder path = new QueryBuilder("/rooms").with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, PositionPage.class);
   }
 
   /**
@@ -133,8 +137,8 @@ public final class PostApi {
    * @param cursor the cursor from the previous page
    */
   public ThreadPage threads(@Nullable Integer limit, @Nullable String cursor) {
-    Query path = new Query("/threads").with("limit", limit).with("cursor", cursor);
-    return calls.call("GET", path, null, ThreadPage.class);
+    QueryBuilder path = new QueryBuilder("/threads").with("limit", limit).with("cursor", cursor);
+    return transport.call("GET", path, null, ThreadPage.class);
   }
 
   /**
@@ -143,32 +147,32 @@ public final class PostApi {
    * @param seq the thread's root message or any reply in it
    */
   public void markThreadRead(String roomId, long seq, long readSeq) {
-    calls.call("POST", path(roomId, seq) + "/thread/read", Map.of("seq", readSeq));
+    transport.call("POST", messagePath(roomId, seq) + "/thread/read", Map.of("seq", readSeq));
   }
 
   /** Follows a thread. Replying to a thread also follows it. */
   public void follow(String roomId, long seq) {
-    calls.call("PUT", path(roomId, seq) + "/follow", null);
+    transport.call("PUT", messagePath(roomId, seq) + "/follow", null);
   }
 
   public void unfollow(String roomId, long seq) {
-    calls.call("DELETE", path(roomId, seq) + "/follow", null);
+    transport.call("DELETE", messagePath(roomId, seq) + "/follow", null);
   }
 
   private static String roomPath(String roomId) {
-    return "/rooms/" + Query.encode(roomId);
+    return "/rooms/" + QueryBuilder.encode(roomId);
   }
 
-  private static String path(String roomId, long seq) {
+  private static String messagePath(String roomId, long seq) {
     return roomPath(roomId) + "/messages/" + seq;
   }
 
   private static String reactionPath(String roomId, long seq, String reaction) {
-    return path(roomId, seq) + "/reactions/" + Query.encode(reaction);
+    return messagePath(roomId, seq) + "/reactions/" + QueryBuilder.encode(reaction);
   }
 
-  private record Pins(List<Post> messages) {}
+  private record PinsResponse(List<Post> messages) {}
 
-  private record Page(
+  private record PageResponse(
       List<Post> messages, long rev, boolean hasMore, boolean hasBefore, boolean hasAfter) {}
 }

@@ -5,19 +5,19 @@ import org.jspecify.annotations.Nullable;
 /** Selects a range of a room's messages. Immutable: each modifier returns a copy. */
 public final class PostRange {
 
-  private final @Nullable String from;
+  private final @Nullable String anchorParameter;
   private final long seq;
   private final @Nullable Long threadSeq;
   private final boolean inRoom;
   private final @Nullable Integer limit;
 
   private PostRange(
-      @Nullable String from,
+      @Nullable String anchorParameter,
       long seq,
       @Nullable Long threadSeq,
       boolean inRoom,
       @Nullable Integer limit) {
-    this.from = from;
+    this.anchorParameter = anchorParameter;
     this.seq = seq;
     this.threadSeq = threadSeq;
     this.inRoom = inRoom;
@@ -43,23 +43,23 @@ public final class PostRange {
 
   /** Restricts the range to the replies in the thread that a message starts. */
   public PostRange inThread(long firstSeq) {
-    return new PostRange(from, seq, firstSeq, inRoom, limit);
+    return new PostRange(anchorParameter, seq, firstSeq, inRoom, limit);
   }
 
   /** Excludes replies that appear only in their thread. */
   public PostRange inRoom() {
-    return new PostRange(from, seq, threadSeq, true, limit);
+    return new PostRange(anchorParameter, seq, threadSeq, true, limit);
   }
 
   /** Sets the page size, from 1 to 200. The default is 50. */
   public PostRange limit(int messages) {
-    return new PostRange(from, seq, threadSeq, inRoom, messages);
+    return new PostRange(anchorParameter, seq, threadSeq, inRoom, messages);
   }
 
-  Query in(String path) {
-    Query query = new Query(path).with("thread_seq", threadSeq).with("limit", limit);
-    if (from != null) {
-      query.with(from, seq);
+  QueryBuilder toQuery(String path) {
+    QueryBuilder query = new QueryBuilder(path).with("thread_seq", threadSeq).with("limit", limit);
+    if (anchorParameter != null) {
+      query.with(anchorParameter, seq);
     }
     return inRoom ? query.with("in_room", true) : query;
   }

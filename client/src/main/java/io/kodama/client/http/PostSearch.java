@@ -55,8 +55,8 @@ public final class PostSearch {
     return new PostSearch(text, bestFirst, zone, limit, nextCursor);
   }
 
-  Query path() {
-    return new Query("/search")
+  QueryBuilder toQuery() {
+    return new QueryBuilder("/search")
         .with("q", text)
         .with("sort", bestFirst ? "best" : null)
         .with("time_zone", zone)

@@ -59,7 +59,7 @@ public final class FrameStream {
     byte[] payload = new byte[(int) length];
     in.readFully(payload);
     if (masked) {
-      apply(mask, payload);
+      applyMask(mask, payload);
     }
     return new RawFrame((first & 0x80) != 0, first & 0x0f, payload);
   }
@@ -86,7 +86,7 @@ public final class FrameStream {
     byte[] mask = new byte[4];
     random.nextBytes(mask);
     byte[] payload = frame.payload().clone();
-    apply(mask, payload);
+    applyMask(mask, payload);
     writeHeader(out, frame, 0x80);
     out.write(mask);
     out.write(payload);
@@ -107,7 +107,7 @@ public final class FrameStream {
     }
   }
 
-  private static void apply(byte[] mask, byte[] payload) {
+  private static void applyMask(byte[] mask, byte[] payload) {
     for (int i = 0; i < payload.length; i++) {
       payload[i] ^= mask[i & 3];
     }

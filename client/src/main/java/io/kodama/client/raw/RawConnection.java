@@ -43,7 +43,7 @@ public final class RawConnection implements AutoCloseable {
   private final FrameCodec codec = new FrameCodec();
   private final RandomGenerator random = RandomGenerator.getDefault();
   private final ReentrantLock lock = new ReentrantLock();
-  private final ReentrantLock writing = new ReentrantLock();
+  private final ReentrantLock writeLock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Deque<ServerFrame> frames = new ArrayDeque<>();
   private final List<String> texts = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class RawConnection implements AutoCloseable {
   private RawConnection(Socket socket, InputStream in, OutputStream out) {
     this.socket = socket;
     this.out = out;
-    Thread.ofVirtual().name("raw-connection").start(() -> readAll(in));
+    Thread.ofVirtual().name("raw-connection").start(() -> readLoop(in));
   }
 
   /**
@@ -119,22 +119,22 @@ public final class RawConnection implements AutoCloseable {
 
   /** Sends any frame, masked as required for clients. */
   public void sendFrame(RawFrame frame) throws IOException {
-    writing.lock();
+    writeLock.lock();
     try {
       FrameStream.writeMasked(out, frame, random);
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
   /** Sends raw bytes without framing. */
   public void sendBytes(byte[] bytes) throws IOException {
-    writing.lock();
+    writeLock.lock();
     try {
       out.write(bytes);
       out.flush();
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
@@ -251,12 +251,12 @@ public final class RawConnection implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      ended(ABNORMAL);
+      onClosed(ABNORMAL);
     }
     resumeReading();
   }
 
-  private void readAll(InputStream in) {
+  private void readLoop(InputStream in) {
     StringBuilder text = new StringBuilder();
     try {
       while (true) {
@@ -266,14 +266,14 @@ public final class RawConnection implements AutoCloseable {
           case RawFrame.TEXT, RawFrame.CONTINUATION -> {
             text.append(frame.text());
             if (frame.fin()) {
-              received(text.toString());
+              onText(text.toString());
               text.setLength(0);
             }
           }
           case RawFrame.PING -> sendFrame(new RawFrame(true, RawFrame.PONG, frame.payload()));
           case RawFrame.PONG -> {} // response to a ping sent as a raw frame
           case RawFrame.CLOSE -> {
-            ended(frame.closeCode());
+            onClosed(frame.closeCode());
             sendFrame(new RawFrame(true, RawFrame.CLOSE, frame.payload()));
             socket.close();
             return;
@@ -282,10 +282,10 @@ public final class RawConnection implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      ended(ABNORMAL);
+      onClosed(ABNORMAL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      ended(ABNORMAL);
+      onClosed(ABNORMAL);
     }
   }
 
@@ -300,7 +300,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  private void received(String text) {
+  private void onText(String text) {
     List<ServerFrame> parsed = new ArrayList<>();
     codec.parse(text, parsed::add);
     lock.lock();
@@ -313,7 +313,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  private void ended(int code) {
+  private void onClosed(int code) {
     lock.lock();
     try {
       if (closeCode == null) {

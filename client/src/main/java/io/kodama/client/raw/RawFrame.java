@@ -23,11 +23,11 @@ public record RawFrame(boolean fin, int opcode, byte[] payload) {
   }
 
   public static RawFrame close(int code, String reason) {
-    byte[] words = reason.getBytes(StandardCharsets.UTF_8);
-    byte[] payload = new byte[2 + words.length];
+    byte[] reasonBytes = reason.getBytes(StandardCharsets.UTF_8);
+    byte[] payload = new byte[2 + reasonBytes.length];
     payload[0] = (byte) (code >> 8);
     payload[1] = (byte) code;
-    System.arraycopy(words, 0, payload, 2, words.length);
+    System.arraycopy(reasonBytes, 0, payload, 2, reasonBytes.length);
     return new RawFrame(true, CLOSE, payload);
   }
 

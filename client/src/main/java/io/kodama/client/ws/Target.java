@@ -29,12 +29,12 @@ public record Target(
     }
   }
 
-  boolean secure() {
+  boolean isSecure() {
     return server.getScheme().equals("https") || server.getScheme().equals("wss");
   }
 
   int port() {
-    return server.getPort() > 0 ? server.getPort() : secure() ? 443 : 80;
+    return server.getPort() > 0 ? server.getPort() : isSecure() ? 443 : 80;
   }
 
   /** Returns the request target of the upgrade. */

@@ -50,7 +50,7 @@ public final class WebSocket implements AutoCloseable {
 
   private final Target target;
   private final RandomGenerator random;
-  private final ReentrantLock writing = new ReentrantLock();
+  private final ReentrantLock writeLock = new ReentrantLock();
   private final AtomicReference<byte @Nullable []> ping = new AtomicReference<>();
   private final AtomicReference<@Nullable Socket> tcp = new AtomicReference<>();
   private volatile boolean closed;
@@ -77,12 +77,12 @@ public final class WebSocket implements AutoCloseable {
     socket.setTcpNoDelay(true);
     socket.setKeepAlive(true);
     socket.setSoTimeout(remainingMillis(deadline));
-    Socket stream = target.secure() ? secured(socket) : socket;
+    Socket stream = target.isSecure() ? startTls(socket) : socket;
     in = new BufferedInputStream(stream.getInputStream());
     out = new BufferedOutputStream(stream.getOutputStream());
-    Upgrade upgrade = new Upgrade(target, random);
-    upgrade.ask(out);
-    upgrade.check(in);
+    WebSocketHandshake handshake = new WebSocketHandshake(target, random);
+    handshake.sendRequest(out);
+    handshake.verifyResponse(in);
     socket.setSoTimeout(0);
   }
 
@@ -109,18 +109,18 @@ public final class WebSocket implements AutoCloseable {
     throw failure;
   }
 
-  private SSLSocket secured(Socket socket) throws IOException {
+  private SSLSocket startTls(Socket socket) throws IOException {
     SSLSocketFactory factory =
         target.tls() == null
             ? (SSLSocketFactory) SSLSocketFactory.getDefault()
             : target.tls().getSocketFactory();
-    SSLSocket secured =
+    SSLSocket tlsSocket =
         (SSLSocket) factory.createSocket(socket, target.server().getHost(), target.port(), true);
-    SSLParameters parameters = secured.getSSLParameters();
+    SSLParameters parameters = tlsSocket.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    secured.setSSLParameters(parameters);
-    secured.startHandshake();
-    return secured;
+    tlsSocket.setSSLParameters(parameters);
+    tlsSocket.startHandshake();
+    return tlsSocket;
   }
 
   private static int remainingMillis(long deadline) throws SocketTimeoutException {
@@ -149,11 +149,11 @@ public final class WebSocket implements AutoCloseable {
    * @throws IOException if the connection ends in any other way or the peer violates the protocol
    */
   public byte[] receive(Watcher watcher) throws IOException {
-    ByteArrayOutputStream parts = new ByteArrayOutputStream(0);
-    boolean begun = false;
+    ByteArrayOutputStream fragments = new ByteArrayOutputStream(0);
+    boolean fragmented = false;
     while (true) {
       watcher.waiting();
-      RawFrame frame = FrameStream.read(in, target.maxMessageBytes() - parts.size());
+      RawFrame frame = FrameStream.read(in, target.maxMessageBytes() - fragments.size());
       watcher.heard();
       if (frame.opcode() >= RawFrame.CLOSE
           && (!frame.fin() || frame.payload().length > MAX_CONTROL_PAYLOAD)) {
@@ -161,16 +161,16 @@ public final class WebSocket implements AutoCloseable {
       }
       switch (frame.opcode()) {
         case RawFrame.TEXT, RawFrame.CONTINUATION -> {
-          if (begun != (frame.opcode() == RawFrame.CONTINUATION)) {
+          if (fragmented != (frame.opcode() == RawFrame.CONTINUATION)) {
             throw new IOException("message inside a message, or its end without its beginning");
           }
-          if (frame.fin() && !begun) {
+          if (frame.fin() && !fragmented) {
             return frame.payload();
           }
-          begun = true;
-          parts.write(frame.payload());
+          fragmented = true;
+          fragments.write(frame.payload());
           if (frame.fin()) {
-            return parts.toByteArray();
+            return fragments.toByteArray();
           }
         }
         case RawFrame.PING -> {
@@ -179,7 +179,7 @@ public final class WebSocket implements AutoCloseable {
         }
         case RawFrame.PONG -> {}
         case RawFrame.CLOSE -> {
-          answerClose(frame);
+          echoClose(frame);
           throw new ClosedByPeerException(frame.closeCode(), frame.closeReason());
         }
         default -> throw new IOException("frame with opcode " + frame.opcode());
@@ -214,33 +214,33 @@ public final class WebSocket implements AutoCloseable {
 
   /** Writes the buffered frames. Blocks while the socket's send buffer is full. */
   public void flush() throws IOException {
-    writing.lock();
+    writeLock.lock();
     try {
       out.flush();
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
   private void append(RawFrame frame) throws IOException {
-    writing.lock();
+    writeLock.lock();
     try {
       FrameStream.appendMasked(out, frame, random);
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
   /** Echoes a close frame, unless a writer is blocked, because the reader must not block too. */
-  private void answerClose(RawFrame close) {
+  private void echoClose(RawFrame close) {
     try {
-      if (writing.tryLock(CLOSE_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (writeLock.tryLock(CLOSE_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
         try {
           FrameStream.writeMasked(out, close, random);
-        } catch (IOException gone) {
+        } catch (IOException ignored) {
           close(); // the peer did not wait for the response
         } finally {
-          writing.unlock();
+          writeLock.unlock();
         }
       }
     } catch (InterruptedException e) {

@@ -17,7 +17,7 @@ class ArchitectureTest {
 
   private static final String BASE = "io.kodama.client";
 
-  private static final Map<String, Set<String>> MAY_USE =
+  private static final Map<String, Set<String>> ALLOWED_DEPENDENCIES =
       Map.of(
           "frame", Set.of(),
           "raw", Set.of("frame"),
@@ -30,8 +30,8 @@ class ArchitectureTest {
       new ClassFileImporter().importPath(Path.of("target", "classes"));
 
   @Test
-  void shouldKeepToTheTable() {
-    MAY_USE.forEach(
+  void shouldFollowPackageDependencyRules() {
+    ALLOWED_DEPENDENCIES.forEach(
         (name, used) ->
             classes()
                 .that(describe("are in " + name, type -> name(type).equals(name)))
@@ -47,7 +47,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void shouldUseNothingButTheJdkAndThreeLibraries() {
+  void shouldDependOnlyOnJdkAndThreeLibraries() {
     classes()
         .should()
         .onlyDependOnClassesThat()

@@ -29,12 +29,12 @@ public final class FakeConnection {
   private final InputStream in;
   private final OutputStream out;
   private final FakeServer server;
-  private final ReentrantLock writing = new ReentrantLock();
-  private final List<Post> late = new ArrayList<>();
-  private final List<ClientFrame> heard = new CopyOnWriteArrayList<>();
+  private final ReentrantLock writeLock = new ReentrantLock();
+  private final List<Post> delayed = new ArrayList<>();
+  private final List<ClientFrame> received = new CopyOnWriteArrayList<>();
   private final List<RawFrame> pongs = new CopyOnWriteArrayList<>();
   private volatile boolean welcomed;
-  private volatile boolean hearsChanges;
+  private volatile boolean wantsChanges;
   private volatile int closeCode;
   private volatile boolean ended;
   private volatile boolean ignoresClose;
@@ -53,13 +53,13 @@ public final class FakeConnection {
   }
 
   /** Returns the frames received from the client. */
-  public List<ClientFrame> heard() {
-    return heard;
+  public List<ClientFrame> receivedFrames() {
+    return received;
   }
 
   /** Returns the received frames of one type. */
-  public <T extends ClientFrame> List<T> heard(Class<T> type) {
-    return heard.stream().filter(type::isInstance).map(type::cast).toList();
+  public <T extends ClientFrame> List<T> receivedFrames(Class<T> type) {
+    return received.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   public List<RawFrame> pongs() {
@@ -88,8 +88,8 @@ public final class FakeConnection {
     return welcomed;
   }
 
-  boolean hearsChanges() {
-    return hearsChanges;
+  boolean wantsChanges() {
+    return wantsChanges;
   }
 
   void setWelcomed() {
@@ -107,9 +107,9 @@ public final class FakeConnection {
             if (frame.fin()) {
               JsonNode json = JSON.readTree(text.toString());
               ClientFrame said = WireJson.readFrame(json);
-              hearsChanges |= json.path("changes").asBoolean();
+              wantsChanges |= json.path("changes").asBoolean();
               text.setLength(0);
-              heard.add(said);
+              received.add(said);
               server.handle(this, said);
             }
           }
@@ -133,12 +133,12 @@ public final class FakeConnection {
   }
 
   /** Sends a server frame. */
-  public void say(ServerFrame frame) {
-    say(WireJson.writeFrame(frame));
+  public void send(ServerFrame frame) {
+    send(WireJson.writeFrame(frame));
   }
 
   /** Sends arbitrary frames in one WebSocket message. */
-  public void say(ObjectNode... frames) {
+  public void send(ObjectNode... frames) {
     List<String> texts = new ArrayList<>();
     for (ObjectNode frame : frames) {
       texts.add(frame.toString());
@@ -150,8 +150,8 @@ public final class FakeConnection {
     return JSON.createObjectNode().put("type", type);
   }
 
-  public void error(String code, long retryAfterMs) {
-    say(frame("error").put("code", code).put("message", "").put("retry_after_ms", retryAfterMs));
+  public void sendError(String code, long retryAfterMs) {
+    send(frame("error").put("code", code).put("message", "").put("retry_after_ms", retryAfterMs));
   }
 
   public void ping(String payload) {
@@ -179,35 +179,35 @@ public final class FakeConnection {
   }
 
   public void write(RawFrame frame) {
-    writing.lock();
+    writeLock.lock();
     try {
       FrameStream.write(out, frame);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
   /** Pushes a live message, subject to the configured behavior. */
   void push(Post message) {
     ObjectNode frame = WireJson.typed("message", message);
-    writing.lock();
+    writeLock.lock();
     try {
-      switch (server.behaviour().push(this, message.message())) {
+      switch (server.behaviour().onPush(this, message.message())) {
         case PASS -> {
-          say(frame);
-          late.forEach(held -> say(WireJson.typed("message", held)));
-          late.clear();
+          send(frame);
+          delayed.forEach(held -> send(WireJson.typed("message", held)));
+          delayed.clear();
         }
-        case TWICE -> say(frame, frame);
-        case LATE -> late.add(message);
+        case TWICE -> send(frame, frame);
+        case LATE -> delayed.add(message);
         case LOSE -> {}
       }
     } catch (UncheckedIOException e) {
       drop();
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
@@ -215,9 +215,9 @@ public final class FakeConnection {
   void push(Changes changes) {
     ObjectNode frame = WireJson.writeChanges(changes);
     try {
-      switch (server.behaviour().push(this, changes)) {
-        case PASS -> say(frame);
-        case TWICE -> say(frame, frame);
+      switch (server.behaviour().onPush(this, changes)) {
+        case PASS -> send(frame);
+        case TWICE -> send(frame, frame);
         case LATE, LOSE -> {}
       }
     } catch (UncheckedIOException e) {

@@ -80,7 +80,7 @@ final class FakeRoom {
             post.isDeleted()
                 ? post
                 : post.toBuilder()
-                    .message(with(post.message(), content, post.message().messageType()))
+                    .message(withContent(post.message(), content, post.message().messageType()))
                     .editedAt(TIME)
                     .build());
   }
@@ -92,7 +92,7 @@ final class FakeRoom {
         post ->
             post.isDeleted()
                 ? post
-                : Post.of(with(post.message(), Post.DELETED_CONTENT, Post.DELETED_TYPE))
+                : Post.of(withContent(post.message(), Post.DELETED_CONTENT, Post.DELETED_TYPE))
                     .rev(post.rev())
                     .build());
   }
@@ -136,15 +136,15 @@ final class FakeRoom {
   }
 
   /** Applies a change. A change without effect gets no new {@code rev}. */
-  private void change(long seq, UnaryOperator<Post> what) {
+  private void change(long seq, UnaryOperator<Post> update) {
     Post before = get(seq);
-    Post after = what.apply(before);
+    Post after = update.apply(before);
     if (!after.equals(before)) {
       log.set((int) seq - 1, after.toBuilder().rev(++rev).build());
     }
   }
 
-  private static Message with(Message message, String content, String type) {
+  private static Message withContent(Message message, String content, String type) {
     return new Message(
         message.roomId(),
         message.seq(),
@@ -168,16 +168,20 @@ final class FakeRoom {
   }
 
   /** Returns the changes to push. They mark the user's own reactions only where those changed. */
-  Changes news(long afterRev) {
+  Changes pushedChanges(long afterRev) {
     Changes all = changes(afterRev, 0, Integer.MAX_VALUE);
     List<Post> posts =
         all.posts().stream()
-            .map(post -> ownRevs.getOrDefault(post.seq(), 0L) > afterRev ? post : unsaid(post))
+            .map(
+                post ->
+                    ownRevs.getOrDefault(post.seq(), 0L) > afterRev
+                        ? post
+                        : withoutOwnReactionFlags(post))
             .toList();
     return new Changes(roomId, afterRev, all.rev(), posts, false);
   }
 
-  private static Post unsaid(Post post) {
+  private static Post withoutOwnReactionFlags(Post post) {
     return post.toBuilder()
         .reactions(
             post.reactions().stream()

@@ -1,7 +1,7 @@
 package io.kodama.client.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.client.fake.FakeHttp.Answer;
+import io.kodama.client.fake.FakeHttpApi.Response;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ErrorCode;
@@ -53,7 +53,7 @@ public final class FakeServer implements AutoCloseable {
 
   private static final Instant TIME = Instant.parse("2026-01-02T03:04:05.678Z");
 
-  private final ServerSocket listening;
+  private final ServerSocket serverSocket;
   private final String scheme;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, FakeRoom> rooms = new LinkedHashMap<>();
@@ -61,10 +61,10 @@ public final class FakeServer implements AutoCloseable {
   private final List<FakeConnection> connections = new CopyOnWriteArrayList<>();
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
-  private final FakeEvents events = new FakeEvents();
-  private final FakeHttp http = new FakeHttp(this);
+  private final FakeLiveEvents events = new FakeLiveEvents();
+  private final FakeHttpApi http = new FakeHttpApi(this);
   private final AtomicInteger upgrades = new AtomicInteger();
-  private volatile Behaviour behaviour = new Behaviour() {};
+  private volatile FakeServerBehaviour behaviour = new FakeServerBehaviour() {};
   private volatile long heartbeatMs = 10_000;
   private volatile int welcomeRooms = 1_000;
   private volatile int pageRooms = 500;
@@ -80,9 +80,9 @@ public final class FakeServer implements AutoCloseable {
   public FakeServer(ServerSocketFactory sockets, String scheme) {
     this.scheme = scheme;
     try {
-      this.listening = sockets.createServerSocket();
-      listening.setReceiveBufferSize(RECEIVE_BUFFER);
-      listening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+      this.serverSocket = sockets.createServerSocket();
+      serverSocket.setReceiveBufferSize(RECEIVE_BUFFER);
+      serverSocket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -90,15 +90,15 @@ public final class FakeServer implements AutoCloseable {
   }
 
   public URI uri() {
-    return URI.create(scheme + "://127.0.0.1:" + listening.getLocalPort());
+    return URI.create(scheme + "://127.0.0.1:" + serverSocket.getLocalPort());
   }
 
-  public FakeServer behaving(Behaviour newBehaviour) {
+  public FakeServer withBehaviour(FakeServerBehaviour newBehaviour) {
     behaviour = newBehaviour;
     return this;
   }
 
-  Behaviour behaviour() {
+  FakeServerBehaviour behaviour() {
     return behaviour;
   }
 
@@ -140,7 +140,7 @@ public final class FakeServer implements AutoCloseable {
   }
 
   /** Stores messages from another user without pushing them. */
-  public void postUntold(String roomId, int messages) {
+  public void postWithoutPush(String roomId, int messages) {
     for (int i = 0; i < messages; i++) {
       store(roomId, "other", UUID.randomUUID().toString(), "untold", "text", false);
     }
@@ -154,7 +154,7 @@ public final class FakeServer implements AutoCloseable {
   public void restore(String roomId, int lastSeq, long lastRev) {
     lock.lock();
     try {
-      known(roomId).restore(lastSeq, lastRev);
+      getOrCreateRoom(roomId).restore(lastSeq, lastRev);
       readSeqs.computeIfPresent(roomId, (room, seq) -> Math.min(seq, lastSeq));
     } finally {
       lock.unlock();
@@ -170,26 +170,26 @@ public final class FakeServer implements AutoCloseable {
     return inRoom(roomId, room -> room == null ? List.of() : List.copyOf(room.log()));
   }
 
-  private FakeRoom known(String roomId) {
+  private FakeRoom getOrCreateRoom(String roomId) {
     return rooms.computeIfAbsent(roomId, FakeRoom::new);
   }
 
   /**
    * Reads or changes a room, and pushes any changes to the subscribed connections.
    *
-   * @param what receives null if the room does not exist
+   * @param action receives null if the room does not exist
    */
-  <T> T inRoom(String roomId, Function<@Nullable FakeRoom, T> what) {
+  <T> T inRoom(String roomId, Function<@Nullable FakeRoom, T> action) {
     lock.lock();
     try {
       FakeRoom room = rooms.get(roomId);
       long before = room == null ? 0 : room.rev();
-      T result = what.apply(room);
+      T result = action.apply(room);
       if (room != null && room.rev() > before) {
-        Changes changes = room.news(before);
+        Changes changes = room.pushedChanges(before);
         connections.stream()
             .filter(connection -> connection.isWelcomed() && connection.isOpen())
-            .filter(FakeConnection::hearsChanges)
+            .filter(FakeConnection::wantsChanges)
             .forEach(connection -> connection.push(changes));
       }
       return result;
@@ -211,16 +211,16 @@ public final class FakeServer implements AutoCloseable {
     change(roomId, room -> room.react(seq, userId, reaction, on));
   }
 
-  private void change(String roomId, Consumer<FakeRoom> what) {
+  private void change(String roomId, Consumer<FakeRoom> action) {
     inRoom(
         roomId,
         room -> {
-          what.accept(Objects.requireNonNull(room));
+          action.accept(Objects.requireNonNull(room));
           return true;
         });
   }
 
-  public FakeEvents events() {
+  public FakeLiveEvents events() {
     return events;
   }
 
@@ -243,8 +243,10 @@ public final class FakeServer implements AutoCloseable {
   }
 
   /** Returns the frames of one type received on all connections. */
-  public <T extends ClientFrame> List<T> heard(Class<T> type) {
-    return connections.stream().flatMap(connection -> connection.heard(type).stream()).toList();
+  public <T extends ClientFrame> List<T> receivedFrames(Class<T> type) {
+    return connections.stream()
+        .flatMap(connection -> connection.receivedFrames(type).stream())
+        .toList();
   }
 
   /** Returns the request lines of all HTTP API calls. */
@@ -261,7 +263,7 @@ public final class FakeServer implements AutoCloseable {
   private void accept() {
     try {
       while (true) {
-        Socket socket = listening.accept();
+        Socket socket = serverSocket.accept();
         sockets.add(socket);
         Thread.ofVirtual().name("fake-connection").start(() -> serve(socket));
       }
@@ -277,7 +279,7 @@ public final class FakeServer implements AutoCloseable {
       List<String> head = head(in);
       String length = header(head, "Content-Length");
       byte[] body = in.readNBytes(length.isEmpty() ? 0 : Integer.parseInt(length));
-      Answer answer = http.answer(head.getFirst(), new String(body, StandardCharsets.UTF_8));
+      Response answer = http.handle(head.getFirst(), new String(body, StandardCharsets.UTF_8));
       if (answer != null) {
         requests.add(head.getFirst());
         String text = answer.body() == null ? "" : answer.body().toString();
@@ -286,7 +288,7 @@ public final class FakeServer implements AutoCloseable {
         return;
       }
       int number = upgrades.incrementAndGet();
-      int status = behaviour.upgrade(number);
+      int status = behaviour.onUpgrade(number);
       if (status == 0) {
         in.transferTo(OutputStream.nullOutputStream());
       } else if (status != 101) {
@@ -297,7 +299,7 @@ public final class FakeServer implements AutoCloseable {
         FakeConnection connection = new FakeConnection(number, socket, in, out, this);
         connections.add(connection);
         connection.serve();
-        events.ended(connection);
+        events.onDisconnected(connection);
       }
     } catch (IOException | UncheckedIOException e) {
       closeQuietly(socket);
@@ -364,7 +366,7 @@ public final class FakeServer implements AutoCloseable {
   }
 
   private Position position(String id) {
-    FakeRoom room = known(id);
+    FakeRoom room = getOrCreateRoom(id);
     return new Position(id, room.log().size(), readSeqs.getOrDefault(id, 0L), room.rev());
   }
 
@@ -380,12 +382,12 @@ public final class FakeServer implements AutoCloseable {
   // --- WebSocket protocol
 
   void handle(FakeConnection connection, ClientFrame frame) {
-    if (!behaviour.frame(connection, frame)) {
+    if (!behaviour.onFrame(connection, frame)) {
       return;
     }
     switch (frame) {
       case ClientFrame.Hello hello -> {
-        if (behaviour.hello(connection, hello)) {
+        if (behaviour.onHello(connection, hello)) {
           welcome(connection, hello);
         }
       }
@@ -395,8 +397,8 @@ public final class FakeServer implements AutoCloseable {
       case ClientFrame.Delivered _ -> {}
       case ClientFrame.Typing _, ClientFrame.WatchPresence _ -> {}
       case ClientFrame.Watch watch -> events.watch(connection, watch.roomIds(), rooms.keySet());
-      case ClientFrame.Event event -> events.tell(event, connection);
-      case ClientFrame.Ping _ -> connection.say(new ServerFrame.Pong(TIME));
+      case ClientFrame.Event event -> events.publish(event, connection);
+      case ClientFrame.Ping _ -> connection.send(new ServerFrame.Pong(TIME));
     }
   }
 
@@ -427,14 +429,14 @@ public final class FakeServer implements AutoCloseable {
               4000,
               positions,
               rooms.size() > welcomeRooms);
-      connection.say(WireJson.writeWelcome(welcome, revs));
+      connection.send(WireJson.writeWelcome(welcome, revs));
     } finally {
       lock.unlock();
     }
   }
 
   private void send(FakeConnection connection, ClientFrame.Send send) {
-    switch (behaviour.send(connection, send)) {
+    switch (behaviour.onSend(connection, send)) {
       case ACK -> {
         store(send);
         ack(connection, send);
@@ -462,11 +464,11 @@ public final class FakeServer implements AutoCloseable {
   }
 
   public void ack(FakeConnection connection, ClientFrame.Send send) {
-    connection.say(new ServerFrame.Ack(send.clientId(), TIME));
+    connection.send(new ServerFrame.Ack(send.clientId(), TIME));
   }
 
   private static void refuse(FakeConnection connection, ClientFrame.Send send, String code) {
-    connection.say(
+    connection.send(
         new ServerFrame.Refusal(
             ErrorCode.of(code), code, "not now", send.clientId(), send.roomId(), 20L));
   }
@@ -475,7 +477,7 @@ public final class FakeServer implements AutoCloseable {
       String roomId, String userId, String clientId, String content, String type, boolean told) {
     lock.lock();
     try {
-      Post post = known(roomId).add(userId, clientId, content, type);
+      Post post = getOrCreateRoom(roomId).add(userId, clientId, content, type);
       if (post != null && told) {
         connections.stream()
             .filter(connection -> connection.isWelcomed() && connection.isOpen())
@@ -495,7 +497,7 @@ public final class FakeServer implements AutoCloseable {
                 room == null
                     ? new PostPage(List.of(), 0, false, false, false)
                     : room.after(sync.afterSeq(), sync.limit()));
-    connection.say(WireJson.writePage(sync.roomId(), page));
+    connection.send(WireJson.writePage(sync.roomId(), page));
   }
 
   private void read(ClientFrame.Read read) {
@@ -518,7 +520,7 @@ public final class FakeServer implements AutoCloseable {
   @Override
   public void close() {
     try {
-      listening.close();
+      serverSocket.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

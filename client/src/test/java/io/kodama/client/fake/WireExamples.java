@@ -36,7 +36,7 @@ public final class WireExamples {
   }
 
   /** Returns the frame or frames that an example should parse to. */
-  public static JsonNode meaning(JsonNode example) {
+  public static JsonNode expected(JsonNode example) {
     return example.has("means") ? example.get("means") : example.get("frame");
   }
 
@@ -57,32 +57,42 @@ public final class WireExamples {
   /**
    * Returns the expected values that are missing or different in the actual value.
    *
-   * @param leftOut the fields that this client intentionally ignores
+   * @param ignoredFields the fields that this client intentionally ignores
    */
-  public static List<String> lacking(JsonNode expected, JsonNode actual, Set<String> leftOut) {
-    List<String> lacking = new ArrayList<>();
-    compare("", expected, actual, leftOut, lacking);
-    return lacking;
+  public static List<String> differences(
+      JsonNode expected, JsonNode actual, Set<String> ignoredFields) {
+    List<String> differences = new ArrayList<>();
+    compare("", expected, actual, ignoredFields, differences);
+    return differences;
   }
 
   private static void compare(
-      String path, JsonNode expected, JsonNode actual, Set<String> leftOut, List<String> lacking) {
+      String path,
+      JsonNode expected,
+      JsonNode actual,
+      Set<String> ignoredFields,
+      List<String> differences) {
     if (expected instanceof ObjectNode fields) {
       fields
           .properties()
           .forEach(
               field -> {
-                if (!leftOut.contains(field.getKey())) {
+                if (!ignoredFields.contains(field.getKey())) {
                   String inner = path + "/" + field.getKey();
-                  compare(inner, field.getValue(), actual.path(field.getKey()), leftOut, lacking);
+                  compare(
+                      inner,
+                      field.getValue(),
+                      actual.path(field.getKey()),
+                      ignoredFields,
+                      differences);
                 }
               });
     } else if (expected.isArray() && expected.size() == actual.size()) {
       for (int i = 0; i < expected.size(); i++) {
-        compare(path + "/" + i, expected.get(i), actual.get(i), leftOut, lacking);
+        compare(path + "/" + i, expected.get(i), actual.get(i), ignoredFields, differences);
       }
     } else if (!same(expected, actual)) {
-      lacking.add(path + ": " + expected + " was read as " + actual);
+      differences.add(path + ": " + expected + " was read as " + actual);
     }
   }
 

@@ -59,7 +59,7 @@ public final class WireJson {
   private static final class InstantWriter extends StdSerializer<Instant> {
 
     private static final long serialVersionUID = 1L;
-    private static final DateTimeFormatter FORM =
+    private static final DateTimeFormatter FORMAT =
         new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     InstantWriter() {
@@ -69,7 +69,7 @@ public final class WireJson {
     @Override
     public void serialize(Instant time, JsonGenerator out, SerializerProvider provider)
         throws IOException {
-      out.writeString(FORM.format(time));
+      out.writeString(FORMAT.format(time));
     }
   }
 

@@ -15,7 +15,7 @@ class FileCursorsIT {
   @TempDir Path folder;
 
   @Test
-  void shouldKeepTheLastPositionOfEachRoom() {
+  void shouldPersistLastPositionOfEachRoom() {
     Path file = folder.resolve("cursors");
     try (FileCursors cursors = FileCursors.open(file)) {
       assertThat(cursors.load()).isEmpty();
@@ -29,7 +29,7 @@ class FileCursorsIT {
   }
 
   @Test
-  void shouldKeepHowFarChangesHaveCome() {
+  void shouldPersistChangeRevisions() {
     Path file = folder.resolve("cursors");
     try (FileCursors cursors = FileCursors.open(file)) {
       cursors.putRev("a", 3); // before the first message
@@ -46,7 +46,7 @@ class FileCursorsIT {
   }
 
   @Test
-  void shouldOpenAFileOfRelease1() throws IOException {
+  void shouldOpenRelease1File() throws IOException {
     Path file = folder.resolve("cursors");
     Files.write(
         file,
@@ -62,7 +62,7 @@ class FileCursorsIT {
   }
 
   @Test
-  void shouldNotGrowWithEachMessage() throws IOException {
+  void shouldCompactFile() throws IOException {
     Path file = folder.resolve("cursors");
     try (FileCursors cursors = FileCursors.open(file)) {
       for (int seq = 1; seq <= 30_000; seq++) {

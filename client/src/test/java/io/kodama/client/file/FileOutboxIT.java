@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileOutboxIT {
 
   /** A release 1 file with three messages, one of them removed. */
-  private static final String OF_RELEASE_1 =
+  private static final String RELEASE_1_FILE =
       "S0RNT1VUMQoAAAAneXXVCgEAAAAAAAAAAQAAAAAAAAACAAFhAAAACeOBk+OBoOOBvgAEdGV4dAAAACLxqcEuAQAA"
           + "AAAAAAABAAAAAAAAAAMAAWEAAAAEZ29uZQAEdGV4dAAAABGCSj7rAgAAAAAAAAABAAAAAAAAAAMAAAAgK+nI"
           + "tAEAAAAAAAAAAQAAAAAAAAAEAAFiAAAAAnt9AARwb2xs";
@@ -41,7 +41,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldKeepMessagesInOrder() {
+  void shouldPersistMessagesInOrder() {
     List<Pending> messages = List.of(message("こだま 🌲\n"), message(""), message("x"));
     try (FileOutbox outbox = FileOutbox.open(file)) {
       assertThat(outbox.load()).isEmpty();
@@ -52,7 +52,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldKeepHowMessagesStandToOthers() {
+  void shouldPersistMessageOptions() {
     List<NewPost> posts =
         List.of(
             NewPost.to("room", "こだま").quoting(12).inThread(3).alsoInRoom().quietly(),
@@ -68,9 +68,9 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldOpenAFileOfRelease1() throws IOException {
+  void shouldOpenRelease1File() throws IOException {
     Files.createDirectories(folder.resolve("new folder"));
-    Files.write(file, Base64.getDecoder().decode(OF_RELEASE_1));
+    Files.write(file, Base64.getDecoder().decode(RELEASE_1_FILE));
 
     assertThat(load())
         .containsExactly(
@@ -79,7 +79,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldForgetWhatIsRemoved() {
+  void shouldNotLoadRemovedMessages() {
     List<Pending> messages = List.of(message("1"), message("2"), message("3"));
     try (FileOutbox outbox = FileOutbox.open(file)) {
       messages.forEach(outbox::add);
@@ -92,7 +92,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldCutAwayATornEndWhereverItIsTorn() throws IOException {
+  void shouldTruncateTornWriteAtAnyOffset() throws IOException {
     Pending kept = message("kept");
     Pending torn = message("torn");
     long before;
@@ -114,7 +114,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldCutAwayGarbageAtTheEnd() throws IOException {
+  void shouldTruncateTrailingGarbage() throws IOException {
     Pending kept = message("kept");
     byte[] garbage = new byte[500];
     for (int seed = 0; seed < 20; seed++) {
@@ -130,7 +130,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldNotBelieveARecordThatDoesNotCheckOut() throws IOException {
+  void shouldDiscardRecordWithBadChecksum() throws IOException {
     Pending kept = message("kept");
     try (FileOutbox outbox = FileOutbox.open(file)) {
       outbox.add(kept);
@@ -145,7 +145,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldBeginAnewAfterACrashAtItsVeryBeginning() throws IOException {
+  void shouldRecoverFromTruncatedHeader() throws IOException {
     Files.createDirectories(folder.resolve("new folder"));
     Files.write(file, new byte[] {'K', 'D', 'M'});
     Pending first = message("first");
@@ -157,7 +157,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldRefuseAFileThatIsSomethingElse() throws IOException {
+  void shouldRejectFileWithDifferentFormat() throws IOException {
     try (FileCursors cursors = FileCursors.open(file)) {
       cursors.put("a", 1);
     }
@@ -169,7 +169,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldBeOpenOnce() {
+  void shouldRejectSecondOpen() {
     try (FileOutbox outbox = FileOutbox.open(file)) {
       outbox.add(message("1"));
       assertThatThrownBy(() -> FileOutbox.open(file)).hasMessageContaining("in use");
@@ -178,7 +178,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldNotGrowWithWhatIsPast() throws IOException {
+  void shouldCompactFile() throws IOException {
     List<Pending> left = new ArrayList<>();
     try (FileOutbox outbox = FileOutbox.open(file)) {
       for (int i = 0; i < 400; i++) {
@@ -197,7 +197,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldOutliveAnInterruptedCaller() {
+  void shouldRemainUsableAfterCallerIsInterrupted() {
     try (FileOutbox outbox = FileOutbox.open(file)) {
       Thread.currentThread().interrupt();
       outbox.add(message("1"));
@@ -209,7 +209,7 @@ class FileOutboxIT {
   }
 
   @Test
-  void shouldHaveEverythingThatItTookWhenItsProcessIsKilled() throws IOException {
+  void shouldKeepAllAddedMessagesWhenProcessIsKilled() throws IOException {
     Process writer =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -220,25 +220,25 @@ class FileOutboxIT {
                 file.toString())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    List<String> taken = new ArrayList<>();
+    List<String> added = new ArrayList<>();
     try (BufferedReader out =
         new BufferedReader(
             new InputStreamReader(writer.getInputStream(), StandardCharsets.US_ASCII))) {
       for (String line = out.readLine(); line != null; line = out.readLine()) {
-        taken.add(line);
-        if (taken.size() == 100) {
+        added.add(line);
+        if (added.size() == 100) {
           writer.toHandle().destroyForcibly(); // its output remains readable
         }
       }
     }
-    if (!taken.isEmpty() && taken.getLast().length() < 36) {
-      taken.removeLast(); // truncated by the kill
+    if (!added.isEmpty() && added.getLast().length() < 36) {
+      added.removeLast(); // truncated by the kill
     }
 
-    assertThat(taken).hasSizeGreaterThanOrEqualTo(100);
+    assertThat(added).hasSizeGreaterThanOrEqualTo(100);
     assertThat(load())
         .extracting(message -> message.clientId().toString())
-        .startsWith(taken.toArray(String[]::new));
+        .startsWith(added.toArray(String[]::new));
   }
 
   private List<Pending> load() {

@@ -57,8 +57,7 @@ class FrameCodecTest {
 
   @ParameterizedTest
   @MethodSource("clientFrames")
-  void shouldWriteEachClientFrameAsTheProtocolSays(ClientFrame frame, String json)
-      throws IOException {
+  void shouldEncodeEachClientFrame(ClientFrame frame, String json) throws IOException {
     ObjectMapper mapper = new ObjectMapper();
 
     assertThat(mapper.readTree(codec.encode(frame))).isEqualTo(mapper.readTree(json));
@@ -131,7 +130,7 @@ class FrameCodecTest {
 
   @ParameterizedTest
   @MethodSource("serverFrames")
-  void shouldReadEachServerFrameOfTheProtocol(String json, ServerFrame frame) {
+  void shouldParseEachServerFrame(String json, ServerFrame frame) {
     assertThat(parse(json)).containsExactly(frame);
     assertThat(parseBytes(json)).containsExactly(frame);
   }
@@ -148,7 +147,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void shouldReadSeveralFramesOfOneMessageInOrder() {
+  void shouldParseBatchedFramesInOrder() {
     List<String> all = serverFrames().map(arguments -> (String) arguments.get()[0]).toList();
     List<Object> frames = serverFrames().map(arguments -> arguments.get()[1]).toList();
 
@@ -170,13 +169,13 @@ class FrameCodecTest {
         "{\"type\":\"message\",\"room_id\":\"r\",\"seq\":1}",
         "not json"
       })
-  void shouldRefuseWhatIsNoFrame(String text) {
+  void shouldRejectInvalidFrame(String text) {
     assertThatThrownBy(() -> parse(text)).isInstanceOf(FrameException.class);
     assertThatThrownBy(() -> parseBytes(text)).isInstanceOf(FrameException.class);
   }
 
   @Test
-  void shouldRefuseWhatIsNoUtf8() {
+  void shouldRejectInvalidUtf8() {
     byte[] bytes = "{\"type\":\"X\"}".getBytes(StandardCharsets.UTF_8);
     bytes[9] = (byte) 0xff;
 
@@ -184,7 +183,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void shouldHandOverWhatCameBeforeABadFrame() {
+  void shouldDeliverFramesBeforeInvalidOne() {
     List<ServerFrame> frames = new ArrayList<>();
 
     assertThatThrownBy(
@@ -194,7 +193,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void shouldKnowWhichErrorsMayPass() {
+  void shouldClassifyTemporaryErrors() {
     assertThat(ErrorCode.values())
         .filteredOn(ErrorCode::temporary)
         .containsExactlyInAnyOrder(

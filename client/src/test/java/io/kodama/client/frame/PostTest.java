@@ -18,7 +18,7 @@ class PostTest {
   private static final Message MESSAGE =
       new Message("r", 7, "70", "u", "c", "@ann こだま", "text", TIME);
 
-  private static final String EVERYTHING =
+  private static final String FULL_JSON =
       """
       {"type":"message","room_id":"r","seq":7,"message_id":"70","user_id":"u","client_id":"c",
        "content":"@ann こだま","message_type":"text","timestamp":"2026-01-02T03:04:05.678Z",
@@ -47,11 +47,11 @@ class PostTest {
           .build();
 
   @Test
-  void shouldHaveAllThatTheWireHas() throws IOException {
+  void shouldRoundTripAllWireFields() throws IOException {
     List<Post> live = new ArrayList<>();
     new FrameCodec()
         .parsePosts(
-            EVERYTHING.getBytes(StandardCharsets.UTF_8),
+            FULL_JSON.getBytes(StandardCharsets.UTF_8),
             new FrameHandler() {
               @Override
               public void onPost(Post post) {
@@ -61,20 +61,20 @@ class PostTest {
     ObjectMapper json = new ObjectMapper();
 
     assertThat(live).containsExactly(POST);
-    assertThat(json.readValue(EVERYTHING, Post.class)).isEqualTo(POST);
+    assertThat(json.readValue(FULL_JSON, Post.class)).isEqualTo(POST);
     assertThat(json.readValue(json.writeValueAsString(POST), Post.class)).isEqualTo(POST);
     assertThat(POST.toBuilder().build()).isEqualTo(POST).hasSameHashCodeAs(POST);
   }
 
   @Test
-  void shouldBeShownInTheRoomUnlessOnlyInItsThread() {
+  void shouldAppearInRoomUnlessThreadOnly() {
     assertThat(Post.of(MESSAGE).build().inRoom()).isTrue();
     assertThat(Post.of(MESSAGE).threadSeq(3L).build().inRoom()).isFalse();
     assertThat(Post.of(MESSAGE).threadSeq(3L).inRoom(true).build().inRoom()).isTrue();
   }
 
   @Test
-  void shouldHoldInTheStateWithTheHigherRev() {
+  void shouldPreferStateWithHigherRev() {
     Post changed = Post.of(MESSAGE).rev(1).build();
     Post unchanged = Post.of(MESSAGE).build();
 
@@ -83,7 +83,7 @@ class PostTest {
   }
 
   @Test
-  void shouldRememberWhichReactionsAreTheReadersOwn() {
+  void shouldPreserveOwnReactionFlagWhenOmitted() {
     Post held = reacted(1, "👍", true);
 
     assertThat(held.updated(reacted(2, "👍", null))).isEqualTo(reacted(2, "👍", true));
@@ -92,7 +92,7 @@ class PostTest {
   }
 
   @Test
-  void shouldSayHowANewMessageStandsToOthers() throws IOException {
+  void shouldEncodeMessageOptions() throws IOException {
     UUID id = new UUID(1, 2);
     NewPost post =
         NewPost.to("r", "a").withClientId(id).quoting(2).inThread(3).alsoInRoom().quietly();

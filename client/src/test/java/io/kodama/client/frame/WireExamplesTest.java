@@ -26,11 +26,11 @@ class WireExamplesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Room frame fields that are not compared. Applications read the room's details over HTTP. */
-  private static final Set<String> OF_A_ROOM =
+  private static final Set<String> IGNORED_ROOM_FIELDS =
       Set.of("room_type", "name", "members_count", "last_rev", "user_id", "role", "archived");
 
   /** Message fields that release 1 frames do not expose. */
-  private static final Set<String> OF_POSTS =
+  private static final Set<String> POST_FIELDS =
       Set.of(
           "buttons",
           "rev",
@@ -49,7 +49,7 @@ class WireExamplesTest {
           "files");
 
   /** Client frame fields that release 1 frames do not send. */
-  private static final Set<String> OF_NEW_POSTS =
+  private static final Set<String> NEW_POST_FIELDS =
       Set.of(
           "changes",
           "people",
@@ -61,7 +61,7 @@ class WireExamplesTest {
           "file_ids");
 
   /** Frame types that clients receive only if they opt in. */
-  private static final Set<String> UNHEARD =
+  private static final Set<String> OPT_IN_TYPES =
       Set.of("changes", "unread", "people", "state", "event");
 
   private final FrameCodec codec = new FrameCodec();
@@ -69,18 +69,18 @@ class WireExamplesTest {
   static Stream<JsonNode> clientFrames() {
     return WireExamples.of("client-frames.json")
         .filter(example -> !example.has("refused"))
-        .filter(example -> !type(WireExamples.meaning(example)).equals("sync_changes"));
+        .filter(example -> !type(WireExamples.expected(example)).equals("sync_changes"));
   }
 
   static Stream<JsonNode> serverFrames() {
     return WireExamples.of("server-frames.json")
-        .filter(example -> !UNHEARD.contains(type(WireExamples.meaning(example))));
+        .filter(example -> !OPT_IN_TYPES.contains(type(WireExamples.expected(example))));
   }
 
   @ParameterizedTest
   @MethodSource("clientFrames")
-  void shouldWriteWhatAClientSays(JsonNode example) throws IOException {
-    JsonNode meaning = WireExamples.meaning(example);
+  void shouldEncodeClientFrameExamples(JsonNode example) throws IOException {
+    JsonNode meaning = WireExamples.expected(example);
     ClientFrame frame = WireJson.readFrame(meaning);
 
     ObjectNode written = (ObjectNode) JSON.readTree(codec.encodeUtf8(frame));
@@ -88,15 +88,15 @@ class WireExamplesTest {
         .properties()
         .removeIf(field -> field.getValue().isNull() && !field.getKey().equals("data"));
 
-    assertThat(written).isEqualTo(WireExamples.without(OF_NEW_POSTS, meaning));
+    assertThat(written).isEqualTo(WireExamples.without(NEW_POST_FIELDS, meaning));
     assertThat(WireJson.readFrame(codec.encode(frame))).isEqualTo(frame);
   }
 
   /** Includes message options and the subscription to changes. */
   @ParameterizedTest
   @MethodSource("clientFrames")
-  void shouldWriteAllThatAClientSays(JsonNode example) throws IOException {
-    JsonNode meaning = WireExamples.meaning(example);
+  void shouldEncodeClientFrameExamplesWithOptions(JsonNode example) throws IOException {
+    JsonNode meaning = WireExamples.expected(example);
     byte[] written =
         switch (WireJson.readFrame(meaning)) {
           case ClientFrame.Hello hello when meaning.get("changes").booleanValue() ->
@@ -107,7 +107,7 @@ class WireExamplesTest {
         };
 
     assertThat(
-            WireExamples.lacking(
+            WireExamples.differences(
                 meaning, JSON.readTree(written), Set.of("changes", "people", "features")))
         .isEmpty();
     assertThat(JSON.readTree(written).path("changes").asBoolean())
@@ -115,15 +115,15 @@ class WireExamplesTest {
   }
 
   @Test
-  void shouldHaveAnExampleOfEachFrameThatItWrites() {
-    assertThat(clientFrames().map(example -> type(WireExamples.meaning(example))))
+  void shouldHaveExampleForEachClientFrameType() {
+    assertThat(clientFrames().map(example -> type(WireExamples.expected(example))))
         .contains(WireJson.clientTypes());
   }
 
   /** Also verifies that the fake server writes the same frames. */
   @ParameterizedTest
   @MethodSource("serverFrames")
-  void shouldReadWhatAServerSays(JsonNode example) throws IOException {
+  void shouldParseServerFrameExamples(JsonNode example) throws IOException {
     ArrayNode read = JSON.createArrayNode();
     codec.parse(
         WireExamples.text(example).getBytes(StandardCharsets.UTF_8),
@@ -133,10 +133,10 @@ class WireExamplesTest {
           }
         });
 
-    JsonNode meaning = WireExamples.without(OF_POSTS, WireExamples.meaning(example));
+    JsonNode meaning = WireExamples.without(POST_FIELDS, WireExamples.expected(example));
     JsonNode expected = meaning.isArray() ? meaning : JSON.createArrayNode().add(meaning);
     if (type(expected.get(0)).equals("room")) {
-      assertThat(WireExamples.lacking(expected, read, OF_A_ROOM)).isEmpty();
+      assertThat(WireExamples.differences(expected, read, IGNORED_ROOM_FIELDS)).isEmpty();
     } else {
       assertThat(JSON.readTree(read.toString())).isEqualTo(expected);
     }
@@ -147,12 +147,12 @@ class WireExamplesTest {
         .filter(
             example ->
                 Set.of("message", "sync", "changes", "welcome", "room", "event")
-                    .contains(type(WireExamples.meaning(example))));
+                    .contains(type(WireExamples.expected(example))));
   }
 
   @ParameterizedTest
   @MethodSource("framesWithMessages")
-  void shouldReadAllThatAServerSaysOfMessages(JsonNode example) throws IOException {
+  void shouldParseServerFrameExamplesWithFullMessages(JsonNode example) throws IOException {
     List<JsonNode> read = new ArrayList<>();
     codec.parsePosts(
         WireExamples.text(example).getBytes(StandardCharsets.UTF_8),
@@ -188,7 +188,7 @@ class WireExamplesTest {
           }
         });
 
-    JsonNode meaning = WireExamples.meaning(example);
+    JsonNode meaning = WireExamples.expected(example);
     JsonNode first = meaning.isArray() ? meaning.get(0) : meaning;
     if (type(first).equals("room")) {
       assertThat(read.getFirst().path("last_rev").asLong())

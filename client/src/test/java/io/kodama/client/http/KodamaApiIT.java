@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.client.frame.Message;
-import io.kodama.client.http.StubServer.Answer;
-import io.kodama.client.http.StubServer.Asked;
+import io.kodama.client.http.StubServer.RecordedRequest;
+import io.kodama.client.http.StubServer.StubResponse;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
@@ -54,116 +54,118 @@ class KodamaApiIT {
   // --- accounts
 
   @Test
-  void shouldSignUpInOnAndOut() {
+  void shouldRegisterLogInRefreshAndLogOut() {
     KodamaApi open = KodamaApi.at(server.uri());
-    server.answering(Answer.json(201, SESSION));
+    server.respondWith(StubResponse.json(201, SESSION));
     Session session = new Session(ALICE, "at", "rt", 900, null);
 
     assertThat(open.register("alice", "pw", "Alice", "phone")).isEqualTo(session);
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/auth/register",
         "{\"username\":\"alice\",\"password\":\"pw\",\"display_name\":\"Alice\","
             + "\"device_id\":\"phone\"}");
     assertThat(open.register("alice", "pw", null)).isEqualTo(session);
-    assertAsked("POST /api/v1/auth/register", "{\"username\":\"alice\",\"password\":\"pw\"}");
+    assertLastRequest("POST /api/v1/auth/register", "{\"username\":\"alice\",\"password\":\"pw\"}");
     assertThat(open.login("alice", "pw")).isEqualTo(session);
-    assertAsked("POST /api/v1/auth/login", "{\"username\":\"alice\",\"password\":\"pw\"}");
+    assertLastRequest("POST /api/v1/auth/login", "{\"username\":\"alice\",\"password\":\"pw\"}");
     open.login("alice", "pw", "phone");
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/auth/login",
         "{\"username\":\"alice\",\"password\":\"pw\",\"device_id\":\"phone\"}");
     assertThat(open.refresh("rt0")).isEqualTo(session);
-    assertAsked("POST /api/v1/auth/refresh", "{\"refresh_token\":\"rt0\"}");
-    assertThat(server.asked()).allMatch(request -> request.authorization() == null);
+    assertLastRequest("POST /api/v1/auth/refresh", "{\"refresh_token\":\"rt0\"}");
+    assertThat(server.requests()).allMatch(request -> request.authorization() == null);
 
-    server.answering(new Answer(204, "", "", ""));
+    server.respondWith(new StubResponse(204, "", "", ""));
     api.logout("rt");
-    assertAsked("POST /api/v1/auth/logout", "{\"refresh_token\":\"rt\"}");
+    assertLastRequest("POST /api/v1/auth/logout", "{\"refresh_token\":\"rt\"}");
     assertThat(session.toString()).doesNotContain("at").doesNotContain("rt");
   }
 
   @Test
-  void shouldTakeTheDeviceThatTheServerNamed() {
-    server.answering(Answer.json(200, SESSION.replaceFirst("\\{", "{\"device_id\":\"d1\",")));
+  void shouldReturnServerAssignedDeviceId() {
+    server.respondWith(
+        StubResponse.json(200, SESSION.replaceFirst("\\{", "{\"device_id\":\"d1\",")));
 
     assertThat(api.login("alice", "pw").deviceId()).isEqualTo("d1");
   }
 
   @Test
-  void shouldAskForTheTokenOnEachCall() {
+  void shouldGetTokenForEachRequest() {
     AtomicInteger calls = new AtomicInteger();
-    server.answering(Answer.json(200, USER));
+    server.respondWith(StubResponse.json(200, USER));
     KodamaApi changing = api.as(() -> "t" + calls.incrementAndGet());
     changing.me();
     changing.me();
 
-    assertThat(server.asked())
-        .extracting(Asked::authorization)
+    assertThat(server.requests())
+        .extracting(RecordedRequest::authorization)
         .containsExactly("Bearer t1", "Bearer t2");
   }
 
   @Test
-  void shouldFindAndNameUsers() {
-    server.answering(Answer.json(200, USER));
+  void shouldFindAndRenameUsers() {
+    server.respondWith(StubResponse.json(200, USER));
     assertThat(api.me()).isEqualTo(ALICE);
-    assertAsked("GET /api/v1/users/me", "");
+    assertLastRequest("GET /api/v1/users/me", "");
     assertThat(api.rename("木霊")).isEqualTo(ALICE);
-    assertAsked("PATCH /api/v1/users/me", "{\"display_name\":\"木霊\"}");
+    assertLastRequest("PATCH /api/v1/users/me", "{\"display_name\":\"木霊\"}");
 
-    server.answering(Answer.json(200, "{\"users\":[" + USER + "]}"));
+    server.respondWith(StubResponse.json(200, "{\"users\":[" + USER + "]}"));
     assertThat(api.findUsers("a&b é", 20)).containsExactly(ALICE);
-    assertAsked("GET /api/v1/users?query=a%26b%20%C3%A9&limit=20", "");
+    assertLastRequest("GET /api/v1/users?query=a%26b%20%C3%A9&limit=20", "");
     api.findUsers("al", null);
-    assertAsked("GET /api/v1/users?query=al", "");
+    assertLastRequest("GET /api/v1/users?query=al", "");
 
-    server.answering(
-        Answer.json(200, "{\"user_id\":\"1\",\"status\":\"offline\",\"last_seen\":null}"));
+    server.respondWith(
+        StubResponse.json(200, "{\"user_id\":\"1\",\"status\":\"offline\",\"last_seen\":null}"));
     assertThat(api.presence("1")).isEqualTo(new UserPresence("1", "offline", null));
-    assertAsked("GET /api/v1/users/1/presence", "");
+    assertLastRequest("GET /api/v1/users/1/presence", "");
   }
 
   // --- rooms
 
   @Test
-  void shouldMakeAndReadRooms() {
-    server.answering(Answer.json(201, ROOM));
+  void shouldCreateAndReadRooms() {
+    server.respondWith(StubResponse.json(201, ROOM));
     assertThat(api.createGroup("Team", List.of("2", "3"))).isEqualTo(TEAM);
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/rooms",
         "{\"room_type\":\"group\",\"name\":\"Team\",\"member_ids\":[\"2\",\"3\"]}");
     api.createDirect("2");
-    assertAsked("POST /api/v1/rooms", "{\"room_type\":\"direct\",\"member_ids\":[\"2\"]}");
+    assertLastRequest("POST /api/v1/rooms", "{\"room_type\":\"direct\",\"member_ids\":[\"2\"]}");
     api.createChannel("News");
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/rooms", "{\"room_type\":\"channel\",\"name\":\"News\",\"member_ids\":[]}");
     assertThat(api.room("r/1")).isEqualTo(TEAM);
-    assertAsked("GET /api/v1/rooms/r%2F1", "");
+    assertLastRequest("GET /api/v1/rooms/r%2F1", "");
     api.renameRoom("r", "Crew");
-    assertAsked("PATCH /api/v1/rooms/r", "{\"name\":\"Crew\"}");
+    assertLastRequest("PATCH /api/v1/rooms/r", "{\"name\":\"Crew\"}");
 
-    server.answering(Answer.json(200, "{\"rooms\":[" + ROOM + "],\"next_cursor\":\"n+1\"}"));
+    server.respondWith(
+        StubResponse.json(200, "{\"rooms\":[" + ROOM + "],\"next_cursor\":\"n+1\"}"));
     assertThat(api.rooms(1, null)).isEqualTo(new RoomPage(List.of(TEAM), "n+1"));
-    assertAsked("GET /api/v1/rooms?limit=1", "");
+    assertLastRequest("GET /api/v1/rooms?limit=1", "");
     api.rooms(null, "n+1");
-    assertAsked("GET /api/v1/rooms?cursor=n%2B1", "");
+    assertLastRequest("GET /api/v1/rooms?cursor=n%2B1", "");
     assertThat(api.channels("ne")).containsExactly(TEAM);
-    assertAsked("GET /api/v1/channels?query=ne", "");
+    assertLastRequest("GET /api/v1/channels?query=ne", "");
     api.channels(null);
-    assertAsked("GET /api/v1/channels", "");
+    assertLastRequest("GET /api/v1/channels", "");
 
-    server.answering(new Answer(204, "", "", ""));
+    server.respondWith(new StubResponse(204, "", "", ""));
     api.join("r");
-    assertAsked("POST /api/v1/rooms/r/join", "");
+    assertLastRequest("POST /api/v1/rooms/r/join", "");
     api.leave("r");
-    assertAsked("POST /api/v1/rooms/r/leave", "");
+    assertLastRequest("POST /api/v1/rooms/r/leave", "");
     api.deleteRoom("r");
-    assertAsked("DELETE /api/v1/rooms/r", "");
+    assertLastRequest("DELETE /api/v1/rooms/r", "");
   }
 
   @Test
-  void shouldReadARoomOfWhichLittleIsKnown() {
-    server.answering(
-        Answer.json(
+  void shouldReadRoomWithoutOptionalFields() {
+    server.respondWith(
+        StubResponse.json(
             200,
             "{\"rooms\":[{\"room_id\":\"d\",\"room_type\":\"direct\",\"name\":null,"
                 + "\"members_count\":2,\"last_seq\":0,\"read_seq\":0,\"unread\":0}]}"));
@@ -175,22 +177,22 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldKeepMembers() {
-    server.answering(
-        Answer.json(
+  void shouldManageMembers() {
+    server.respondWith(
+        StubResponse.json(
             200,
             "{\"members\":[{\"user_id\":\"1\",\"username\":\"alice\",\"display_name\":null,"
                 + "\"role\":\"admin\",\"joined_at\":\"2026-01-02T03:04:05.678Z\",\"read_seq\":4}]}"));
     assertThat(api.members("r", 10, "c"))
         .isEqualTo(
             new MemberPage(List.of(new Member("1", "alice", null, Role.ADMIN, TIME, 4)), null));
-    assertAsked("GET /api/v1/rooms/r/members?limit=10&cursor=c", "");
+    assertLastRequest("GET /api/v1/rooms/r/members?limit=10&cursor=c", "");
 
-    server.answering(new Answer(204, "", "", ""));
+    server.respondWith(new StubResponse(204, "", "", ""));
     api.putMember("r", "2", Role.ADMIN);
-    assertAsked("PUT /api/v1/rooms/r/members/2", "{\"role\":\"admin\"}");
+    assertLastRequest("PUT /api/v1/rooms/r/members/2", "{\"role\":\"admin\"}");
     api.removeMember("r", "2");
-    assertAsked("DELETE /api/v1/rooms/r/members/2", "");
+    assertLastRequest("DELETE /api/v1/rooms/r/members/2", "");
   }
 
   // --- messages
@@ -198,83 +200,87 @@ class KodamaApiIT {
   @Test
   void shouldSendAndReadMessages() {
     UUID id = UUID.fromString("6f0e8a52-6a5c-4a3e-9c49-0d1d3c6a2f11");
-    server.answering(
-        Answer.json(
+    server.respondWith(
+        StubResponse.json(
             202,
             "{\"client_id\":\""
                 + id
                 + "\",\"status\":\"accepted\",\"timestamp\":\"2026-01-02T03:04:05.678Z\"}"));
     assertThat(api.send("r", id, "木霊")).isEqualTo(new Accepted(id.toString(), "accepted", TIME));
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/rooms/r/messages", "{\"client_id\":\"" + id + "\",\"content\":\"木霊\"}");
     api.send("r", id, "x", "image");
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/rooms/r/messages",
         "{\"client_id\":\"" + id + "\",\"content\":\"x\",\"message_type\":\"image\"}");
 
-    server.answering(Answer.json(200, "{\"messages\":[" + MESSAGE + "],\"has_more\":true}"));
+    server.respondWith(
+        StubResponse.json(200, "{\"messages\":[" + MESSAGE + "],\"has_more\":true}"));
     assertThat(api.messages("r", 6L, null, 10)).isEqualTo(new MessagePage(List.of(STORED), true));
-    assertAsked("GET /api/v1/rooms/r/messages?after_seq=6&limit=10", "");
+    assertLastRequest("GET /api/v1/rooms/r/messages?after_seq=6&limit=10", "");
     api.messages("r", null, 9L, null);
-    assertAsked("GET /api/v1/rooms/r/messages?before_seq=9", "");
+    assertLastRequest("GET /api/v1/rooms/r/messages?before_seq=9", "");
     api.messages("r", null, null, null);
-    assertAsked("GET /api/v1/rooms/r/messages", "");
+    assertLastRequest("GET /api/v1/rooms/r/messages", "");
 
-    server.answering(new Answer(204, "", "", ""));
+    server.respondWith(new StubResponse(204, "", "", ""));
     api.markRead("r", 7);
-    assertAsked("POST /api/v1/rooms/r/read", "{\"seq\":7}");
+    assertLastRequest("POST /api/v1/rooms/r/read", "{\"seq\":7}");
   }
 
   @Test
-  void shouldKeepTheCursorsOfADevice() {
-    server.answering(
-        Answer.json(200, "{\"rooms\":[{\"room_id\":\"r\",\"cur_max_seq\":5,\"last_seq\":7}]}"));
+  void shouldReadAndWriteDeviceCursors() {
+    server.respondWith(
+        StubResponse.json(
+            200, "{\"rooms\":[{\"room_id\":\"r\",\"cur_max_seq\":5,\"last_seq\":7}]}"));
     assertThat(api.cursors("my phone")).containsExactly(new DeviceCursor("r", 5, 7));
-    assertAsked("GET /api/v1/sync?device_id=my%20phone", "");
+    assertLastRequest("GET /api/v1/sync?device_id=my%20phone", "");
 
-    server.answering(new Answer(204, "", "", ""));
+    server.respondWith(new StubResponse(204, "", "", ""));
     api.putCursors("phone", Map.of("r", 6L));
-    assertAsked("PUT /api/v1/sync", "{\"device_id\":\"phone\",\"cursors\":{\"r\":6}}");
+    assertLastRequest("PUT /api/v1/sync", "{\"device_id\":\"phone\",\"cursors\":{\"r\":6}}");
   }
 
   // --- administration
 
   @Test
-  void shouldAdminister() {
-    server.answering(
-        Answer.json(
+  void shouldCallAdminEndpoints() {
+    server.respondWith(
+        StubResponse.json(
             200,
             "{\"service\":\"kodama\",\"version\":\"1\",\"total_messages\":9,\"active_rooms\":2,"
                 + "\"online_users\":3,\"connections\":4,\"timestamp\":\"2026-01-02T03:04:05.678Z\"}"));
     assertThat(api.stats()).isEqualTo(new Stats("kodama", "1", 9, 2, 3, 4, TIME));
-    assertAsked("GET /api/v1/stats", "");
+    assertLastRequest("GET /api/v1/stats", "");
 
-    server.answering(Answer.json(201, "{\"users\":[{\"user_id\":\"1\",\"username\":\"alice\"}]}"));
+    server.respondWith(
+        StubResponse.json(201, "{\"users\":[{\"user_id\":\"1\",\"username\":\"alice\"}]}"));
     assertThat(api.admin().createUsers(List.of(new NewUser("alice", null))))
         .containsExactly(new User("1", "alice", null));
-    assertAsked("POST /api/v1/admin/users", "{\"users\":[{\"username\":\"alice\"}]}");
+    assertLastRequest("POST /api/v1/admin/users", "{\"users\":[{\"username\":\"alice\"}]}");
 
-    server.answering(
-        Answer.json(200, "{\"tokens\":[{\"user_id\":\"1\",\"access_token\":\"at\"}]}"));
+    server.respondWith(
+        StubResponse.json(200, "{\"tokens\":[{\"user_id\":\"1\",\"access_token\":\"at\"}]}"));
     assertThat(api.admin().createTokens(List.of("1"), Duration.ofMinutes(5)))
         .containsExactly(new UserToken("1", "at"));
-    assertAsked("POST /api/v1/admin/tokens", "{\"user_ids\":[\"1\"],\"expires_in\":300}");
+    assertLastRequest("POST /api/v1/admin/tokens", "{\"user_ids\":[\"1\"],\"expires_in\":300}");
     assertThat(api.admin().createTokens(List.of("1"), null).toString()).doesNotContain("at");
-    assertAsked("POST /api/v1/admin/tokens", "{\"user_ids\":[\"1\"]}");
+    assertLastRequest("POST /api/v1/admin/tokens", "{\"user_ids\":[\"1\"]}");
 
-    server.answering(Answer.json(201, "{\"rooms\":[{\"room_id\":\"r\"},{\"room_id\":\"s\"}]}"));
+    server.respondWith(
+        StubResponse.json(201, "{\"rooms\":[{\"room_id\":\"r\"},{\"room_id\":\"s\"}]}"));
     assertThat(api.admin().createRooms(List.of(new NewRoom(RoomType.CHANNEL, "N", List.of("1")))))
         .containsExactly("r", "s");
-    assertAsked(
+    assertLastRequest(
         "POST /api/v1/admin/rooms",
         "{\"rooms\":[{\"room_type\":\"channel\",\"name\":\"N\",\"member_ids\":[\"1\"]}]}");
   }
 
   @Test
-  void shouldSayWhetherTheServerIsReady() {
+  void shouldReportReadiness() {
     assertThat(api.ready()).isTrue();
-    assertAsked("GET /health/ready", "");
-    server.answering(new Answer(503, "text/plain", "database", ""));
+    assertLastRequest("GET /health/ready", "");
+    server.respondWith(new StubResponse(503, "text/plain", "database", ""));
     assertThat(api.ready()).isFalse();
     server.close();
     assertThat(api.ready()).isFalse();
@@ -293,8 +299,9 @@ class KodamaApiIT {
     "429,rate_limited,3",
     "503,busy,17"
   })
-  void shouldTellWhatTheProblemIs(int status, String code, Integer retryAfter) {
-    server.answering(Answer.problem(status, code, retryAfter == null ? "" : retryAfter.toString()));
+  void shouldMapProblemDocumentToException(int status, String code, Integer retryAfter) {
+    server.respondWith(
+        StubResponse.problem(status, code, retryAfter == null ? "" : retryAfter.toString()));
     ProblemException problem = problem();
 
     assertThat(problem.status()).isEqualTo(status);
@@ -306,29 +313,30 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldTellOfARefusalThatIsNoProblemDocument() {
-    server.answering(new Answer(502, "text/html", "<h1>Bad gateway</h1>", "Wed, 21 Oct 2026"));
+  void shouldReportErrorWithoutProblemDocument() {
+    server.respondWith(
+        new StubResponse(502, "text/html", "<h1>Bad gateway</h1>", "Wed, 21 Oct 2026"));
     ProblemException problem = problem();
     assertThat(problem.status()).isEqualTo(502);
     assertThat(problem.code()).isEmpty();
     assertThat(problem.detail()).contains("Bad gateway");
     assertThat(problem.retryAfter()).isNull();
 
-    server.answering(new Answer(500, "application/problem+json", "{\"status\":", ""));
+    server.respondWith(new StubResponse(500, "application/problem+json", "{\"status\":", ""));
     assertThat(problem().detail()).contains("unreadable");
-    server.answering(new Answer(500, "application/json", "{\"title\":\"Oops\"}", ""));
+    server.respondWith(new StubResponse(500, "application/json", "{\"title\":\"Oops\"}", ""));
     assertThat(problem().detail()).isEqualTo("Oops");
   }
 
   @Test
-  void shouldTellOfAnAnswerThatMakesNoSense() {
-    server.answering(Answer.json(200, "<html>"));
+  void shouldReportUnparseableResponse() {
+    server.respondWith(StubResponse.json(200, "<html>"));
 
     assertThat(problem().status()).isEqualTo(200);
   }
 
   @Test
-  void shouldTellWhenTheServerCannotBeReached() {
+  void shouldReportUnreachableServer() {
     server.close();
 
     assertThatThrownBy(api::me)
@@ -337,7 +345,7 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldStayInterrupted() {
+  void shouldPreserveInterruptFlag() {
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(api::me).isInstanceOf(UncheckedIOException.class);
@@ -348,8 +356,8 @@ class KodamaApiIT {
     return catchThrowableOfType(ProblemException.class, api::me);
   }
 
-  private void assertAsked(String target, String body) {
-    Asked last = server.asked().getLast();
+  private void assertLastRequest(String target, String body) {
+    RecordedRequest last = server.requests().getLast();
     assertThat(last.target()).isEqualTo(target);
     try {
       assertThat(last.body()).isEqualTo(new ObjectMapper().readTree(body));

@@ -3,13 +3,13 @@ package io.kodama.client.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.client.http.FoundPost.Match;
-import io.kodama.client.http.StubServer.Answer;
+import io.kodama.client.http.StubServer.StubResponse;
 import java.time.ZoneId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the request lines of the message API. {@link WireExamplesIT} covers the request and
+ * Tests the request lines of the message API. {@link HttpWireExamplesIT} covers the request and
  * response bodies.
  */
 class PostApiIT {
@@ -23,46 +23,46 @@ class PostApiIT {
   }
 
   @Test
-  void shouldAskForTheMessagesThatAreWanted() {
-    server.answering(Answer.json(200, "{\"messages\":[],\"has_more\":false,\"rev\":3}"));
+  void shouldRequestSelectedMessageRange() {
+    server.respondWith(StubResponse.json(200, "{\"messages\":[],\"has_more\":false,\"rev\":3}"));
 
     posts.read("r", PostRange.newest());
-    assertAsked("GET /api/v1/rooms/r/messages");
+    assertLastRequest("GET /api/v1/rooms/r/messages");
     posts.read("r", PostRange.after(5).inRoom().limit(200));
-    assertAsked("GET /api/v1/rooms/r/messages?limit=200&after_seq=5&in_room=true");
+    assertLastRequest("GET /api/v1/rooms/r/messages?limit=200&after_seq=5&in_room=true");
     posts.read("r", PostRange.before(5));
-    assertAsked("GET /api/v1/rooms/r/messages?before_seq=5");
+    assertLastRequest("GET /api/v1/rooms/r/messages?before_seq=5");
     posts.read("r", PostRange.newest().inThread(2));
-    assertAsked("GET /api/v1/rooms/r/messages?thread_seq=2");
+    assertLastRequest("GET /api/v1/rooms/r/messages?thread_seq=2");
     assertThat(posts.changes("r", 1, 7L, 200).rev()).isEqualTo(3);
-    assertAsked("GET /api/v1/rooms/r/changes?after_rev=1&min_seq=7&limit=200");
+    assertLastRequest("GET /api/v1/rooms/r/changes?after_rev=1&min_seq=7&limit=200");
   }
 
   @Test
   void shouldChangeMessages() {
-    server.answering(new Answer(204, "", "", ""));
+    server.respondWith(new StubResponse(204, "", "", ""));
 
     posts.delete("r", 7);
-    assertAsked("DELETE /api/v1/rooms/r/messages/7");
+    assertLastRequest("DELETE /api/v1/rooms/r/messages/7");
     posts.react("r", 7, "了解");
-    assertAsked("PUT /api/v1/rooms/r/messages/7/reactions/%E4%BA%86%E8%A7%A3");
+    assertLastRequest("PUT /api/v1/rooms/r/messages/7/reactions/%E4%BA%86%E8%A7%A3");
     posts.unreact("r", 7, "a?b");
-    assertAsked("DELETE /api/v1/rooms/r/messages/7/reactions/a%3Fb");
+    assertLastRequest("DELETE /api/v1/rooms/r/messages/7/reactions/a%3Fb");
     posts.pin("r", 7);
-    assertAsked("PUT /api/v1/rooms/r/messages/7/pin");
+    assertLastRequest("PUT /api/v1/rooms/r/messages/7/pin");
     posts.unpin("r", 7);
-    assertAsked("DELETE /api/v1/rooms/r/messages/7/pin");
+    assertLastRequest("DELETE /api/v1/rooms/r/messages/7/pin");
   }
 
   @Test
-  void shouldFindMessagesWithThePlacesOfWhatWasLookedFor() {
+  void shouldSearchMessagesAndReturnMatchRanges() {
     String message =
         """
         {"room_id":"r","seq":7,"message_id":"9","user_id":"1","client_id":"0b9e1a52-91a6-4f6e-8a0e-0c3d8f6c1b2a",
          "content":"🌸花見","message_type":"text","timestamp":"2026-12-01T09:00:00.000Z"%s}\
         """;
-    server.answering(
-        Answer.json(
+    server.respondWith(
+        StubResponse.json(
             200,
             "{\"messages\":[%s,%s],\"next_cursor\":\"9\"}"
                 .formatted(
@@ -76,7 +76,7 @@ class PostApiIT {
                 .limit(2)
                 .after("12"));
 
-    assertAsked(
+    assertLastRequest(
         "GET /api/v1/search?q=%E8%8A%B1%E8%A6%8B%20from%3Aann&sort=best&time_zone=Asia%2FTokyo&limit=2&cursor=12");
     assertThat(page.nextCursor()).isEqualTo("9");
     assertThat(page.messages()).extracting(found -> found.message().seq()).containsExactly(7L, 7L);
@@ -85,10 +85,10 @@ class PostApiIT {
     assertThat(page.messages().getLast().matches()).isEmpty();
 
     posts.search(PostSearch.of("a"));
-    assertAsked("GET /api/v1/search?q=a");
+    assertLastRequest("GET /api/v1/search?q=a");
   }
 
-  private void assertAsked(String target) {
-    assertThat(server.asked().getLast().target()).isEqualTo(target);
+  private void assertLastRequest(String target) {
+    assertThat(server.requests().getLast().target()).isEqualTo(target);
   }
 }

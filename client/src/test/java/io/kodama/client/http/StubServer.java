@@ -26,17 +26,17 @@ public final class StubServer implements AutoCloseable {
    *
    * @param target the method, path and query
    */
-  public record Asked(String target, @Nullable String authorization, JsonNode body) {}
+  public record RecordedRequest(String target, @Nullable String authorization, JsonNode body) {}
 
   /** A response to return. An empty {@code retryAfter} omits the header. */
-  public record Answer(int status, String type, String body, String retryAfter) {
+  public record StubResponse(int status, String type, String body, String retryAfter) {
 
-    public static Answer json(int status, String body) {
-      return new Answer(status, "application/json", body, "");
+    public static StubResponse json(int status, String body) {
+      return new StubResponse(status, "application/json", body, "");
     }
 
-    public static Answer problem(int status, String code, String retryAfter) {
-      return new Answer(
+    public static StubResponse problem(int status, String code, String retryAfter) {
+      return new StubResponse(
           status,
           "application/problem+json",
           "{\"type\":\"about:blank\",\"status\":"
@@ -49,8 +49,9 @@ public final class StubServer implements AutoCloseable {
   }
 
   private final HttpServer http;
-  private final List<Asked> asked = new CopyOnWriteArrayList<>();
-  private volatile Function<Asked, Answer> answers = request -> Answer.json(200, "{}");
+  private final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();
+  private volatile Function<RecordedRequest, StubResponse> answers =
+      request -> StubResponse.json(200, "{}");
 
   public StubServer() {
     try {
@@ -63,11 +64,11 @@ public final class StubServer implements AutoCloseable {
     http.start();
   }
 
-  public StubServer answering(Answer answer) {
-    return answering(request -> answer);
+  public StubServer respondWith(StubResponse answer) {
+    return respondWith(request -> answer);
   }
 
-  public StubServer answering(Function<Asked, Answer> newAnswers) {
+  public StubServer respondWith(Function<RecordedRequest, StubResponse> newAnswers) {
     answers = newAnswers;
     return this;
   }
@@ -76,19 +77,19 @@ public final class StubServer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + http.getAddress().getPort());
   }
 
-  public List<Asked> asked() {
-    return asked;
+  public List<RecordedRequest> requests() {
+    return requests;
   }
 
   private void handle(HttpExchange exchange) throws IOException {
     byte[] body = exchange.getRequestBody().readAllBytes();
-    Asked request =
-        new Asked(
+    RecordedRequest request =
+        new RecordedRequest(
             exchange.getRequestMethod() + " " + exchange.getRequestURI(),
             exchange.getRequestHeaders().getFirst("Authorization"),
             JSON.readTree(body));
-    asked.add(request);
-    Answer answer = answers.apply(request);
+    requests.add(request);
+    StubResponse answer = answers.apply(request);
     if (!answer.retryAfter.isEmpty()) {
       exchange.getResponseHeaders().set("Retry-After", answer.retryAfter);
     }

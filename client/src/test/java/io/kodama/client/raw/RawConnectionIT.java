@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.client.fake.Behaviour;
 import io.kodama.client.fake.FakeServer;
+import io.kodama.client.fake.FakeServerBehaviour;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import java.io.ByteArrayInputStream;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RawConnectionIT {
 
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final FakeServer server = new FakeServer().room("a");
 
@@ -32,12 +32,13 @@ class RawConnectionIT {
   }
 
   @Test
-  void shouldSayAndAwait() throws IOException {
+  void shouldSendAndAwaitFrames() throws IOException {
     try (RawConnection connection = RawConnection.open(server.uri())) {
       assertThat(connection.hello("t", "d").rooms()).hasSize(1);
       connection.send(new ClientFrame.Send("c", "a", "x", "text"));
-      assertThat(connection.await(ServerFrame.Live.class, SOON).message().content()).isEqualTo("x");
-      assertThat(connection.await(ServerFrame.Ack.class, SOON).clientId()).isEqualTo("c");
+      assertThat(connection.await(ServerFrame.Live.class, TIMEOUT).message().content())
+          .isEqualTo("x");
+      assertThat(connection.await(ServerFrame.Ack.class, TIMEOUT).clientId()).isEqualTo("c");
       assertThat(connection.texts()).hasSize(3);
       assertThatThrownBy(() -> connection.await(ServerFrame.Pong.class, Duration.ofMillis(20)))
           .isInstanceOf(AssertionError.class);
@@ -45,29 +46,29 @@ class RawConnectionIT {
       server.connection().ping("p");
       await().untilAsserted(() -> assertThat(server.connection().pongs()).hasSize(1));
       server.connection().close(4409);
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4409);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4409);
       assertThat(connection.isClosed()).isTrue();
-      assertThatThrownBy(() -> connection.await(ServerFrame.Pong.class, SOON))
+      assertThatThrownBy(() -> connection.await(ServerFrame.Pong.class, TIMEOUT))
           .hasMessageContaining("4409");
     }
   }
 
   @Test
-  void shouldTellAVanishedServerFromAClosedOne() throws IOException {
+  void shouldReportAbnormalCloseWhenServerDrops() throws IOException {
     try (RawConnection connection = RawConnection.open(server.uri())) {
       connection.hello("t", "d");
       server.connection().drop();
 
-      assertThat(connection.awaitClose(SOON)).isEqualTo(RawConnection.ABNORMAL);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(RawConnection.ABNORMAL);
     }
   }
 
   @Test
-  void shouldTellOfARefusedUpgrade() {
-    server.behaving(
-        new Behaviour() {
+  void shouldReportRejectedUpgrade() {
+    server.withBehaviour(
+        new FakeServerBehaviour() {
           @Override
-          public int upgrade(int connection) {
+          public int onUpgrade(int connection) {
             return 503;
           }
         });
@@ -78,7 +79,7 @@ class RawConnectionIT {
   }
 
   @Test
-  void shouldStopReadingWhenToldTo() throws IOException {
+  void shouldPauseAndResumeReading() throws IOException {
     try (RawConnection connection = RawConnection.open(server.uri())) {
       connection.hello("t", "d");
       connection.pauseReading();
@@ -88,18 +89,20 @@ class RawConnectionIT {
       connection.send(new ClientFrame.Ping());
       await()
           .untilAsserted(
-              () -> assertThat(server.connection().heard(ClientFrame.Ping.class)).hasSize(1));
+              () ->
+                  assertThat(server.connection().receivedFrames(ClientFrame.Ping.class))
+                      .hasSize(1));
       assertThat(connection.texts()).hasSizeLessThanOrEqualTo(2);
 
       connection.resumeReading();
-      connection.await(ServerFrame.Pong.class, SOON);
+      connection.await(ServerFrame.Pong.class, TIMEOUT);
       assertThat(connection.texts()).hasSize(5);
     }
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 125, 126, 65_535, 65_536})
-  void shouldReadWhatItWritesMaskedAndNot(int length) throws IOException {
+  void shouldRoundTripMaskedAndUnmaskedFrames(int length) throws IOException {
     byte[] payload = new byte[length];
     new Random(length).nextBytes(payload);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -118,7 +121,7 @@ class RawConnectionIT {
   }
 
   @Test
-  void shouldWriteTheExamplesOfTheStandard() throws IOException {
+  void shouldEncodeRfcExamples() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     FrameStream.write(bytes, RawFrame.text("Hello"));
 

@@ -23,7 +23,7 @@ final class ScriptedServer implements AutoCloseable {
     void run(List<String> request, InputStream in, OutputStream out) throws IOException;
   }
 
-  private final ServerSocket listening;
+  private final ServerSocket serverSocket;
   private final CompletableFuture<List<String>> request = new CompletableFuture<>();
 
   ScriptedServer(Script script) {
@@ -32,7 +32,7 @@ final class ScriptedServer implements AutoCloseable {
 
   ScriptedServer(ServerSocketFactory factory, Script script) {
     try {
-      listening = factory.createServerSocket(0, 5, InetAddress.getLoopbackAddress());
+      serverSocket = factory.createServerSocket(0, 5, InetAddress.getLoopbackAddress());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -43,12 +43,12 @@ final class ScriptedServer implements AutoCloseable {
   static ScriptedServer upgrading(Script script) {
     return new ScriptedServer(
         (request, in, out) -> {
-          agree(request, out);
+          acceptUpgrade(request, out);
           script.run(request, in, out);
         });
   }
 
-  static void agree(List<String> request, OutputStream out) throws IOException {
+  static void acceptUpgrade(List<String> request, OutputStream out) throws IOException {
     write(
         out,
         "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: upgrade\r\n"
@@ -71,7 +71,7 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   private void serve(Script script) {
-    try (Socket socket = listening.accept()) {
+    try (Socket socket = serverSocket.accept()) {
       InputStream in = new BufferedInputStream(socket.getInputStream());
       StringBuilder head = new StringBuilder();
       while (!head.toString().endsWith("\r\n\r\n")) {
@@ -93,13 +93,13 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   URI uri(String scheme) {
-    return URI.create(scheme + "://localhost:" + listening.getLocalPort());
+    return URI.create(scheme + "://localhost:" + serverSocket.getLocalPort());
   }
 
   @Override
   public void close() {
     try {
-      listening.close();
+      serverSocket.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("try") // the tests call close() explicitly, sometimes twice
 class WebSocketIT {
 
-  private static final WebSocket.Watcher NOBODY = new WebSocket.Watcher() {};
+  private static final WebSocket.Watcher NO_OP_WATCHER = new WebSocket.Watcher() {};
 
   // --- handshake
 
   @Test
-  void shouldAskForTheProtocolUnderTheGivenPath() throws IOException {
+  void shouldRequestSubprotocolUnderBasePath() throws IOException {
     try (ScriptedServer server = ScriptedServer.upgrading((request, in, out) -> in.read());
         WebSocket socket = socket(URI.create(server.uri("ws") + "/chat/"))) {
       socket.open();
@@ -48,9 +48,10 @@ class WebSocketIT {
   }
 
   @Test
-  void shouldTellTheStatusOfARefusedUpgrade() throws IOException {
+  void shouldReportStatusOfRejectedUpgrade() throws IOException {
     Throwable failure =
-        opening("HTTP/1.1 503 Service Unavailable\r\nretry-after: 12\r\nContent-Length: 0\r\n\r\n");
+        openFailure(
+            "HTTP/1.1 503 Service Unavailable\r\nretry-after: 12\r\nContent-Length: 0\r\n\r\n");
 
     assertThat(failure)
         .isInstanceOfSatisfying(
@@ -69,20 +70,21 @@ class WebSocketIT {
         "HTTP/1.1 200 OK\r\nRetry-After: soon\r\n\r\n",
         "SSH-2.0-OpenSSH\r\n\r\n"
       })
-  void shouldRefuseWhatIsNoAgreement(String answer) throws IOException {
-    assertThat(opening(answer))
+  void shouldRejectInvalidHandshakeResponse(String response) throws IOException {
+    assertThat(openFailure(response))
         .isInstanceOfSatisfying(HandshakeException.class, e -> assertThat(e.retryAfter()).isNull());
   }
 
   @Test
-  void shouldRefuseAnotherProtocol() throws IOException {
+  void shouldRejectOtherSubprotocol() throws IOException {
     try (ScriptedServer server =
             new ScriptedServer(
                 (request, in, out) ->
                     ScriptedServer.write(
                         out,
                         "HTTP/1.1 101 X\r\nSec-WebSocket-Protocol: chat.v9\r\nSec-WebSocket-Accept: "
-                            + Upgrade.accept(ScriptedServer.header(request, "Sec-WebSocket-Key"))
+                            + WebSocketHandshake.acceptKey(
+                                ScriptedServer.header(request, "Sec-WebSocket-Key"))
                             + "\r\n\r\n"));
         WebSocket socket = socket(server.uri("http"))) {
       assertThatThrownBy(socket::open).hasMessageContaining("chat.v9");
@@ -90,13 +92,13 @@ class WebSocketIT {
   }
 
   @Test
-  void shouldNotReadAnEndlessAnswer() throws IOException {
-    assertThat(opening("HTTP/1.1 101 " + "x".repeat(20_000)))
+  void shouldRejectOversizedHandshakeResponse() throws IOException {
+    assertThat(openFailure("HTTP/1.1 101 " + "x".repeat(20_000)))
         .isInstanceOf(HandshakeException.class);
   }
 
   @Test
-  void shouldNotWaitForeverForTheUpgrade() throws IOException {
+  void shouldTimeOutUpgrade() throws IOException {
     try (ScriptedServer server = new ScriptedServer((request, in, out) -> in.read());
         WebSocket socket = socket(server.uri("http"), Duration.ofMillis(100), 1000)) {
       assertThatThrownBy(socket::open).isInstanceOf(SocketTimeoutException.class);
@@ -104,16 +106,16 @@ class WebSocketIT {
   }
 
   @Test
-  void shouldComputeTheAnswerAsTheStandardDoes() {
-    assertThat(Upgrade.accept("dGhlIHNhbXBsZSBub25jZQ=="))
+  void shouldComputeAcceptKeyAsInRfc() {
+    assertThat(WebSocketHandshake.acceptKey("dGhlIHNhbXBsZSBub25jZQ=="))
         .isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
   }
 
   // --- reading
 
   @Test
-  void shouldPutMessagesTogetherAndLetControlFramesIn() throws IOException {
-    AtomicInteger heard = new AtomicInteger();
+  void shouldReassembleFragmentsAroundControlFrames() throws IOException {
+    AtomicInteger frames = new AtomicInteger();
     AtomicInteger pinged = new AtomicInteger();
     CompletableFuture<RawFrame> pong = new CompletableFuture<>();
     try (ScriptedServer server =
@@ -136,7 +138,7 @@ class WebSocketIT {
           new WebSocket.Watcher() {
             @Override
             public void heard() {
-              heard.incrementAndGet();
+              frames.incrementAndGet();
             }
 
             @Override
@@ -146,8 +148,8 @@ class WebSocketIT {
           };
 
       assertThat(new String(socket.receive(watcher), StandardCharsets.UTF_8)).isEqualTo("こだま");
-      assertThat(socket.receive(NOBODY)).hasSize(70_000);
-      assertThat(heard).hasValue(6);
+      assertThat(socket.receive(NO_OP_WATCHER)).hasSize(70_000);
+      assertThat(frames).hasValue(6);
       assertThat(pinged).hasValue(2);
       assertThat(socket.answerPing()).isTrue();
       assertThat(socket.answerPing()).isFalse();
@@ -158,65 +160,68 @@ class WebSocketIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1000, 4401, 4409, 1012})
-  void shouldTellTheCloseCodeAndAnswerIt(int code) throws IOException {
-    CompletableFuture<RawFrame> answer = new CompletableFuture<>();
+  void shouldReportAndEchoCloseCode(int code) throws IOException {
+    CompletableFuture<RawFrame> response = new CompletableFuture<>();
     try (ScriptedServer server =
             ScriptedServer.upgrading(
                 (request, in, out) -> {
                   FrameStream.write(out, RawFrame.close(code, "because"));
-                  answer.complete(FrameStream.read(in));
+                  response.complete(FrameStream.read(in));
                 });
         WebSocket socket = socket(server.uri("http"))) {
       socket.open();
 
-      assertThat(catchThrowable(() -> socket.receive(NOBODY)))
+      assertThat(catchThrowable(() -> socket.receive(NO_OP_WATCHER)))
           .isInstanceOfSatisfying(
               ClosedByPeerException.class,
               e -> {
                 assertThat(e.code()).isEqualTo(code);
                 assertThat(e.reason()).isEqualTo("because");
               });
-      assertThat(answer.orTimeout(60, TimeUnit.SECONDS).join().closeCode()).isEqualTo(code);
+      assertThat(response.orTimeout(60, TimeUnit.SECONDS).join().closeCode()).isEqualTo(code);
     }
   }
 
   @Test
-  void shouldRefuseWhatIsNoWebSocket() throws IOException {
+  void shouldRejectProtocolViolations() throws IOException {
     byte[] two = {1, 2};
-    assertThat(reading(new RawFrame(true, RawFrame.BINARY, two))).hasMessageContaining("opcode 2");
-    assertThat(reading(new RawFrame(true, 5, two))).hasMessageContaining("opcode 5");
-    assertThat(reading(new RawFrame(true, RawFrame.CONTINUATION, two))).isNotNull();
-    assertThat(reading(new RawFrame(false, RawFrame.PING, two))).isNotNull();
-    assertThat(reading(new RawFrame(true, RawFrame.PING, new byte[126]))).isNotNull();
-    assertThat(reading(new RawFrame(false, RawFrame.TEXT, two), RawFrame.text("x"))).isNotNull();
-    assertThat(reading(new RawFrame(true, 0x41, two))).isNotNull();
+    assertThat(readFailure(new RawFrame(true, RawFrame.BINARY, two)))
+        .hasMessageContaining("opcode 2");
+    assertThat(readFailure(new RawFrame(true, 5, two))).hasMessageContaining("opcode 5");
+    assertThat(readFailure(new RawFrame(true, RawFrame.CONTINUATION, two))).isNotNull();
+    assertThat(readFailure(new RawFrame(false, RawFrame.PING, two))).isNotNull();
+    assertThat(readFailure(new RawFrame(true, RawFrame.PING, new byte[126]))).isNotNull();
+    assertThat(readFailure(new RawFrame(false, RawFrame.TEXT, two), RawFrame.text("x")))
+        .isNotNull();
+    assertThat(readFailure(new RawFrame(true, 0x41, two))).isNotNull();
   }
 
   @Test
-  void shouldNotTakeMoreThanItMay() throws IOException {
-    assertThat(reading(RawFrame.text("x".repeat(1001)))).hasMessageContaining("1001 bytes");
+  void shouldRejectOversizedMessages() throws IOException {
+    assertThat(readFailure(RawFrame.text("x".repeat(1001)))).hasMessageContaining("1001 bytes");
     assertThat(
-            reading(
+            readFailure(
                 new RawFrame(false, RawFrame.TEXT, new byte[600]),
                 new RawFrame(true, RawFrame.CONTINUATION, new byte[600])))
         .hasMessageContaining("600 bytes");
   }
 
   @Test
-  void shouldNotWaitForeverWhenAskedNotTo() throws IOException {
+  void shouldHonorReadTimeout() throws IOException {
     try (ScriptedServer server = ScriptedServer.upgrading((request, in, out) -> in.read());
         WebSocket socket = socket(server.uri("http"))) {
       socket.open();
       socket.readTimeout(Duration.ofMillis(50));
 
-      assertThatThrownBy(() -> socket.receive(NOBODY)).isInstanceOf(SocketTimeoutException.class);
+      assertThatThrownBy(() -> socket.receive(NO_OP_WATCHER))
+          .isInstanceOf(SocketTimeoutException.class);
     }
   }
 
   // --- writing and closing
 
   @Test
-  void shouldWriteSeveralFramesAtOnceAndMasked() throws IOException {
+  void shouldBufferMaskedFramesUntilFlush() throws IOException {
     CompletableFuture<byte[]> written = new CompletableFuture<>();
     try (ScriptedServer server =
             ScriptedServer.upgrading(
@@ -238,7 +243,7 @@ class WebSocketIT {
   }
 
   @Test
-  void shouldReadOnWhileTheOtherSideTakesNothing() throws IOException, InterruptedException {
+  void shouldKeepReadingWhileWriterIsBlocked() throws IOException, InterruptedException {
     CountDownLatch stuck = new CountDownLatch(1);
     CountDownLatch done = new CountDownLatch(1);
     try (ScriptedServer server =
@@ -277,9 +282,10 @@ class WebSocketIT {
       } while (!writer.join(Duration.ofMillis(50)) && (before == 0 || before != sent.get()));
       stuck.countDown();
 
-      assertThat(new String(socket.receive(NOBODY), StandardCharsets.UTF_8))
+      assertThat(new String(socket.receive(NO_OP_WATCHER), StandardCharsets.UTF_8))
           .isEqualTo("still heard");
-      assertThatThrownBy(() -> socket.receive(NOBODY)).isInstanceOf(ClosedByPeerException.class);
+      assertThatThrownBy(() -> socket.receive(NO_OP_WATCHER))
+          .isInstanceOf(ClosedByPeerException.class);
       socket.close();
       assertThat(writer.join(Duration.ofSeconds(60))).isTrue();
       done.countDown();
@@ -287,7 +293,7 @@ class WebSocketIT {
   }
 
   @Test
-  void shouldEndWhateverBlocksWhenClosed() throws IOException, InterruptedException {
+  void shouldUnblockReaderOnClose() throws IOException, InterruptedException {
     try (ScriptedServer server = ScriptedServer.upgrading((request, in, out) -> in.read());
         WebSocket socket = socket(server.uri("http"))) {
       socket.open();
@@ -311,13 +317,13 @@ class WebSocketIT {
       socket.close();
 
       assertThat(failure.orTimeout(60, TimeUnit.SECONDS).join()).isInstanceOf(IOException.class);
-      assertThatThrownBy(() -> socket(server.uri("http")).receive(NOBODY))
+      assertThatThrownBy(() -> socket(server.uri("http")).receive(NO_OP_WATCHER))
           .isInstanceOf(IOException.class);
     }
   }
 
   @Test
-  void shouldNotOpenOnceClosed() throws IOException {
+  void shouldNotOpenAfterClose() throws IOException {
     try (ScriptedServer server = ScriptedServer.upgrading((request, in, out) -> in.read());
         WebSocket socket = socket(server.uri("http"))) {
       socket.close();
@@ -325,15 +331,15 @@ class WebSocketIT {
     }
   }
 
-  private static Throwable opening(String answer) throws IOException {
+  private static Throwable openFailure(String response) throws IOException {
     try (ScriptedServer server =
-            new ScriptedServer((request, in, out) -> ScriptedServer.write(out, answer));
+            new ScriptedServer((request, in, out) -> ScriptedServer.write(out, response));
         WebSocket socket = socket(server.uri("http"))) {
       return catchThrowable(socket::open);
     }
   }
 
-  private static Throwable reading(RawFrame... frames) throws IOException {
+  private static Throwable readFailure(RawFrame... frames) throws IOException {
     try (ScriptedServer server =
             ScriptedServer.upgrading(
                 (request, in, out) -> {
@@ -344,7 +350,7 @@ class WebSocketIT {
                 });
         WebSocket socket = socket(server.uri("http"), Duration.ofSeconds(60), 1000)) {
       socket.open();
-      return catchThrowable(() -> socket.receive(NOBODY));
+      return catchThrowable(() -> socket.receive(NO_OP_WATCHER));
     }
   }
 

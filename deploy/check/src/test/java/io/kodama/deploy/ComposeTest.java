@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ComposeTest {
 
-  private static final Path FOLDER = Source.DEPLOY.resolve("compose");
-  private static final String OWNERS = "KODAMA_DB_OWNER_PASSWORD_FILE";
+  private static final Path FOLDER = RepositoryFiles.DEPLOY.resolve("compose");
+  private static final String OWNER_PASSWORD_VARIABLE = "KODAMA_DB_OWNER_PASSWORD_FILE";
 
   private final Map<String, Object> file =
-      Source.yaml().load(Source.read(FOLDER.resolve("compose.yaml")));
+      RepositoryFiles.yaml().load(RepositoryFiles.read(FOLDER.resolve("compose.yaml")));
   private final Map<String, Map<String, Object>> services = map(file.get("services"));
 
   @Test
@@ -51,7 +51,7 @@ class ComposeTest {
 
   /** A single-CPU machine rejects a higher limit, and a host may have a lower open file limit. */
   @Test
-  void shouldAskForNoMoreThanEveryMachineHas() {
+  void shouldNotRequireMoreThanOneCpuOrUlimits() {
     services.forEach(
         (name, service) -> {
           assertThat(Double.parseDouble(String.valueOf(service.getOrDefault("cpus", 1))))
@@ -66,7 +66,7 @@ class ComposeTest {
    * directory.
    */
   @Test
-  void shouldWriteToMemoryOnlyWhereEverybodyMay() {
+  void shouldMountTmpfsOnlyOnWorldWritableDirectories() {
     Set<String> open =
         Set.of("/tmp:mode=1777", "/tmp:mode=1777,exec", "/var/run/postgresql:mode=1777");
     services.forEach(
@@ -95,7 +95,7 @@ class ComposeTest {
   }
 
   @Test
-  void shouldMountWhatThereIs() {
+  void shouldMountOnlyExistingFilesAndVolumes() {
     Collection<String> volumes = this.<Object>map(file.get("volumes")).keySet();
     services.forEach(
         (name, service) -> {
@@ -112,7 +112,7 @@ class ComposeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"full", "small"})
-  void shouldBringWhateverAServiceWaitsFor(String profile) {
+  void shouldIncludeAllDependenciesInProfile(String profile) {
     Map<String, Map<String, Object>> started =
         services.entrySet().stream()
             .filter(service -> strings(service.getValue().get("profiles")).contains(profile))
@@ -135,8 +135,8 @@ class ComposeTest {
 
   /** Every server variable must appear in the configuration reference. */
   @Test
-  void shouldSetWhatServersKnow() {
-    String documented = Source.read(Source.ROOT.resolve("docs/configuration.md"));
+  void shouldSetOnlyDocumentedVariables() {
+    String documented = RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/configuration.md"));
     Pattern secretFile = Pattern.compile("(?<=PASSWORD|S3_(ACCESS|SECRET)_KEY)_FILE$");
     services.values().stream()
         .filter(service -> "kodama".equals(service.get("image")))
@@ -148,7 +148,7 @@ class ComposeTest {
 
   /** Verifies that the least-privilege configuration of each service is mounted. */
   @Test
-  void shouldConfineServersInTheirServices() {
+  void shouldGiveServersLeastPrivilegeInServices() {
     services.forEach(
         (name, service) -> {
           List<String> volumes = strings(service.get("volumes"));
@@ -181,15 +181,15 @@ class ComposeTest {
 
   /** Each configured password file must exist and match the password of its service. */
   @Test
-  void shouldGiveEverybodyTheirPasswords(@TempDir Path secrets) throws Exception {
+  void shouldProvideMatchingPasswordFiles(@TempDir Path secrets) throws Exception {
     for (String mount : strings(service("secrets").get("volumes"))) {
       Matcher volume = Pattern.compile("(\\w+)-secrets:/secrets/\\1").matcher(mount);
       if (volume.matches()) {
         Files.createDirectory(secrets.resolve(volume.group(1)));
       }
     }
-    String maker = FOLDER.resolve("secrets.sh").toString();
-    Process process = new ProcessBuilder("sh", maker, secrets.toString()).inheritIO().start();
+    String script = FOLDER.resolve("secrets.sh").toString();
+    Process process = new ProcessBuilder("sh", script, secrets.toString()).inheritIO().start();
     assertThat(process.waitFor()).isZero();
 
     Map<String, Set<String>> passwords = new TreeMap<>();
@@ -204,21 +204,25 @@ class ComposeTest {
                       assertThat(volume.find(0)).as(name).isTrue();
                       Path folder = secrets.resolve(volume.group(1));
                       String inFolder = String.valueOf(file).replace("/secrets/", "");
-                      String password = Source.read(folder.resolve(inFolder));
+                      String password = RepositoryFiles.read(folder.resolve(inFolder));
                       boolean owners = name.equals("migrate");
                       passwords
-                          .computeIfAbsent(owners ? OWNERS : variable, _ -> new HashSet<>())
+                          .computeIfAbsent(
+                              owners ? OWNER_PASSWORD_VARIABLE : variable, _ -> new HashSet<>())
                           .add(password);
                     }
                   });
         });
     assertThat(passwords)
-        .containsKeys(OWNERS, "KODAMA_DB_PASSWORD_FILE", "KODAMA_REDIS_PASSWORD_FILE")
+        .containsKeys(
+            OWNER_PASSWORD_VARIABLE, "KODAMA_DB_PASSWORD_FILE", "KODAMA_REDIS_PASSWORD_FILE")
         .allSatisfy((variable, all) -> assertThat(all).as(variable).hasSize(1));
     assertThat(passwords.values()).doesNotHaveDuplicates();
-    assertThat(Source.read(secrets.resolve("s3/s3proxy.conf")))
-        .contains("credential=" + Source.read(secrets.resolve("servers/s3-secret-key")) + "\n")
-        .contains("identity=" + Source.read(secrets.resolve("servers/s3-access-key")) + "\n");
+    assertThat(RepositoryFiles.read(secrets.resolve("s3/s3proxy.conf")))
+        .contains(
+            "credential=" + RepositoryFiles.read(secrets.resolve("servers/s3-secret-key")) + "\n")
+        .contains(
+            "identity=" + RepositoryFiles.read(secrets.resolve("servers/s3-access-key")) + "\n");
   }
 
   private Map<String, Object> service(String name) {

@@ -20,23 +20,23 @@ class ContainersIT {
   private static final int SKIPPED = 77;
 
   @Test
-  void shouldLoseNoMessageWhicheverPartIsKilled() throws Exception {
-    String script = Source.DEPLOY.resolve("check/containers").toString();
+  void shouldLoseNoMessageWhenAnyComponentIsKilled() throws Exception {
+    String script = RepositoryFiles.DEPLOY.resolve("check/containers").toString();
     ProcessBuilder builder =
         new ProcessBuilder(script, "small", "full", "cassandra").redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
-    List<String> said = new ArrayList<>();
+    List<String> output = new ArrayList<>();
     try (BufferedReader lines = process.inputReader()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         System.out.println(line);
-        said.add(line);
+        output.add(line);
       }
     }
     int status = process.waitFor();
 
-    assumeThat(status).as(said.getLast()).isNotEqualTo(SKIPPED);
-    assertThat(status).as(String.join("\n", said)).isZero();
-    assertThat(said).filteredOn(line -> line.endsWith("and were seen by both")).hasSize(3);
+    assumeThat(status).as(output.getLast()).isNotEqualTo(SKIPPED);
+    assertThat(status).as(String.join("\n", output)).isZero();
+    assertThat(output).filteredOn(line -> line.endsWith("and were seen by both")).hasSize(3);
   }
 }

@@ -34,12 +34,12 @@ class LauncherTest {
 
   private Path launcher = Path.of("");
 
-  private record Run(int status, String out, String err) {}
+  private record ScriptResult(int status, String out, String err) {}
 
   @BeforeEach
   void build() throws IOException {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-    launcher = Files.copy(Source.ROOT.resolve("kodama"), folder.resolve("kodama"));
+    launcher = Files.copy(RepositoryFiles.ROOT.resolve("kodama"), folder.resolve("kodama"));
     for (String source : List.of("pom.xml", "server/pom.xml", "docs/openapi.yaml")) {
       file(source, "", BUILT.minusSeconds(60));
     }
@@ -55,8 +55,8 @@ class LauncherTest {
   }
 
   @Test
-  void shouldStartWithoutAnEnvironment() throws Exception {
-    Run run = run(List.of(), "run", "--port", "8080");
+  void shouldStartWithoutEnvironment() throws Exception {
+    ScriptResult run = run(List.of(), "run", "--port", "8080");
 
     assertThat(run.err()).isEmpty();
     assertThat(run.status()).isZero();
@@ -67,7 +67,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldStartWhatIsThereForAUserWhoMayNotBuild() throws Exception {
+  void shouldStartExistingBuildWithoutWritePermission() throws Exception {
     file("server/src/main/Newer.java", "", BUILT.plusSeconds(60));
     file("web/app/newer.ts", "", BUILT.plusSeconds(60));
     Files.setPosixFilePermissions(
@@ -75,7 +75,7 @@ class LauncherTest {
     Files.setPosixFilePermissions(
         folder.resolve("web/app/dist"), PosixFilePermissions.fromString("r-xr-xr-x"));
 
-    Run run = run(nobody(), "run");
+    ScriptResult run = run(asUnprivilegedUser(), "run");
 
     assertThat(run.status()).as(run.err()).isZero();
     assertThat(run.out()).endsWith("kodama.jar run\n");
@@ -86,8 +86,9 @@ class LauncherTest {
   }
 
   @Test
-  void shouldInstallNothingForWhoAsksForHelp() throws Exception {
-    program("scripts/programs", Source.read(Source.ROOT.resolve("scripts/programs")));
+  void shouldInstallNothingWhenHelpIsRequested() throws Exception {
+    createScript(
+        "scripts/programs", RepositoryFiles.read(RepositoryFiles.ROOT.resolve("scripts/programs")));
     file("verify/pom.xml", "", BUILT.minusSeconds(60));
     for (String module : List.of("verify", "client", "deploy/local")) {
       Files.createDirectories(folder.resolve(module + "/src/main"));
@@ -115,7 +116,7 @@ class LauncherTest {
     Files.writeString(apt, "#!/bin/sh\necho installs >&2\n");
     Files.setPosixFilePermissions(apt, PosixFilePermissions.fromString("rwxr-xr-x"));
 
-    Run run = run(List.of("env", "PATH=" + path), "verify", "--help");
+    ScriptResult run = run(List.of("env", "PATH=" + path), "verify", "--help");
 
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).contains("programs that are not installed: redis");
@@ -124,27 +125,27 @@ class LauncherTest {
   @ParameterizedTest
   @ValueSource(strings = {"--version", "run --help", "import x", "user create ann"})
   void shouldRunCommandsBeforeAClassArchiveExists(String line) throws Exception {
-    Run run = run(List.of(), line.split(" "));
+    ScriptResult run = run(List.of(), line.split(" "));
 
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).endsWith("kodama.jar " + line + "\n");
   }
 
   @Test
-  void shouldDeclareNoEmptyArrayWhichBash3TakesForUnset() {
-    assertThat(Source.read(Source.ROOT.resolve("kodama"))).doesNotContain("=()");
+  void shouldNotDeclareEmptyArraysForBash3() {
+    assertThat(RepositoryFiles.read(RepositoryFiles.ROOT.resolve("kodama"))).doesNotContain("=()");
   }
 
   @Test
-  void shouldNotTakeTheJavaStubsOfMacOsForAJdk() throws Exception {
+  void shouldIgnoreMacOsJavaStubs() throws Exception {
     String stub = "#!/bin/sh\necho 'openjdk version \"25.0.1\" from the stub'\n";
-    program("usr/bin/java", stub);
-    program("usr/bin/javac", stub);
+    createScript("usr/bin/java", stub);
+    createScript("usr/bin/javac", stub);
     Path installed =
         Files.createDirectories(folder.resolve("Library/Java/JavaVirtualMachines/25/Contents"));
     Files.move(folder.resolve("java"), installed.resolve("Home"));
 
-    Run run =
+    ScriptResult run =
         run(
             List.of("env", "HOME=" + folder, "PATH=" + folder + "/usr/bin:/usr/bin:/bin"),
             "--version");
@@ -171,18 +172,20 @@ class LauncherTest {
       throws Exception {
     Files.delete(folder.resolve("web/app/dist/index.html"));
     Files.createDirectories(folder.resolve("web/node_modules"));
-    program("path/node", "#!/bin/sh\necho " + version + "\n");
-    program("path/npm", "#!/bin/sh\n");
+    createScript("path/node", "#!/bin/sh\necho " + version + "\n");
+    createScript("path/npm", "#!/bin/sh\n");
 
-    Run run = run(List.of("env", "PATH=" + folder + "/path:/usr/bin:/bin"), "run");
+    ScriptResult run = run(List.of("env", "PATH=" + folder + "/path:/usr/bin:/bin"), "run");
 
     assertThat(run.status()).as(run.err()).isZero();
     assertThat(run.err()).contains(isSupported ? "Building the web page" : "Node 20.19+ or 22.12+");
   }
 
   @Test
-  void shouldShowTheHelpOfBackupAndRefuseWhatNeedsLinuxOnMacOs() throws Exception {
-    program("deploy/postgres/backup", Source.read(Source.DEPLOY.resolve("postgres/backup")));
+  void shouldShowBackupHelpAndRejectLinuxOnlyCommandsOnMacOs() throws Exception {
+    createScript(
+        "deploy/postgres/backup",
+        RepositoryFiles.read(RepositoryFiles.DEPLOY.resolve("postgres/backup")));
     List<String> mac = List.of("env", "OSTYPE=darwin24");
 
     assertThat(run(mac, "backup").out()).contains("./kodama backup FILE");
@@ -191,19 +194,19 @@ class LauncherTest {
     assertThat(run(mac, "run").out()).contains(" LC_ALL=en_US.UTF-8 ");
   }
 
-  private void program(String name, String script) throws IOException {
+  private void createScript(String name, String script) throws IOException {
     Files.setPosixFilePermissions(
         file(name, script, BUILT), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   /** Returns a command prefix that drops root, which could write everywhere. */
-  private static List<String> nobody() {
+  private static List<String> asUnprivilegedUser() {
     return "root".equals(System.getProperty("user.name"))
         ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
         : List.of();
   }
 
-  private Run run(List<String> as, String... arguments) throws Exception {
+  private ScriptResult run(List<String> as, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(as);
     command.addAll(List.of("env", "-i", "JAVA_HOME=" + folder.resolve("java")));
     as.stream().filter(word -> word.matches("[A-Z]+=.*")).forEach(command::add);
@@ -214,7 +217,7 @@ class LauncherTest {
     Process process =
         new ProcessBuilder(command).directory(folder.toFile()).redirectError(err.toFile()).start();
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Run(process.waitFor(), out, Files.readString(err));
+    return new ScriptResult(process.waitFor(), out, Files.readString(err));
   }
 
   private Path file(String name, String text, Instant changed) throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Validates the Prometheus alerts and the dashboards. Requires {@code promtool}. */
 class MonitoringTest {
 
-  private static final Path PROMETHEUS = Source.DEPLOY.resolve("prometheus");
+  private static final Path PROMETHEUS = RepositoryFiles.DEPLOY.resolve("prometheus");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
   private static final Pattern RUNBOOK = Pattern.compile("(?m)^\\*\\*`(\\w+)`\\*\\*");
 
@@ -31,19 +31,19 @@ class MonitoringTest {
 
   @Test
   @Requires(Program.PROMTOOL)
-  void shouldSoundWhenTheyShouldAndKeepQuietOtherwise() throws Exception {
+  void shouldPassAlertRuleTests() throws Exception {
     promtool("test", "rules", PROMETHEUS.resolve("alerts-test.yml").toString());
   }
 
   @Test
-  void shouldTellWhatToDoAboutEachAlarm() {
-    assertThat(all(RUNBOOK, Source.ROOT.resolve("docs/operations.md")))
+  void shouldHaveRunbookForEachAlert() {
+    assertThat(all(RUNBOOK, RepositoryFiles.ROOT.resolve("docs/operations.md")))
         .containsExactlyElementsOf(all(ALERT, PROMETHEUS.resolve("alerts.yml")));
   }
 
   @Test
   @Requires(Program.PROMTOOL)
-  void shouldDrawOnlyWhatPrometheusUnderstands() throws Exception {
+  void shouldUseValidPromqlInDashboards() throws Exception {
     StringBuilder rules = new StringBuilder("groups:\n  - name: dashboards\n    rules:\n");
     Set<String> ids = new HashSet<>();
     for (Path file : dashboards()) {
@@ -66,20 +66,20 @@ class MonitoringTest {
   }
 
   private static List<Path> dashboards() throws IOException {
-    try (Stream<Path> files = Files.list(Source.DEPLOY.resolve("grafana/dashboards"))) {
+    try (Stream<Path> files = Files.list(RepositoryFiles.DEPLOY.resolve("grafana/dashboards"))) {
       return files.toList();
     }
   }
 
   private static List<String> all(Pattern pattern, Path file) {
-    return pattern.matcher(Source.read(file)).results().map(m -> m.group(1)).toList();
+    return pattern.matcher(RepositoryFiles.read(file)).results().map(m -> m.group(1)).toList();
   }
 
   private static void promtool(String... arguments) throws Exception {
     List<String> command =
         Stream.concat(Stream.of("promtool"), Stream.of(arguments)).collect(Collectors.toList());
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
   }
 }

@@ -30,7 +30,7 @@ class ProgramsScriptTest {
 
   private final Map<String, String> variables = new HashMap<>();
 
-  private record Run(int status, String out, String err) {}
+  private record ScriptResult(int status, String out, String err) {}
 
   @BeforeEach
   void createDebian12() throws IOException {
@@ -48,10 +48,10 @@ class ProgramsScriptTest {
       Files.createSymbolicLink(bin.resolve(tool), real);
     }
     file("etc/os-release", "ID=debian\nVERSION_ID=\"12\"\n");
-    program("bin/uname", "echo Linux");
-    program("bin/id", "echo 0");
-    program("bin/dpkg-query", "exit 1");
-    program(
+    createScript("bin/uname", "echo Linux");
+    createScript("bin/id", "echo 0");
+    createScript("bin/dpkg-query", "exit 1");
+    createScript(
         "bin/apt-cache",
         """
         shift
@@ -64,9 +64,9 @@ class ProgramsScriptTest {
 
   @Test
   void shouldListOnlyMissingProgramsOnOneLine() throws Exception {
-    program("bin/caddy", "");
-    program("usr/sbin/nginx", "");
-    program("bin/promtool", "");
+    createScript("bin/caddy", "");
+    createScript("usr/sbin/nginx", "");
+    createScript("bin/promtool", "");
 
     assertThat(output("missing", "redis", "caddy", "nginx", "prometheus", "rabbitmq", "java17"))
         .isEqualTo("redis prometheus rabbitmq java17\n");
@@ -76,7 +76,7 @@ class ProgramsScriptTest {
 
   @Test
   void shouldRejectAnUnknownName() throws Exception {
-    Run run = run("missing", "reddis");
+    ScriptResult run = run("missing", "reddis");
 
     assertThat(run.status()).isEqualTo(2);
     assertThat(run.err()).contains("Unknown program 'reddis'");
@@ -84,21 +84,21 @@ class ProgramsScriptTest {
 
   @Test
   void shouldSkipUbuntusChromiumWithoutItsSnap() throws Exception {
-    program("bin/chromium-browser", "echo 'requires the chromium snap' >&2; exit 1");
+    createScript("bin/chromium-browser", "echo 'requires the chromium snap' >&2; exit 1");
     assertThat(output("missing", "chromium")).isEqualTo("chromium\n");
 
-    Path chrome = program("Applications/Google Chrome.app/Contents/MacOS/Google Chrome", "");
+    Path chrome = createScript("Applications/Google Chrome.app/Contents/MacOS/Google Chrome", "");
     assertThat(output("path", "chromium")).isEqualTo(chrome + "\n");
   }
 
   @Test
   void shouldUseOnlyTheVariableIfItIsSet() throws Exception {
-    program("bin/chromium", "");
+    createScript("bin/chromium", "");
     variables.put("CHROMIUM", root + "/my browser");
     assertThat(output("missing", "chromium")).isEqualTo("chromium\n");
     assertThat(output("hint", "chromium")).contains("CHROMIUM is '" + root + "/my browser'");
 
-    Path browser = program("my browser", "");
+    Path browser = createScript("my browser", "");
     assertThat(output("path", "chromium")).isEqualTo(browser + "\n");
   }
 
@@ -113,18 +113,18 @@ class ProgramsScriptTest {
   })
   void shouldCheckTheVersion(String name, String file, String version, boolean usable)
       throws Exception {
-    program(file, "echo '" + version + "'");
+    createScript(file, "echo '" + version + "'");
 
     assertThat(output("missing", name)).isEqualTo(usable ? "" : name + "\n");
   }
 
   @Test
   void shouldFindRabbitMqByVariableThenOnPathThenInDebiansFolder() throws Exception {
-    program("usr/sbin/rabbitmq-server", ""); // Debian's wrapper
+    createScript("usr/sbin/rabbitmq-server", ""); // Debian's wrapper
     Path debian = rabbitMq("usr/lib/rabbitmq/lib/rabbitmq_server-3.10.8", "3.10.8");
     assertThat(output("missing", "rabbitmq")).as("without Erlang").isEqualTo("rabbitmq\n");
-    program("bin/erl", "");
-    program("bin/epmd", "");
+    createScript("bin/erl", "");
+    createScript("bin/epmd", "");
     assertThat(output("path", "rabbitmq")).isEqualTo(debian + "\n");
 
     Path linked = rabbitMq("lib/rabbitmq", "4.2.5");
@@ -138,11 +138,11 @@ class ProgramsScriptTest {
 
   @Test
   void shouldFindOnlyJava17() throws Exception {
-    program("usr/lib/jvm/newer/bin/java", "");
+    createScript("usr/lib/jvm/newer/bin/java", "");
     file("usr/lib/jvm/newer/release", "JAVA_VERSION=\"21.0.1\"\n");
     assertThat(output("missing", "java17")).isEqualTo("java17\n");
 
-    program("older/bin/java", "");
+    createScript("older/bin/java", "");
     file("older/release", "JAVA_VERSION=\"17.0.15\"\n");
     variables.put("JAVA17_HOME", root + "/older");
     assertThat(output("missing", "java17")).isEmpty();
@@ -150,7 +150,7 @@ class ProgramsScriptTest {
 
   @Test
   void shouldInstallAvailablePackagesWithoutStartingServices() throws Exception {
-    program("bin/nginx", "");
+    createScript("bin/nginx", "");
 
     output("install", "caddy", "nginx", "redis", "chromium");
 
@@ -165,7 +165,7 @@ class ProgramsScriptTest {
   void shouldInstallTheOtherPackagesIfOneFails() throws Exception {
     aptGet("case $* in *redis-server*) exit 100 ;; esac");
 
-    Run run = run("install", "redis", "nginx");
+    ScriptResult run = run("install", "redis", "nginx");
 
     assertThat(run.status()).isZero();
     assertThat(run.err()).contains("could not install redis-server");
@@ -175,7 +175,7 @@ class ProgramsScriptTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "kill -s TERM $PPID"})
   void shouldRestoreThePolicyEvenIfInterrupted(String interruption) throws Exception {
-    Path policy = program(POLICY, "exit 0");
+    Path policy = createScript(POLICY, "exit 0");
     aptGet(interruption);
 
     assertThat(run("install", "redis").status()).isEqualTo(interruption.isEmpty() ? 0 : 130);
@@ -187,11 +187,11 @@ class ProgramsScriptTest {
 
   @Test
   void shouldNotRunAptIfItCannotHelp() throws Exception {
-    program("bin/nginx", "");
+    createScript("bin/nginx", "");
     file("etc/os-release", "ID=debian\nVERSION_ID=\"13\"\n");
     output("install", "nginx", "java17");
 
-    program("bin/id", "echo 1000");
+    createScript("bin/id", "echo 1000");
     output("install", "redis");
 
     assertThat(aptCalls()).isEmpty();
@@ -207,14 +207,14 @@ class ProgramsScriptTest {
   void shouldGiveTheHintForTheDistribution(String release, String name, String hint)
       throws Exception {
     file("etc/os-release", release.replace(' ', '\n'));
-    program("bin/id", "echo 1000");
+    createScript("bin/id", "echo 1000");
 
     assertThat(output("hint", name)).contains(hint).hasLineCount(1);
   }
 
   @Test
   void shouldNotSuggestAPackageThatIsInstalledButTooOld() throws Exception {
-    program("bin/dpkg-query", "printf 'install ok installed'");
+    createScript("bin/dpkg-query", "printf 'install ok installed'");
 
     assertThat(output("hint", "redis")).contains("7 or newer").doesNotContain("apt-get");
   }
@@ -222,14 +222,14 @@ class ProgramsScriptTest {
   @Test
   void shouldSuggestHomebrewOnMacOs() throws Exception {
     Files.delete(root.resolve("etc/os-release"));
-    program("bin/uname", "echo Darwin");
+    createScript("bin/uname", "echo Darwin");
 
     assertThat(output("hint", "redis", "nginx")).isEqualTo("brew install redis nginx\n");
   }
 
   /** The stub logs the exit status of the policy and its own arguments. */
   private void aptGet(String then) throws IOException {
-    program(
+    createScript(
         "bin/apt-get",
         "\"$PROGRAMS_ROOT/" + POLICY + "\"\necho \"$? $*\" >>\"$PROGRAMS_ROOT/apt.log\"\n" + then);
   }
@@ -240,12 +240,12 @@ class ProgramsScriptTest {
   }
 
   private Path rabbitMq(String home, String version) throws IOException {
-    program(home + "/sbin/rabbitmq-server", "");
+    createScript(home + "/sbin/rabbitmq-server", "");
     Files.createDirectories(root.resolve(home + "/plugins/rabbit-" + version));
     return root.resolve(home);
   }
 
-  private Path program(String name, String script) throws IOException {
+  private Path createScript(String name, String script) throws IOException {
     Path file = file(name, "#!/bin/sh\n" + script + "\n");
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
@@ -257,15 +257,15 @@ class ProgramsScriptTest {
   }
 
   private String output(String... arguments) throws Exception {
-    Run run = run(arguments);
+    ScriptResult run = run(arguments);
     assertThat(run.status()).as(run.err()).isZero();
     return run.out();
   }
 
-  private Run run(String... arguments) throws Exception {
+  private ScriptResult run(String... arguments) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(System.getProperty("bash", "bash"));
-    command.add(Source.ROOT.resolve("scripts/programs").toString());
+    command.add(RepositoryFiles.ROOT.resolve("scripts/programs").toString());
     command.addAll(List.of(arguments));
     Path out = root.resolve("out");
     Path err = root.resolve("err");
@@ -276,6 +276,6 @@ class ProgramsScriptTest {
     builder.environment().put("PROGRAMS_ROOT", root.toString());
     builder.environment().putAll(variables);
     int status = builder.start().waitFor();
-    return new Run(status, Files.readString(out), Files.readString(err));
+    return new ScriptResult(status, Files.readString(out), Files.readString(err));
   }
 }

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * A Cassandra node run from the jars that {@code deploy/cassandra} downloads. It listens on
  * loopback only and needs a separate JDK, because Cassandra does not support Java newer than 17.
  */
-public final class CassandraNode extends Part {
+public final class CassandraNode extends ClusterComponent {
 
   /** The system property that holds the directory of the jars. */
-  public static final String LIBRARIES = "kodama.cassandra.lib";
+  public static final String LIBRARIES_PROPERTY = "kodama.cassandra.lib";
 
   /**
    * @param cql the client port
@@ -28,7 +28,7 @@ public final class CassandraNode extends Part {
 
   private final List<Ports> cluster;
   private final int index;
-  private String more = "";
+  private String extraSettings = "";
   private List<String> flags = List.of();
   private String datacenter = "datacenter1";
   private String address = "127.0.0.1";
@@ -53,7 +53,7 @@ public final class CassandraNode extends Part {
 
   static List<Ports> freePorts(int nodes) {
     return IntStream.range(0, nodes)
-        .mapToObj(i -> new Ports(Programs.freePort(), Programs.freePort()))
+        .mapToObj(i -> new Ports(SystemPrograms.freePort(), SystemPrograms.freePort()))
         .toList();
   }
 
@@ -69,21 +69,21 @@ public final class CassandraNode extends Part {
 
   /** Sets additional {@code cassandra.yaml} settings for the next start. */
   public void configure(String yaml) {
-    more = yaml;
+    extraSettings = yaml;
   }
 
   /** Sets additional JVM flags for the next start. */
-  public void runWith(String... flags) {
+  public void setJvmFlags(String... flags) {
     this.flags = List.of(flags);
   }
 
   /** Sets the data center. Call before the first start. By default, all nodes share one. */
-  public void placeIn(String name) {
+  public void setDatacenter(String name) {
     datacenter = name;
   }
 
   /** Makes a single node listen on another loopback address from its next start. */
-  public void moveTo(String loopbackAddress) {
+  public void setAddress(String loopbackAddress) {
     address = loopbackAddress;
   }
 
@@ -94,17 +94,17 @@ public final class CassandraNode extends Part {
   @Override
   List<String> command() throws IOException {
     Path libraries = libraries();
-    Path yaml = Programs.resource("cassandra/cassandra.yaml", folder());
-    Files.writeString(yaml, Files.readString(yaml) + addresses() + more);
-    Path place = folder().resolve("cassandra-rackdc.properties");
-    Files.writeString(place, "dc=%s\nrack=rack1\n".formatted(datacenter));
-    Path logging = Programs.resource("cassandra/logback.xml", folder());
+    Path yaml = SystemPrograms.extractResource("cassandra/cassandra.yaml", folder());
+    Files.writeString(yaml, Files.readString(yaml) + addresses() + extraSettings);
+    Path rackDcFile = folder().resolve("cassandra-rackdc.properties");
+    Files.writeString(rackDcFile, "dc=%s\nrack=rack1\n".formatted(datacenter));
+    Path logging = SystemPrograms.extractResource("cassandra/logback.xml", folder());
     String heap = cluster.size() == 1 ? "1536m" : "512m";
     return List.of(
         "/bin/sh",
-        Programs.resource("cassandra/schedule.sh", folder()).toString(),
-        OlderJava.find(17).toString(),
-        "@" + Programs.resource("cassandra/java.options", folder()),
+        SystemPrograms.extractResource("cassandra/schedule.sh", folder()).toString(),
+        JdkLocator.find(17).toString(),
+        "@" + SystemPrograms.extractResource("cassandra/java.options", folder()),
         "@" + Files.write(folder().resolve("more.options"), flags),
         "-javaagent:" + jar(libraries, "jamm-"),
         "-Xms" + heap,
@@ -115,7 +115,7 @@ public final class CassandraNode extends Part {
         "-XX:+ExitOnOutOfMemoryError",
         "-XX:+PerfDisableSharedMem",
         "-Dcassandra.config=" + yaml.toUri(),
-        "-Dcassandra-rackdc.properties=" + place.toUri(),
+        "-Dcassandra-rackdc.properties=" + rackDcFile.toUri(),
         "-Djava.io.tmpdir=" + folder(), // a killed node leaves native libraries there
         "-Dcassandra.storagedir=" + folder(),
         "-Dlogback.configurationFile=" + logging,
@@ -151,15 +151,15 @@ public final class CassandraNode extends Part {
   }
 
   private static Path libraries() {
-    return Optional.ofNullable(System.getProperty(LIBRARIES))
+    return Optional.ofNullable(System.getProperty(LIBRARIES_PROPERTY))
         .map(Path::of)
         .filter(Files::isDirectory)
         .orElseThrow(
             () ->
-                new LocalFailure(
+                new LocalClusterException(
                     "the jars of Cassandra are not there; fetch them with"
                         + " mvn -f deploy/cassandra/pom.xml package, and name their folder with -D"
-                        + LIBRARIES));
+                        + LIBRARIES_PROPERTY));
   }
 
   private static Path jar(Path libraries, String name) throws IOException {
@@ -177,7 +177,7 @@ public final class CassandraNode extends Part {
 
   /** Sends OPTIONS (opcode 5) in native protocol v4 and expects SUPPORTED (opcode 6). */
   @Override
-  public boolean ready() {
+  public boolean isReady() {
     byte[] options = {4, 0, 0, 0, 5, 0, 0, 0, 0};
     return exchange(new InetSocketAddress(address, port()), options, 5).equals("\u0084\0\0\0\6");
   }

@@ -56,7 +56,7 @@ final class ClusterCommand {
               names = "--store",
               paramLabel = "postgres|cassandra",
               description = "what keeps the messages")
-          @Nullable HistoryStore store,
+          @Nullable MessageStoreType store,
       @Option(names = "--cassandra-nodes", paramLabel = "1|3") @Nullable Integer cassandraNodes,
       @Option(names = "--gateways", paramLabel = "N") @Nullable Integer gateways,
       @Option(names = "--workers", paramLabel = "N") @Nullable Integer workers,
@@ -72,12 +72,12 @@ final class ClusterCommand {
               names = "--monitoring",
               description =
                   "with Prometheus beside it, its alarms, and what tells it of the services")
-          boolean watched,
+          boolean monitoring,
       @Option(names = "--set", paramLabel = "KEY=VALUE", description = "a setting of the servers")
           @Nullable Map<String, String> settings) {
-    ClusterPlan.Sizes usual = ClusterPlan.Sizes.DEFAULT;
+    ClusterPlan.Sizes defaults = ClusterPlan.Sizes.DEFAULT;
     Optional<ClusterPlan> before = ClusterPlan.read(data);
-    boolean asked =
+    boolean requested =
         ha != null
             || rabbitNodes != null
             || store != null
@@ -87,87 +87,90 @@ final class ClusterCommand {
             || apis != null
             || portBase != null
             || settings != null;
-    boolean spares =
-        Objects.requireNonNullElse(ha, before.map(p -> p.sizes().ha()).orElse(usual.ha()));
-    int nodesBefore = before.map(p -> p.sizes().rabbitNodes()).orElse(usual.rabbitNodes());
+    boolean highlyAvailable =
+        Objects.requireNonNullElse(ha, before.map(p -> p.sizes().ha()).orElse(defaults.ha()));
+    int nodesBefore = before.map(p -> p.sizes().rabbitNodes()).orElse(defaults.rabbitNodes());
     ClusterPlan.Sizes sizes =
         new ClusterPlan.Sizes(
             Objects.requireNonNullElse(
                 rabbitNodes, Boolean.TRUE.equals(ha) ? Integer.valueOf(3) : nodesBefore),
             Objects.requireNonNullElse(
-                gateways, before.map(p -> p.sizes().gateways()).orElse(usual.gateways())),
+                gateways, before.map(p -> p.sizes().gateways()).orElse(defaults.gateways())),
             Objects.requireNonNullElse(
-                workers, before.map(p -> p.sizes().workers()).orElse(usual.workers())),
+                workers, before.map(p -> p.sizes().workers()).orElse(defaults.workers())),
             Objects.requireNonNullElse(
-                apis, before.map(p -> p.sizes().apis()).orElse(usual.apis())),
-            spares,
+                apis, before.map(p -> p.sizes().apis()).orElse(defaults.apis())),
+            highlyAvailable,
             cassandraNodes(
                 store, cassandraNodes, before.map(p -> p.sizes().cassandraNodes()).orElse(0)));
     int base =
         Objects.requireNonNullElse(
             portBase, before.map(ClusterPlan::apiPort).orElse(ClusterPlan.DEFAULT_PORT_BASE));
-    Map<String, String> with =
+    Map<String, String> serverSettings =
         before
-            .map(plan -> settings == null ? plan.settings() : plan.replaced(settings))
+            .map(plan -> settings == null ? plan.settings() : plan.replaceSettings(settings))
             .orElseGet(
                 () ->
-                    ClusterPlan.settingsOfNew(
+                    ClusterPlan.initialSettings(
                         Objects.requireNonNullElse(settings, Map.of()), sizes));
     ClusterPlan plan =
-        before.isPresent() && !asked ? before.get() : ClusterPlan.fromBase(base, sizes, with);
+        before.isPresent() && !requested
+            ? before.get()
+            : ClusterPlan.fromBase(base, sizes, serverSettings);
     if (before.isPresent() && !before.get().equals(plan)) {
-      refuseWhileRunning(before.get());
+      prepareReconfiguration(before.get());
     }
     plan.write(data);
-    if (watched) {
-      Monitoring.plan(data);
+    if (monitoring) {
+      MonitoringStack.allocatePorts(data);
     }
     LocalCluster cluster = cluster(plan);
-    if (cluster.parts().stream().noneMatch(Part::isRunning)) {
-      refuseTakenPorts(plan);
+    if (cluster.components().stream().noneMatch(ClusterComponent::isRunning)) {
+      requireFreePorts(plan);
     }
     cluster.up(out()::println);
     out().printf("%nChat      %s%nAPI, /ws  %s%n", cluster.uiUrl(), cluster.apiUrl());
-    cluster.parts().stream()
-        .filter(part -> part.name().equals("prometheus"))
-        .flatMap(part -> part.url().stream())
+    cluster.components().stream()
+        .filter(component -> component.name().equals("prometheus"))
+        .flatMap(component -> component.url().stream())
         .forEach(url -> out().printf("Alarms    %s/alerts%n", url));
     out().printf("Stop it with: ./kodama cluster down%n");
     return 0;
   }
 
   private static int cassandraNodes(
-      @Nullable HistoryStore store, @Nullable Integer asked, int nodesBefore) {
-    if (store == HistoryStore.POSTGRES && asked != null) {
-      throw new LocalFailure("--cassandra-nodes is for --store cassandra");
+      @Nullable MessageStoreType store, @Nullable Integer requested, int nodesBefore) {
+    if (store == MessageStoreType.POSTGRES && requested != null) {
+      throw new LocalClusterException("--cassandra-nodes is for --store cassandra");
     }
-    if (asked != null && nodesBefore != 0 && asked != nodesBefore) {
-      throw new LocalFailure("the messages of this cluster lie on so many nodes: " + nodesBefore);
+    if (requested != null && nodesBefore != 0 && requested != nodesBefore) {
+      throw new LocalClusterException(
+          "the messages of this cluster lie on so many nodes: " + nodesBefore);
     }
-    return store == HistoryStore.POSTGRES
+    return store == MessageStoreType.POSTGRES
         ? 0
         : Objects.requireNonNullElse(
-            asked, Math.max(nodesBefore, store == null ? 0 : store.cassandraNodes()));
+            requested, Math.max(nodesBefore, store == null ? 0 : store.defaultCassandraNodes()));
   }
 
-  private void refuseWhileRunning(ClusterPlan before) {
-    if (cluster(before).parts().stream().anyMatch(Part::isRunning)) {
-      throw new LocalFailure(
+  private void prepareReconfiguration(ClusterPlan before) {
+    if (cluster(before).components().stream().anyMatch(ClusterComponent::isRunning)) {
+      throw new LocalClusterException(
           "a cluster of another shape runs here; stop it first: ./kodama cluster down");
     }
     // Delete the state of the services that store each other's ports.
-    Programs.deleteAll(data.toAbsolutePath().resolve("epmd"));
+    SystemPrograms.deleteRecursively(data.toAbsolutePath().resolve("epmd"));
     for (int i = 1; i <= 3; i++) {
       for (String kind : List.of("rabbit-", "redis-", "sentinel-")) {
-        Programs.deleteAll(data.toAbsolutePath().resolve(kind + i));
+        SystemPrograms.deleteRecursively(data.toAbsolutePath().resolve(kind + i));
       }
     }
   }
 
-  private static void refuseTakenPorts(ClusterPlan plan) {
-    List<Integer> taken = plan.allPorts().filter(Part::accepts).toList();
+  private static void requireFreePorts(ClusterPlan plan) {
+    List<Integer> taken = plan.allPorts().filter(ClusterComponent::isListening).toList();
     if (!taken.isEmpty()) {
-      throw new LocalFailure(
+      throw new LocalClusterException(
           "these ports are in use by something else: "
               + taken
               + "; choose others with --port-base");
@@ -179,30 +182,32 @@ final class ClusterCommand {
       description = "Says what runs; exits with 0 when all is ready.",
       mixinStandardHelpOptions = true)
   int status(@Option(names = "--json", description = "for programs") boolean json) {
-    LocalCluster cluster = existing();
-    List<Part> parts = cluster.parts();
+    LocalCluster cluster = loadCluster();
+    List<ClusterComponent> components = cluster.components();
     boolean ready = true;
     ObjectNode document = new ObjectMapper().createObjectNode();
     document.put("ui", cluster.uiUrl()).put("api", cluster.apiUrl());
     ArrayNode gateways = document.putArray("gateways");
     cluster.gatewayUrls().forEach(gateways::add);
     ArrayNode list = document.putArray("parts");
-    for (Part part : parts) {
-      boolean partReady = part.isRunning() && part.ready();
-      ready &= partReady;
+    for (ClusterComponent component : components) {
+      boolean componentReady = component.isRunning() && component.isReady();
+      ready &= componentReady;
       ObjectNode node = list.addObject();
-      node.put("name", part.name()).put("kind", part.kind()).put("pid", part.pid().orElse(null));
-      part.url().ifPresent(url -> node.put("url", url));
-      node.put("ready", partReady);
+      node.put("name", component.name())
+          .put("kind", component.kind())
+          .put("pid", component.pid().orElse(null));
+      component.url().ifPresent(url -> node.put("url", url));
+      node.put("ready", componentReady);
       if (!json) {
-        String state = partReady ? "ready" : part.isRunning() ? "not ready" : "stopped";
+        String state = componentReady ? "ready" : component.isRunning() ? "not ready" : "stopped";
         out()
             .printf(
                 "%-12s %-9s %8s  %s%n",
-                part.name(),
+                component.name(),
                 state,
-                part.pid().map(String::valueOf).orElse("-"),
-                part.url().orElse(""));
+                component.pid().map(String::valueOf).orElse("-"),
+                component.url().orElse(""));
       }
     }
     if (json) {
@@ -217,7 +222,7 @@ final class ClusterCommand {
       description = "Stops everything; data stay.",
       mixinStandardHelpOptions = true)
   int down() {
-    existing().down(out()::println);
+    loadCluster().down(out()::println);
     return 0;
   }
 
@@ -226,9 +231,9 @@ final class ClusterCommand {
       description = "Stops one part in order and starts it again.",
       mixinStandardHelpOptions = true)
   int restart(@Parameters(paramLabel = "PART") String name) {
-    Part part = existing().part(name);
-    part.stop();
-    part.start();
+    ClusterComponent component = loadCluster().component(name);
+    component.stop();
+    component.start();
     out().println(name + " answers again");
     return 0;
   }
@@ -247,7 +252,7 @@ final class ClusterCommand {
               description =
                   "which one; without it the one that has received most, when all standbys answer")
           @Nullable String name) {
-    PostgresGroup group = existing().postgresGroup();
+    PostgresGroup group = loadCluster().postgresGroup();
     PostgresServer old = group.primary();
     PostgresServer next = name == null ? group.promote() : group.promote(group.member(name));
     out().printf("%s is the primary now%n", next.name());
@@ -265,7 +270,7 @@ final class ClusterCommand {
       @Option(names = "--gateways", paramLabel = "N") @Nullable Integer gateways,
       @Option(names = "--workers", paramLabel = "N") @Nullable Integer workers,
       @Option(names = "--apis", paramLabel = "N") @Nullable Integer apis) {
-    LocalCluster cluster = existing();
+    LocalCluster cluster = loadCluster();
     ClusterPlan.Sizes now = cluster.plan().sizes();
     cluster.scale(
         Objects.requireNonNullElse(gateways, now.gateways()),
@@ -280,11 +285,11 @@ final class ClusterCommand {
       description = "Kills one part at once (kill -9); 'restart' brings it back.",
       mixinStandardHelpOptions = true)
   int kill(@Parameters(paramLabel = "PART") String name) {
-    Part part = existing().part(name);
-    if (!part.isRunning()) {
-      throw new LocalFailure(name + " does not run");
+    ClusterComponent component = loadCluster().component(name);
+    if (!component.isRunning()) {
+      throw new LocalClusterException(name + " does not run");
     }
-    part.kill();
+    component.kill();
     out().println(name + " is killed");
     return 0;
   }
@@ -294,7 +299,7 @@ final class ClusterCommand {
       description = "Stops one part in its tracks (SIGSTOP).",
       mixinStandardHelpOptions = true)
   int pause(@Parameters(paramLabel = "PART") String name) {
-    existing().part(name).pause();
+    loadCluster().component(name).pause();
     out().println(name + " is paused");
     return 0;
   }
@@ -304,7 +309,7 @@ final class ClusterCommand {
       description = "Lets a paused part go on.",
       mixinStandardHelpOptions = true)
   int resume(@Parameters(paramLabel = "PART") String name) {
-    existing().part(name).resume();
+    loadCluster().component(name).resume();
     out().println(name + " goes on");
     return 0;
   }
@@ -316,17 +321,21 @@ final class ClusterCommand {
   int logs(
       @Parameters(paramLabel = "PART") String name,
       @Option(names = "--lines", paramLabel = "N", defaultValue = "50") int lines) {
-    Part part = existing().part(name);
-    out().println(Files.exists(part.log()) ? part.tail(lines) : name + " has written nothing yet");
+    ClusterComponent component = loadCluster().component(name);
+    out()
+        .println(
+            Files.exists(component.log())
+                ? component.tail(lines)
+                : name + " has written nothing yet");
     return 0;
   }
 
-  private LocalCluster existing() {
+  private LocalCluster loadCluster() {
     ClusterPlan plan =
         ClusterPlan.read(data)
             .orElseThrow(
                 () ->
-                    new LocalFailure(
+                    new LocalClusterException(
                         "there is no cluster in " + data + "; start one: ./kodama cluster up"));
     return cluster(plan);
   }

@@ -33,7 +33,7 @@ record ClusterPlan(
     int s3,
     List<RabbitNode.Ports> rabbit,
     Map<String, String> settings,
-    Spares spares,
+    StandbyPorts spares,
     List<CassandraNode.Ports> cassandra) {
 
   /**
@@ -43,10 +43,10 @@ record ClusterPlan(
   static final int DEFAULT_PORT_BASE = 8080;
 
   /** This setting cannot change after the cluster is created. */
-  static final String PARTITIONS = "ingest.partitions";
+  static final String PARTITIONS_SETTING = "ingest.partitions";
 
   /** Offset of the S3 port, after all other service ports except RabbitMQ's. */
-  private static final int S3_AFTER_POSTGRES = 8;
+  private static final int S3_PORT_OFFSET = 8;
 
   private static final int DEFAULT_UI_PORT = 3000;
   private static final int DEFAULT_INNER_BASE = 18080;
@@ -55,16 +55,16 @@ record ClusterPlan(
   ClusterPlan {
     // Plans written by earlier versions lack these fields.
     cassandra = Objects.requireNonNullElse(cassandra, List.of());
-    spares = Objects.requireNonNullElse(spares, Spares.NONE);
-    s3 = s3 == 0 ? postgres + S3_AFTER_POSTGRES : s3;
+    spares = Objects.requireNonNullElse(spares, StandbyPorts.NONE);
+    s3 = s3 == 0 ? postgres + S3_PORT_OFFSET : s3;
   }
 
   /**
    * The additional ports of a highly available cluster: a Redis replica, Sentinels and PostgreSQL
    * standbys.
    */
-  record Spares(List<Integer> redis, List<Integer> sentinels, List<Integer> postgres) {
-    static final Spares NONE = new Spares(List.of(), List.of(), List.of());
+  record StandbyPorts(List<Integer> redis, List<Integer> sentinels, List<Integer> postgres) {
+    static final StandbyPorts NONE = new StandbyPorts(List.of(), List.of(), List.of());
 
     Stream<Integer> all() {
       return Stream.of(redis, sentinels, postgres).flatMap(List::stream);
@@ -89,14 +89,14 @@ record ClusterPlan(
         inner + 70,
         inner + 71,
         inner + 72,
-        inner + 71 + S3_AFTER_POSTGRES,
+        inner + 71 + S3_PORT_OFFSET,
         IntStream.range(0, sizes.rabbitNodes())
             .mapToObj(i -> new RabbitNode.Ports(inner + 80 + i, inner + 90 + i))
             .toList(),
         settings,
         sizes.ha()
-            ? new Spares(ports(inner + 73, 1), ports(inner + 76, 3), ports(inner + 74, 2))
-            : Spares.NONE,
+            ? new StandbyPorts(ports(inner + 73, 1), ports(inner + 76, 3), ports(inner + 74, 2))
+            : StandbyPorts.NONE,
         IntStream.range(0, sizes.cassandraNodes())
             .mapToObj(i -> new CassandraNode.Ports(inner + 83 + i, inner + 93 + i))
             .toList());
@@ -106,17 +106,17 @@ record ClusterPlan(
    * Returns the settings of a new cluster, with one partition per worker by default. On one
    * machine, more partitions do not spread the load and only make batches smaller.
    */
-  static Map<String, String> settingsOfNew(Map<String, String> settings, Sizes sizes) {
+  static Map<String, String> initialSettings(Map<String, String> settings, Sizes sizes) {
     Map<String, String> all = new TreeMap<>(settings);
-    all.putIfAbsent(PARTITIONS, String.valueOf(sizes.workers()));
+    all.putIfAbsent(PARTITIONS_SETTING, String.valueOf(sizes.workers()));
     return all;
   }
 
   /** Returns new settings for this cluster, carrying over those that cannot change. */
-  Map<String, String> replaced(Map<String, String> others) {
+  Map<String, String> replaceSettings(Map<String, String> others) {
     Map<String, String> all = new TreeMap<>(others);
-    if (settings.containsKey(PARTITIONS)) {
-      all.putIfAbsent(PARTITIONS, settings.get(PARTITIONS));
+    if (settings.containsKey(PARTITIONS_SETTING)) {
+      all.putIfAbsent(PARTITIONS_SETTING, settings.get(PARTITIONS_SETTING));
     }
     return all;
   }
@@ -124,18 +124,18 @@ record ClusterPlan(
   /** Returns a plan on currently free ports. */
   static ClusterPlan onFreePorts(Sizes sizes, Map<String, String> settings) {
     return new ClusterPlan(
-        Programs.freePort(),
-        Programs.freePort(),
-        free(sizes.gateways()),
-        free(sizes.workers()),
-        free(sizes.apis()),
-        Programs.freePort(),
-        Programs.freePort(),
-        Programs.freePort(),
-        Programs.freePort(),
+        SystemPrograms.freePort(),
+        SystemPrograms.freePort(),
+        freePorts(sizes.gateways()),
+        freePorts(sizes.workers()),
+        freePorts(sizes.apis()),
+        SystemPrograms.freePort(),
+        SystemPrograms.freePort(),
+        SystemPrograms.freePort(),
+        SystemPrograms.freePort(),
         RabbitNode.freePorts(sizes.rabbitNodes()),
-        settingsOfNew(settings, sizes),
-        sizes.ha() ? new Spares(free(1), free(3), free(2)) : Spares.NONE,
+        initialSettings(settings, sizes),
+        sizes.ha() ? new StandbyPorts(freePorts(1), freePorts(3), freePorts(2)) : StandbyPorts.NONE,
         CassandraNode.freePorts(sizes.cassandraNodes()));
   }
 
@@ -163,7 +163,7 @@ record ClusterPlan(
     return Stream.concat(
             ports.stream(),
             IntStream.iterate(ports.getLast() + 1, port -> port + 1)
-                .filter(port -> !taken.contains(port) && !Part.accepts(port))
+                .filter(port -> !taken.contains(port) && !ClusterComponent.isListening(port))
                 .boxed())
         .limit(count)
         .toList();
@@ -178,7 +178,7 @@ record ClusterPlan(
     try {
       return Optional.of(JSON.readValue(file.toFile(), ClusterPlan.class));
     } catch (IOException e) {
-      throw new LocalFailure(
+      throw new LocalClusterException(
           "the plan " + file + " cannot be read; delete " + folder + " to start anew", e);
     }
   }
@@ -188,7 +188,7 @@ record ClusterPlan(
       Files.createDirectories(folder);
       JSON.writerWithDefaultPrettyPrinter().writeValue(folder.resolve("plan.json").toFile(), this);
     } catch (IOException e) {
-      throw new LocalFailure("the plan cannot be written to " + folder, e);
+      throw new LocalClusterException("the plan cannot be written to " + folder, e);
     }
   }
 
@@ -198,7 +198,7 @@ record ClusterPlan(
         gateways.size(),
         workers.size(),
         apis.size(),
-        !spares.equals(Spares.NONE),
+        !spares.equals(StandbyPorts.NONE),
         cassandra.size());
   }
 
@@ -229,8 +229,8 @@ record ClusterPlan(
     return IntStream.range(first, first + count).boxed().toList();
   }
 
-  private static List<Integer> free(int count) {
-    return IntStream.range(0, count).mapToObj(i -> Programs.freePort()).toList();
+  private static List<Integer> freePorts(int count) {
+    return IntStream.range(0, count).mapToObj(i -> SystemPrograms.freePort()).toList();
   }
 
   /**
@@ -247,23 +247,23 @@ record ClusterPlan(
 
     Sizes {
       if (rabbitNodes != 1 && rabbitNodes != 3) {
-        throw new LocalFailure("--rabbit-nodes must be 1 or 3, not " + rabbitNodes);
+        throw new LocalClusterException("--rabbit-nodes must be 1 or 3, not " + rabbitNodes);
       }
       if (cassandraNodes != 0 && cassandraNodes != 1 && cassandraNodes != 3) {
-        throw new LocalFailure("--cassandra-nodes must be 1 or 3, not " + cassandraNodes);
+        throw new LocalClusterException("--cassandra-nodes must be 1 or 3, not " + cassandraNodes);
       }
-      within("--gateways", gateways);
-      within("--workers", workers);
-      within("--apis", apis);
+      checkCount("--gateways", gateways);
+      checkCount("--workers", workers);
+      checkCount("--apis", apis);
     }
 
     Sizes withServers(int someGateways, int someWorkers, int someApis) {
       return new Sizes(rabbitNodes, someGateways, someWorkers, someApis, ha, cassandraNodes);
     }
 
-    private static void within(String flag, int value) {
+    private static void checkCount(String flag, int value) {
       if (value < 1 || value > 20) {
-        throw new LocalFailure(flag + " must be 1 to 20, not " + value);
+        throw new LocalClusterException(flag + " must be 1 to 20, not " + value);
       }
     }
   }

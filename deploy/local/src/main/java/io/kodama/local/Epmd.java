@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A private Erlang port mapper daemon, so that a system-wide one is not affected. */
-public final class Epmd extends Part {
+public final class Epmd extends ClusterComponent {
 
   private final int port;
 
@@ -20,7 +20,7 @@ public final class Epmd extends Part {
   @Override
   List<String> command() {
     return List.of(
-        Programs.find("epmd", "/usr/bin", "/usr/lib/erlang/bin").toString(),
+        SystemPrograms.find("epmd", "/usr/bin", "/usr/lib/erlang/bin").toString(),
         "-address",
         "127.0.0.1",
         "-port",
@@ -29,7 +29,7 @@ public final class Epmd extends Part {
   }
 
   @Override
-  public boolean ready() {
-    return accepts(port);
+  public boolean isReady() {
+    return isListening(port);
   }
 }

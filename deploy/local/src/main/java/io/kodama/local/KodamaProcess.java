@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * A server process with one role or all roles. Space-separated JVM flags from {@code
  * KODAMA_JAVA_OPTS} are appended to the defaults, as with {@code ./kodama run}.
  */
-public final class KodamaProcess extends Part {
+public final class KodamaProcess extends ClusterComponent {
 
   private static final List<String> JVM_FLAGS =
       List.of(
@@ -58,7 +58,7 @@ public final class KodamaProcess extends Part {
     super(name, kind, folder);
     this.program = program;
     this.port = port;
-    this.heap = heap(kind, maxHeap);
+    this.heap = heapFlags(kind, maxHeap);
     this.arguments = List.copyOf(arguments);
     this.environment = Map.copyOf(environment);
   }
@@ -69,13 +69,14 @@ public final class KodamaProcess extends Part {
     String data = "--data.dir=" + folder.toAbsolutePath().resolve("data");
     Map<String, String> environment =
         settings.entrySet().stream()
-            .collect(Collectors.toMap(entry -> variable(entry.getKey()), Map.Entry::getValue));
+            .collect(
+                Collectors.toMap(entry -> toVariableName(entry.getKey()), Map.Entry::getValue));
     return new KodamaProcess(
         "kodama",
         "embedded",
         folder,
         program,
-        Programs.freePort(),
+        SystemPrograms.freePort(),
         "768m",
         List.of(data),
         environment);
@@ -85,7 +86,7 @@ public final class KodamaProcess extends Part {
    * Returns the heap flags. An embedded server gets a larger young generation, because short-lived
    * message data would otherwise be promoted and grow the heap.
    */
-  private static List<String> heap(String kind, String max) {
+  private static List<String> heapFlags(String kind, String max) {
     return kind.equals("embedded")
         ? List.of("-Xmx" + max, "-Xms128m", "-Xmn64m")
         : List.of("-Xmx" + max, "-Xms64m");
@@ -95,7 +96,7 @@ public final class KodamaProcess extends Part {
    * Returns the environment variable of a setting. Settings may be secrets, which must not appear
    * on a command line.
    */
-  private static String variable(String key) {
+  private static String toVariableName(String key) {
     return "KODAMA_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
@@ -104,31 +105,31 @@ public final class KodamaProcess extends Part {
   }
 
   /** Runs another server command to completion. */
-  static void run(ServerProgram program, Duration patience, String... arguments) {
-    List<String> command = java(program, List.of());
+  static void run(ServerProgram program, Duration timeout, String... arguments) {
+    List<String> command = javaCommand(program, List.of());
     command.addAll(List.of(arguments));
-    Programs.output(patience, Map.of(), command.toArray(String[]::new));
+    SystemPrograms.output(timeout, Map.of(), command.toArray(String[]::new));
   }
 
-  private static List<String> java(ServerProgram program, List<String> flags) {
+  private static List<String> javaCommand(ServerProgram program, List<String> flags) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);
     command.addAll(JVM_FLAGS);
-    command.addAll(flagsOfCaller());
+    command.addAll(userJvmFlags());
     command.addAll(program.javaArguments());
     return command;
   }
 
   @Override
   List<String> command() {
-    List<String> command = java(program, heap);
+    List<String> command = javaCommand(program, heap);
     command.addAll(List.of("run", "--http.host=127.0.0.1", "--http.port=" + port));
     command.addAll(arguments);
     return command;
   }
 
-  private static List<String> flagsOfCaller() {
+  private static List<String> userJvmFlags() {
     String flags = System.getenv().getOrDefault("KODAMA_JAVA_OPTS", "").strip();
     return flags.isEmpty() ? List.of() : List.of(flags.split("\\s+"));
   }
@@ -150,7 +151,7 @@ public final class KodamaProcess extends Part {
   }
 
   @Override
-  public boolean ready() {
+  public boolean isReady() {
     String request = "GET /health/ready HTTP/1.0\r\nHost: localhost\r\n\r\n";
     return exchange(port, request.getBytes(java.nio.charset.StandardCharsets.US_ASCII), 15)
         .matches("(?s)HTTP/1\\.[01] 200.*");

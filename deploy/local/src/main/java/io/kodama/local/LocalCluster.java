@@ -28,17 +28,17 @@ public final class LocalCluster implements AutoCloseable {
   private final ServerProgram program;
   private final ClusterPlan plan;
   private final Epmd epmd;
-  private final List<Part> services = new ArrayList<>();
-  private final List<Part> servers = new ArrayList<>();
+  private final List<ClusterComponent> services = new ArrayList<>();
+  private final List<ClusterComponent> servers = new ArrayList<>();
   private final NginxServer nginx;
   private final S3Server s3;
-  private final Wiring wiring;
+  private final ServiceWiring wiring;
   private final @Nullable RedisGroup redisGroup;
   private final @Nullable PostgresGroup postgresGroup;
-  private final Optional<Monitoring> monitoring;
-  private final List<Part> watchers = new ArrayList<>();
+  private final Optional<MonitoringStack> monitoring;
+  private final List<ClusterComponent> monitoringProcesses = new ArrayList<>();
 
-  private LocalCluster(Path folder, ServerProgram program, ClusterPlan plan, Wiring wiring) {
+  private LocalCluster(Path folder, ServerProgram program, ClusterPlan plan, ServiceWiring wiring) {
     this.folder = folder.toAbsolutePath();
     this.program = program;
     this.plan = plan;
@@ -51,7 +51,7 @@ public final class LocalCluster implements AutoCloseable {
     if (plan.sizes().ha()) {
       redisGroup = new RedisGroup(this.folder, plan.redisPorts(), plan.spares().sentinels());
       postgresGroup = new PostgresGroup(this.folder, plan.postgresPorts());
-      services.addAll(redisGroup.parts());
+      services.addAll(redisGroup.components());
       services.addAll(postgresGroup.members());
     } else {
       services.add(new RedisServer("redis", this.folder.resolve("redis"), plan.redis()));
@@ -76,16 +76,16 @@ public final class LocalCluster implements AutoCloseable {
             plan.uiPort(),
             plan.gateways(),
             plan.apis());
-    monitoring = Monitoring.of(this.folder);
-    monitoring.ifPresent(this::watch);
+    monitoring = MonitoringStack.load(this.folder);
+    monitoring.ifPresent(this::addMonitoring);
   }
 
-  private void watch(Monitoring prometheus) {
+  private void addMonitoring(MonitoringStack prometheus) {
     List<RabbitNode> nodes = rabbits();
     for (int i = 0; i < nodes.size(); i++) {
-      nodes.get(i).answerPrometheus(prometheus.ofRabbit(i));
+      nodes.get(i).enableMetrics(prometheus.rabbitMetricsPort(i));
     }
-    watchers.addAll(prometheus.parts(postgres().uri(), plan.redis()));
+    monitoringProcesses.addAll(prometheus.components(postgres().uri(), plan.redis()));
   }
 
   /** Returns a test cluster on free ports. Does not start it. */
@@ -101,7 +101,7 @@ public final class LocalCluster implements AutoCloseable {
       int rabbitNodes,
       int gateways,
       Map<String, String> settings) {
-    return temporary(folder, program, rabbitNodes, gateways, 0, settings, Wiring.DIRECT);
+    return temporary(folder, program, rabbitNodes, gateways, 0, settings, ServiceWiring.DIRECT);
   }
 
   /**
@@ -116,7 +116,7 @@ public final class LocalCluster implements AutoCloseable {
       int gateways,
       int cassandraNodes,
       Map<String, String> settings,
-      Wiring wiring) {
+      ServiceWiring wiring) {
     ClusterPlan.Sizes sizes =
         new ClusterPlan.Sizes(rabbitNodes, gateways, 2, 2, false, cassandraNodes);
     return temporary(folder, program, sizes, settings, wiring);
@@ -129,7 +129,7 @@ public final class LocalCluster implements AutoCloseable {
   public static LocalCluster highlyAvailable(
       Path folder, ServerProgram program, Map<String, String> settings) {
     ClusterPlan.Sizes sizes = new ClusterPlan.Sizes(3, 2, 1, 1, true, 0);
-    return temporary(folder, program, sizes, settings, Wiring.DIRECT);
+    return temporary(folder, program, sizes, settings, ServiceWiring.DIRECT);
   }
 
   private static LocalCluster temporary(
@@ -137,14 +137,14 @@ public final class LocalCluster implements AutoCloseable {
       ServerProgram program,
       ClusterPlan.Sizes sizes,
       Map<String, String> settings,
-      Wiring wiring) {
+      ServiceWiring wiring) {
     ClusterPlan plan = ClusterPlan.onFreePorts(sizes, settings);
     plan.write(folder);
     return new LocalCluster(folder, program, plan, wiring);
   }
 
   static LocalCluster of(Path folder, ServerProgram program, ClusterPlan plan) {
-    return new LocalCluster(folder, program, plan, Wiring.DIRECT);
+    return new LocalCluster(folder, program, plan, ServiceWiring.DIRECT);
   }
 
   private void addServers(String role, List<Integer> ports) {
@@ -183,7 +183,7 @@ public final class LocalCluster implements AutoCloseable {
       environment.putIfAbsent(
           "KODAMA_FILES_S3_DRAFTS", folder.resolve(name + "/drafts").toString());
     }
-    if (inFolder() || Files.isDirectory(files)) {
+    if (usesFileDirectory() || Files.isDirectory(files)) {
       environment.putIfAbsent("KODAMA_FILES_DIR", files.toString());
     }
     return environment;
@@ -193,22 +193,22 @@ public final class LocalCluster implements AutoCloseable {
     return folder.resolve("shared/files");
   }
 
-  private boolean inFolder() {
+  private boolean usesFileDirectory() {
     return !S3Server.isIncluded() || "folder".equals(plan.settings().get("files.place"));
   }
 
   /** Returns the directory of uploaded files: the servers' directory or the S3 bucket. */
   public Path filesFolder() {
-    return inFolder() ? sharedFiles() : s3.bucket();
+    return usesFileDirectory() ? sharedFiles() : s3.bucketDirectory();
   }
 
   /** Deletes all uploaded files. No server may be running. */
-  public void loseFiles() {
-    Programs.deleteAll(filesFolder());
+  public void deleteFiles() {
+    SystemPrograms.deleteRecursively(filesFolder());
   }
 
-  private Wiring.Services servicePorts() {
-    return new Wiring.Services(
+  private ServiceWiring.ServicePorts servicePorts() {
+    return new ServiceWiring.ServicePorts(
         plan.redis(),
         plan.postgres(),
         plan.rabbit().stream().map(RabbitNode.Ports::amqp).toList(),
@@ -224,36 +224,38 @@ public final class LocalCluster implements AutoCloseable {
   public void up(Consumer<String> progress) {
     writeConfig();
     monitoring.ifPresent(prometheus -> prometheus.configure(plan));
-    watchers.forEach(Part::launch);
-    services.forEach(Part::launch);
+    monitoringProcesses.forEach(ClusterComponent::launch);
+    services.forEach(ClusterComponent::launch);
     migrate();
     services.forEach(
-        part -> {
-          part.awaitReady();
-          progress.accept(part.name() + " answers");
+        component -> {
+          component.awaitReady();
+          progress.accept(component.name() + " answers");
         });
-    servers.forEach(Part::launch);
+    servers.forEach(ClusterComponent::launch);
     servers.forEach(
-        part -> {
-          part.awaitReady();
-          progress.accept(part.name() + " answers");
+        component -> {
+          component.awaitReady();
+          progress.accept(component.name() + " answers");
         });
     nginx.start();
     progress.accept("nginx answers");
-    for (Part watcher : watchers) {
-      watcher.awaitReady();
-      progress.accept(watcher.name() + " answers");
+    for (ClusterComponent monitoringProcess : monitoringProcesses) {
+      monitoringProcess.awaitReady();
+      progress.accept(monitoringProcess.name() + " answers");
     }
   }
 
   /** Migrates the schema as its owner while RabbitMQ, the slowest service, is still starting. */
   private void migrate() {
-    if (servers.stream().allMatch(Part::isRunning)) {
+    if (servers.stream().allMatch(ClusterComponent::isRunning)) {
       return;
     }
     PostgresServer database = postgres();
-    services.stream().filter(PostgresServer.class::isInstance).forEach(Part::awaitReady);
-    database.admitServers();
+    services.stream()
+        .filter(PostgresServer.class::isInstance)
+        .forEach(ClusterComponent::awaitReady);
+    database.createServerRole();
     KodamaProcess.run(
         program,
         Duration.ofMinutes(3),
@@ -263,7 +265,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Migrates the messages from PostgreSQL to Cassandra while the servers run. */
-  public void moveHistoryToCassandra() {
+  public void migrateHistoryToCassandra() {
     KodamaProcess.run(
         program,
         Duration.ofHours(2),
@@ -279,32 +281,32 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   void down(Consumer<String> progress) {
-    List<Part> order = new ArrayList<>(watchers);
+    List<ClusterComponent> order = new ArrayList<>(monitoringProcesses);
     order.add(nginx);
     int outside = order.size();
     order.addAll(servers.reversed());
     order.addAll(services.reversed());
     order.add(epmd);
-    for (List<Part> together :
+    for (List<ClusterComponent> group :
         List.of(
             order.subList(0, outside),
             order.subList(outside, outside + servers.size()),
             order.subList(outside + servers.size(), order.size()))) {
-      stop(together, progress);
+      stop(group, progress);
     }
   }
 
-  private static void stop(List<Part> together, Consumer<String> progress) {
+  private static void stop(List<ClusterComponent> group, Consumer<String> progress) {
     List<Thread> threads =
-        together.stream()
-            .filter(Part::isRunning)
+        group.stream()
+            .filter(ClusterComponent::isRunning)
             .map(
-                part ->
+                component ->
                     Thread.ofVirtual()
                         .start(
                             () -> {
-                              part.stop();
-                              progress.accept(part.name() + " stopped");
+                              component.stop();
+                              progress.accept(component.name() + " stopped");
                             }))
             .toList();
     threads.forEach(LocalCluster::join);
@@ -327,43 +329,47 @@ public final class LocalCluster implements AutoCloseable {
   public LocalCluster scale(int gateways, int workers, int apis, Consumer<String> progress) {
     ClusterPlan next = plan.scaled(gateways, workers, apis);
     LocalCluster scaled = new LocalCluster(folder, program, next, wiring);
-    List<Part> come = scaled.servers.stream().filter(part -> !part.isRunning()).toList();
-    List<String> staying = scaled.servers.stream().map(Part::name).toList();
-    List<Part> go = servers.stream().filter(part -> !staying.contains(part.name())).toList();
+    List<ClusterComponent> added =
+        scaled.servers.stream().filter(component -> !component.isRunning()).toList();
+    List<String> remaining = scaled.servers.stream().map(ClusterComponent::name).toList();
+    List<ClusterComponent> removed =
+        servers.stream().filter(component -> !remaining.contains(component.name())).toList();
     next.write(folder);
     scaled.monitoring.ifPresent(prometheus -> prometheus.configure(next));
-    come.forEach(Part::launch);
-    come.forEach(
-        part -> {
-          part.awaitReady();
-          progress.accept(part.name() + " answers");
+    added.forEach(ClusterComponent::launch);
+    added.forEach(
+        component -> {
+          component.awaitReady();
+          progress.accept(component.name() + " answers");
         });
     scaled.nginx.reload();
     progress.accept("nginx knows of it");
-    stop(go, progress);
+    stop(removed, progress);
     return scaled;
   }
 
   /** Returns all components that can be addressed by name. */
-  public List<Part> parts() {
-    List<Part> parts = new ArrayList<>(services);
-    parts.addAll(servers);
-    parts.add(nginx);
-    parts.addAll(watchers);
-    return parts;
+  public List<ClusterComponent> components() {
+    List<ClusterComponent> components = new ArrayList<>(services);
+    components.addAll(servers);
+    components.add(nginx);
+    components.addAll(monitoringProcesses);
+    return components;
   }
 
-  public Part part(String name) {
-    return parts().stream()
-        .filter(part -> part.name().equals(name))
+  public ClusterComponent component(String name) {
+    return components().stream()
+        .filter(component -> component.name().equals(name))
         .findFirst()
         .orElseThrow(
             () ->
-                new LocalFailure(
+                new LocalClusterException(
                     "there is no part "
                         + name
                         + "; there are "
-                        + parts().stream().map(Part::name).collect(Collectors.joining(", "))));
+                        + components().stream()
+                            .map(ClusterComponent::name)
+                            .collect(Collectors.joining(", "))));
   }
 
   /** Returns the URL of the API and WebSocket, through Nginx. */
@@ -391,13 +397,13 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Returns the primary database, for tests that inspect it directly. */
   public PostgresServer postgres() {
-    return postgresGroup == null ? (PostgresServer) part("postgres") : postgresGroup.primary();
+    return postgresGroup == null ? (PostgresServer) component("postgres") : postgresGroup.primary();
   }
 
   /** Returns the PostgreSQL servers of a highly available cluster. */
   public PostgresGroup postgresGroup() {
     if (postgresGroup == null) {
-      throw new LocalFailure("there is one PostgreSQL only; start the cluster with --ha");
+      throw new LocalClusterException("there is one PostgreSQL only; start the cluster with --ha");
     }
     return postgresGroup;
   }
@@ -406,17 +412,17 @@ public final class LocalCluster implements AutoCloseable {
    * Returns the PostgreSQL backup in the cluster directory. A caller that starts its stream must
    * also stop it.
    */
-  public Backup backup() {
-    return new Backup(folder.resolve("backup"), postgresGroup().members());
+  public PostgresBackup backup() {
+    return new PostgresBackup(folder.resolve("backup"), postgresGroup().members());
   }
 
   /** Returns the current primary Redis. */
   public RedisServer redis() {
-    return redisGroup == null ? (RedisServer) part("redis") : redisGroup.inUse();
+    return redisGroup == null ? (RedisServer) component("redis") : redisGroup.primary();
   }
 
   public RabbitNode rabbit() {
-    return (RabbitNode) part("rabbit-1");
+    return (RabbitNode) component("rabbit-1");
   }
 
   /** Returns all RabbitMQ nodes. */
@@ -429,13 +435,13 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Returns the node that leads the most queues. All nodes must be reachable. */
   public RabbitNode leadingRabbit() {
-    String leaders = rabbit().control("--quiet", "list_queues", "leader");
+    String leaders = rabbit().rabbitmqctl("--quiet", "list_queues", "leader");
     return rabbits().stream()
         .filter(node -> leaders.contains(node.nodeName()))
         .max(
             Comparator.comparingLong(
                 node -> leaders.lines().filter(line -> line.contains(node.nodeName())).count()))
-        .orElseThrow(() -> new LocalFailure("no queue has a leader: " + leaders));
+        .orElseThrow(() -> new LocalClusterException("no queue has a leader: " + leaders));
   }
 
   public NginxServer nginx() {
@@ -463,7 +469,7 @@ public final class LocalCluster implements AutoCloseable {
       values.put("db.url", postgresGroup.jdbcUrl());
       values.put("db.read-url", postgresGroup.standbyUrl());
     }
-    values.put("db.user", PostgresServer.SERVERS);
+    values.put("db.user", PostgresServer.SERVER_ROLE);
     values.put(
         "redis.url", redisGroup == null ? "redis://127.0.0.1:" + plan.redis() : redisGroup.uri());
     values.put(
@@ -495,7 +501,7 @@ public final class LocalCluster implements AutoCloseable {
       Files.createDirectories(folder.resolve("shared"));
       Files.writeString(folder.resolve("kodama.yaml"), yaml);
     } catch (IOException e) {
-      throw new LocalFailure("the configuration cannot be written to " + folder, e);
+      throw new LocalClusterException("the configuration cannot be written to " + folder, e);
     }
   }
 }

@@ -17,14 +17,14 @@ public final class Main {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
-          if (failure instanceof LocalFailure) {
+          if (failure instanceof LocalClusterException) {
             command.getErr().println(failure.getMessage());
           } else {
             failure.printStackTrace(command.getErr());
           }
           return 1;
         });
-    FirstLook.applyTo(line);
+    ParseOnlyMode.applyTo(line);
     System.exit(line.execute(args));
   }
 }

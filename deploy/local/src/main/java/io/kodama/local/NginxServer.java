@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  * The load balancer. On both of its ports, it routes WebSockets to the gateways and everything else
  * to the API servers.
  */
-public final class NginxServer extends Part {
+public final class NginxServer extends ClusterComponent {
 
-  private static final Duration RELOAD = Duration.ofSeconds(60);
+  private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(60);
   private final int apiPort;
   private final int uiPort;
   private final List<Integer> gateways;
@@ -42,37 +42,40 @@ public final class NginxServer extends Part {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Programs.find("nginx").toString(),
+                SystemPrograms.find("nginx").toString(),
                 "-p",
                 folder() + "/",
                 "-e",
                 "stderr",
                 "-c",
                 configure().toString()));
-    if (Programs.isRoot()) {
+    if (SystemPrograms.isRoot()) {
       command.addAll(List.of("-g", "user root;"));
     }
     return command;
   }
 
   private Path configure() throws IOException {
-    Path place = Files.createDirectories(folder().resolve("place"));
+    Path siteDirectory = Files.createDirectories(folder().resolve("place"));
     Files.writeString(
-        place.resolve("listen.conf"), "listen %d;%nlisten %d;%n".formatted(apiPort, uiPort));
+        siteDirectory.resolve("listen.conf"),
+        "listen %d;%nlisten %d;%n".formatted(apiPort, uiPort));
     Files.writeString(
-        place.resolve("upstreams.conf"),
+        siteDirectory.resolve("upstreams.conf"),
         upstream("gateways", "least_conn;", gateways, "max_fails=0")
             + upstream("apis", "keepalive 64;", apis, "max_fails=1 fail_timeout=1s"));
-    return Programs.resource("nginx/nginx.conf", folder());
+    return SystemPrograms.extractResource("nginx/nginx.conf", folder());
   }
 
-  private static String upstream(String name, String how, List<Integer> ports, String failures) {
+  private static String upstream(
+      String name, String directive, List<Integer> ports, String failureOptions) {
     String servers =
         ports.stream()
-            .map(port -> "  server 127.0.0.1:%d %s;%n".formatted(port, failures))
+            .map(port -> "  server 127.0.0.1:%d %s;%n".formatted(port, failureOptions))
             .collect(Collectors.joining());
     // The shared memory zone makes the workers count connections together.
-    return "upstream %1$s {%n  zone %1$s 256k;%n  %2$s%n%3$s}%n".formatted(name, how, servers);
+    return "upstream %1$s {%n  zone %1$s 256k;%n  %2$s%n%3$s}%n"
+        .formatted(name, directive, servers);
   }
 
   /** Fast shutdown: draining connections is the gateways' job. */
@@ -94,13 +97,14 @@ public final class NginxServer extends Part {
     try {
       configure();
     } catch (IOException e) {
-      throw new LocalFailure("the configuration of Nginx cannot be written: " + e.getMessage(), e);
+      throw new LocalClusterException(
+          "the configuration of Nginx cannot be written: " + e.getMessage(), e);
     }
-    Programs.signal("HUP", List.of(parent.pid()));
-    long deadline = System.nanoTime() + RELOAD.toNanos();
+    SystemPrograms.signal("HUP", List.of(parent.pid()));
+    long deadline = System.nanoTime() + RELOAD_TIMEOUT.toNanos();
     while (before.containsAll(workers(parent))) {
       if (System.nanoTime() > deadline) {
-        throw new LocalFailure("Nginx keeps its old configuration; see " + log());
+        throw new LocalClusterException("Nginx keeps its old configuration; see " + log());
       }
       LockSupport.parkNanos(10_000_000);
     }
@@ -111,8 +115,8 @@ public final class NginxServer extends Part {
   }
 
   @Override
-  public boolean ready() {
-    return accepts(apiPort) && accepts(uiPort);
+  public boolean isReady() {
+    return isListening(apiPort) && isListening(uiPort);
   }
 
   @Override

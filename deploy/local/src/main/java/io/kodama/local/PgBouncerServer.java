@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A PgBouncer on a free loopback port, with default settings unless others are given. */
-public final class PgBouncerServer extends Part {
+public final class PgBouncerServer extends ClusterComponent {
 
-  private final int port = Programs.freePort();
+  private final int port = SystemPrograms.freePort();
   private final int postgresPort;
   private final String user;
   private final String password;
@@ -43,8 +43,8 @@ public final class PgBouncerServer extends Part {
 
   @Override
   List<String> command() throws IOException {
-    List<String> command = new ArrayList<>(Programs.unprivileged());
-    command.add(Programs.find("pgbouncer").toString());
+    List<String> command = new ArrayList<>(SystemPrograms.unprivilegedPrefix());
+    command.add(SystemPrograms.find("pgbouncer").toString());
     command.add(writeConfiguration().toString());
     return command;
   }
@@ -68,7 +68,7 @@ public final class PgBouncerServer extends Part {
   }
 
   @Override
-  public boolean ready() {
-    return accepts(port);
+  public boolean isReady() {
+    return isListening(port);
   }
 }

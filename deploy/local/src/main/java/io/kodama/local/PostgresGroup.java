@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
  */
 public final class PostgresGroup implements AutoCloseable {
 
-  private static final Duration ANSWER = Duration.ofSeconds(15);
-  private static final Duration PROMOTION = Duration.ofSeconds(60);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(60);
 
-  private final Path file;
+  private final Path primaryFile;
   private final List<PostgresServer> members = new ArrayList<>();
 
   /**
@@ -30,24 +30,25 @@ public final class PostgresGroup implements AutoCloseable {
    * @param ports one port per member
    */
   PostgresGroup(Path folder, List<Integer> ports) {
-    this.file = folder.resolve("postgres-primary");
+    this.primaryFile = folder.resolve("postgres-primary");
     ports.forEach(port -> addMember(folder, port));
   }
 
   /** Returns a primary and two standbys on free ports. Does not start them. */
   public static PostgresGroup temporary(Path folder) {
     return new PostgresGroup(
-        folder, List.of(Programs.freePort(), Programs.freePort(), Programs.freePort()));
+        folder,
+        List.of(SystemPrograms.freePort(), SystemPrograms.freePort(), SystemPrograms.freePort()));
   }
 
   /** Starts all members. */
   public void start() {
-    members.forEach(Part::start);
+    members.forEach(ClusterComponent::start);
   }
 
   @Override
   public void close() {
-    members.reversed().forEach(Part::close);
+    members.reversed().forEach(ClusterComponent::close);
   }
 
   private void addMember(Path folder, int port) {
@@ -62,10 +63,14 @@ public final class PostgresGroup implements AutoCloseable {
   /** Returns the current primary, whether or not it is running. */
   public PostgresServer primary() {
     try {
-      String name = Files.exists(file) ? Files.readString(file).strip() : members.getFirst().name();
+      String name =
+          Files.exists(primaryFile)
+              ? Files.readString(primaryFile).strip()
+              : members.getFirst().name();
       return member(name);
     } catch (IOException e) {
-      throw new LocalFailure("it cannot be read which PostgreSQL is the primary: " + file, e);
+      throw new LocalClusterException(
+          "it cannot be read which PostgreSQL is the primary: " + primaryFile, e);
     }
   }
 
@@ -73,7 +78,7 @@ public final class PostgresGroup implements AutoCloseable {
     return members.stream()
         .filter(member -> member.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new LocalFailure("there is no PostgreSQL " + name));
+        .orElseThrow(() -> new LocalClusterException("there is no PostgreSQL " + name));
   }
 
   /**
@@ -85,43 +90,47 @@ public final class PostgresGroup implements AutoCloseable {
   public PostgresServer promote() {
     PostgresServer old = primary();
     List<PostgresServer> standbys = members.stream().filter(member -> member != old).toList();
-    List<String> away =
-        standbys.stream().filter(member -> !member.answers(ANSWER)).map(Part::name).toList();
-    if (!away.isEmpty()) {
-      throw new LocalFailure(
+    List<String> unreachable =
+        standbys.stream()
+            .filter(member -> !member.acceptsConnections(RESPONSE_TIMEOUT))
+            .map(ClusterComponent::name)
+            .toList();
+    if (!unreachable.isEmpty()) {
+      throw new LocalClusterException(
           "%s may hold commits that the other standbys lack; start it, or name the one to promote if it is lost for good"
-              .formatted(String.join(", ", away)));
+              .formatted(String.join(", ", unreachable)));
     }
     old.stop();
-    PostgresServer furthest = standbys.getFirst();
+    PostgresServer mostUpToDate = standbys.getFirst();
     for (PostgresServer standby : standbys) {
-      if (standby.received() > furthest.received()) {
-        furthest = standby;
+      if (standby.receivedLsn() > mostUpToDate.receivedLsn()) {
+        mostUpToDate = standby;
       }
     }
-    return promote(furthest);
+    return promote(mostUpToDate);
   }
 
   /** Promotes the given standby, even if others are more up to date. */
   public PostgresServer promote(PostgresServer next) {
     PostgresServer old = primary();
     if (next == old) {
-      throw new LocalFailure(next.name() + " is the primary already");
+      throw new LocalClusterException(next.name() + " is the primary already");
     }
     old.stop();
     try {
-      Files.writeString(file, next.name() + "\n");
+      Files.writeString(primaryFile, next.name() + "\n");
     } catch (IOException e) {
-      throw new LocalFailure("the new primary cannot be noted in " + file, e);
+      throw new LocalClusterException("the new primary cannot be noted in " + primaryFile, e);
     }
     next.sql(
-        "SELECT pg_promote(true, %d)".formatted(PROMOTION.toSeconds()), PROMOTION.plus(ANSWER));
+        "SELECT pg_promote(true, %d)".formatted(PROMOTION_TIMEOUT.toSeconds()),
+        PROMOTION_TIMEOUT.plus(RESPONSE_TIMEOUT));
     return next;
   }
 
   /** Deletes the data of all members. None may be running. */
-  public void loseData() {
-    members.forEach(member -> Programs.deleteAll(member.data()));
+  public void deleteData() {
+    members.forEach(member -> SystemPrograms.deleteRecursively(member.dataDirectory()));
   }
 
   /**
@@ -130,13 +139,13 @@ public final class PostgresGroup implements AutoCloseable {
    *
    * @return the backup script's output
    */
-  public String restore(Backup backup, String moment) {
-    return backup.restore(primary().data(), moment);
+  public String restore(PostgresBackup backup, String targetTime) {
+    return backup.restore(primary().dataDirectory(), targetTime);
   }
 
   /** Restores the primary to the time of the last file backup. */
-  public String restore(Backup backup) {
-    return backup.restore(primary().data());
+  public String restore(PostgresBackup backup) {
+    return backup.restore(primary().dataDirectory());
   }
 
   /** Returns a JDBC URL that selects the current primary. */

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * A PostgreSQL server on loopback with fsync enabled. Uses the version on the path, or else
  * Debian's newest.
  */
-public final class PostgresServer extends Part {
+public final class PostgresServer extends ClusterComponent {
 
   /** The role of the cluster's servers, which may only read and change rows. */
-  static final String SERVERS = "kodama_servers";
+  static final String SERVER_ROLE = "kodama_servers";
 
-  private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
-  private static final Duration ANSWER = Duration.ofSeconds(60);
-  private static final Duration COPY = Duration.ofMinutes(10);
+  private static final Path DEBIAN_VERSIONS_DIRECTORY = Path.of("/usr/lib/postgresql");
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration BASE_BACKUP_TIMEOUT = Duration.ofMinutes(10);
   private final int port;
   private final @Nullable PostgresGroup group;
 
@@ -37,7 +37,7 @@ public final class PostgresServer extends Part {
 
   /** Returns a server on a free port. Does not start it. */
   public static PostgresServer temporary(Path folder) {
-    return new PostgresServer("postgres", folder, Programs.freePort());
+    return new PostgresServer("postgres", folder, SystemPrograms.freePort());
   }
 
   public int port() {
@@ -48,7 +48,7 @@ public final class PostgresServer extends Part {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
   }
 
-  Path data() {
+  Path dataDirectory() {
     return folder().resolve("data");
   }
 
@@ -63,37 +63,38 @@ public final class PostgresServer extends Part {
   }
 
   /** Creates the servers' role and grants its privileges. Idempotent. */
-  void admitServers() {
+  void createServerRole() {
     try {
       String password = Files.writeString(folder().resolve("password"), "kodama").toString();
       psql(
           startTimeout(),
           Map.of("KODAMA_DB_OWNER_PASSWORD_FILE", password, "KODAMA_DB_PASSWORD_FILE", password),
           "--set=owner=" + user(),
-          "--set=servers=" + SERVERS,
-          "--file=" + Programs.resource("postgres/roles.sql", folder()));
+          "--set=servers=" + SERVER_ROLE,
+          "--file=" + SystemPrograms.extractResource("postgres/roles.sql", folder()));
     } catch (IOException e) {
-      throw new LocalFailure("the roles of " + name() + " cannot be written to " + folder(), e);
+      throw new LocalClusterException(
+          "the roles of " + name() + " cannot be written to " + folder(), e);
     }
   }
 
   @Override
   List<String> command() throws IOException {
-    Path data = data();
+    Path data = dataDirectory();
     PostgresServer primary = group == null ? this : group.primary();
     if (primary != this) {
-      follow(primary, data);
+      becomeStandbyOf(primary, data);
     } else if (!Files.exists(data)) {
       initialise(data);
     }
-    List<String> command = new ArrayList<>(Programs.unprivileged());
+    List<String> command = new ArrayList<>(SystemPrograms.unprivilegedPrefix());
     command.addAll(
         List.of(
             program("postgres"),
             "-D",
             data.toString(),
             "-c",
-            "config_file=" + Programs.resource("postgres/postgresql.conf", folder()),
+            "config_file=" + SystemPrograms.extractResource("postgres/postgresql.conf", folder()),
             "-c",
             "listen_addresses=127.0.0.1",
             "-c",
@@ -110,72 +111,73 @@ public final class PostgresServer extends Part {
    * Makes this server a standby. The data of a former primary is discarded, because it may have
    * diverged from its successor.
    */
-  private void follow(PostgresServer primary, Path data) throws IOException {
+  private void becomeStandbyOf(PostgresServer primary, Path data) throws IOException {
     if (Files.exists(data.resolve("standby.signal"))) {
       return;
     }
     primary.start();
-    Programs.deleteAll(data);
-    Path unfinished = unfinished();
-    List<String> copy = new ArrayList<>(Programs.unprivileged());
+    SystemPrograms.deleteRecursively(data);
+    Path staging = stagingDirectory();
+    List<String> copy = new ArrayList<>(SystemPrograms.unprivilegedPrefix());
     copy.addAll(
         List.of(
             program("pg_basebackup"),
             "--host=127.0.0.1",
             "--port=" + primary.port(),
             "--username=" + user(),
-            "--pgdata=" + unfinished,
+            "--pgdata=" + staging,
             "--checkpoint=fast",
             "--wal-method=stream"));
-    Programs.output(COPY, environment(), copy.toArray(String[]::new));
-    Files.createFile(unfinished.resolve("standby.signal"));
-    Files.move(unfinished, data);
+    SystemPrograms.output(BASE_BACKUP_TIMEOUT, environment(), copy.toArray(String[]::new));
+    Files.createFile(staging.resolve("standby.signal"));
+    Files.move(staging, data);
   }
 
   /** Returns a staging directory, so that the data directory exists only once it is complete. */
-  private Path unfinished() {
-    Path unfinished = folder().resolve("data.unfinished");
-    Programs.deleteAll(unfinished);
-    return unfinished;
+  private Path stagingDirectory() {
+    Path staging = folder().resolve("data.unfinished");
+    SystemPrograms.deleteRecursively(staging);
+    return staging;
   }
 
   /** Returns the WAL position that this standby has received, in bytes. */
-  long received() {
+  long receivedLsn() {
     String position = "greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())";
-    return Long.parseLong(sql("SELECT pg_wal_lsn_diff(" + position + ", '0/0')", ANSWER).strip());
+    return Long.parseLong(
+        sql("SELECT pg_wal_lsn_diff(" + position + ", '0/0')", QUERY_TIMEOUT).strip());
   }
 
   private void initialise(Path data) throws IOException {
-    Path unfinished = unfinished();
-    List<String> initdb = new ArrayList<>(Programs.unprivileged());
+    Path staging = stagingDirectory();
+    List<String> initdb = new ArrayList<>(SystemPrograms.unprivilegedPrefix());
     initdb.addAll(
         List.of(
             program("initdb"),
             "-D",
-            unfinished.toString(),
+            staging.toString(),
             "-U",
             user(),
             "--auth=trust",
             "--encoding=UTF8",
             "--locale=C",
             "--data-checksums"));
-    if (Programs.run(Duration.ofMinutes(1), initdb.toArray(String[]::new)) != 0) {
-      throw new LocalFailure("PostgreSQL could not create its data folder " + data);
+    if (SystemPrograms.run(Duration.ofMinutes(1), initdb.toArray(String[]::new)) != 0) {
+      throw new LocalClusterException("PostgreSQL could not create its data folder " + data);
     }
-    Files.move(unfinished, data);
+    Files.move(staging, data);
   }
 
   /**
    * Runs SQL as the database owner and waits for it.
    *
    * @return the output: values only, one row per line
-   * @throws LocalFailure if it fails or times out
+   * @throws LocalClusterException if it fails or times out
    */
   public String sql(String statements, Duration timeout) {
     return psql(timeout, Map.of(), "--command=" + statements);
   }
 
-  private String psql(Duration timeout, Map<String, String> environment, String... what) {
+  private String psql(Duration timeout, Map<String, String> environment, String... arguments) {
     List<String> command = new ArrayList<>();
     command.addAll(
         List.of(
@@ -189,8 +191,8 @@ public final class PostgresServer extends Part {
             "--port=" + port,
             "--username=" + user(),
             "--dbname=postgres"));
-    command.addAll(List.of(what));
-    return Programs.output(timeout, environment, command.toArray(String[]::new));
+    command.addAll(List.of(arguments));
+    return SystemPrograms.output(timeout, environment, command.toArray(String[]::new));
   }
 
   /** Fast shutdown: open transactions are rolled back. */
@@ -201,20 +203,20 @@ public final class PostgresServer extends Part {
 
   /** The primary of a group is ready only when it accepts writes, not during recovery. */
   @Override
-  public boolean ready() {
-    return answers(Duration.ofSeconds(3))
-        && (group == null || group.primary() != this || takesWrites());
+  public boolean isReady() {
+    return acceptsConnections(Duration.ofSeconds(3))
+        && (group == null || group.primary() != this || acceptsWrites());
   }
 
-  private boolean takesWrites() {
-    return sql("SELECT pg_is_in_recovery()", ANSWER).strip().equals("f");
+  private boolean acceptsWrites() {
+    return sql("SELECT pg_is_in_recovery()", QUERY_TIMEOUT).strip().equals("f");
   }
 
   /** Returns whether it accepts connections within the timeout, which is in whole seconds. */
-  boolean answers(Duration timeout) {
-    return accepts(port)
-        && Programs.run(
-                timeout.plus(Programs.COMMAND_TIMEOUT),
+  boolean acceptsConnections(Duration timeout) {
+    return isListening(port)
+        && SystemPrograms.run(
+                timeout.plus(SystemPrograms.COMMAND_TIMEOUT),
                 program("pg_isready"),
                 "-q",
                 "--timeout=" + timeout.toSeconds(),
@@ -227,12 +229,12 @@ public final class PostgresServer extends Part {
 
   /** Returns a program from the server's directory, so that all versions match. */
   private static String program(String name) {
-    return Programs.locate("postgres")
-        .or(() -> Programs.newest(VERSIONS, "bin/postgres"))
-        .map(server -> Programs.realFolder(server).resolve(name))
+    return SystemPrograms.locate("postgres")
+        .or(() -> SystemPrograms.findNewest(DEBIAN_VERSIONS_DIRECTORY, "bin/postgres"))
+        .map(server -> SystemPrograms.realDirectory(server).resolve(name))
         .orElseThrow(
             () ->
-                new LocalFailure(
+                new LocalClusterException(
                     "PostgreSQL is not installed; to install it, see: scripts/programs hint postgresql"))
         .toString();
   }

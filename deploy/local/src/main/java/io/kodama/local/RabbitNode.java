@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * A node of an isolated RabbitMQ cluster, with separate names, ports, cookie, directories and epmd.
  * It runs as the current user and uses the system package's programs but not its configuration.
  */
-public final class RabbitNode extends Part {
+public final class RabbitNode extends ClusterComponent {
 
   /** The servers' user name and password. The node listens on loopback only. */
   private static final String CREDENTIALS = "kodama";
@@ -28,7 +28,7 @@ public final class RabbitNode extends Part {
   private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(1);
 
   /** One scheduler without busy waiting. On a shared machine, more would mostly wake each other. */
-  private static final String SCHEDULER = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none";
+  private static final String SCHEDULER_FLAGS = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none";
 
   /**
    * @param amqp the client port
@@ -41,7 +41,7 @@ public final class RabbitNode extends Part {
   private final List<Ports> cluster;
   private final int index;
   private OptionalInt metricsPort = OptionalInt.empty();
-  private volatile boolean knownToHaveStarted;
+  private volatile boolean startupAwaited;
 
   /**
    * @param index this node's zero-based index
@@ -62,13 +62,13 @@ public final class RabbitNode extends Part {
 
   /** Returns a single node on free ports, with a private epmd. Does not start it. */
   public static RabbitNode temporary(Path folder) {
-    Epmd epmd = new Epmd(folder.resolve("epmd"), Programs.freePort());
-    Ports ports = new Ports(Programs.freePort(), Programs.freePort());
+    Epmd epmd = new Epmd(folder.resolve("epmd"), SystemPrograms.freePort());
+    Ports ports = new Ports(SystemPrograms.freePort(), SystemPrograms.freePort());
     return new RabbitNode("rabbit", folder, epmd, true, List.of(ports), 0);
   }
 
   /** Enables the Prometheus endpoint on this port from the next start. */
-  void answerPrometheus(int port) {
+  void enableMetrics(int port) {
     metricsPort = OptionalInt.of(port);
   }
 
@@ -84,16 +84,16 @@ public final class RabbitNode extends Part {
    * Runs {@code rabbitmqctl} on this node, which must be running.
    *
    * @return the command's output
-   * @throws LocalFailure if it does not succeed within a minute
+   * @throws LocalClusterException if it does not succeed within a minute
    */
-  public String control(String... arguments) {
-    if (!knownToHaveStarted) {
-      knownToHaveStarted = true; // the node accepts clients shortly before it accepts commands
-      control("await_startup");
+  public String rabbitmqctl(String... arguments) {
+    if (!startupAwaited) {
+      startupAwaited = true; // the node accepts clients shortly before it accepts commands
+      rabbitmqctl("await_startup");
     }
     List<String> command = new ArrayList<>(List.of(program("rabbitmqctl").toString()));
     command.addAll(List.of(arguments));
-    return Programs.output(CONTROL_TIMEOUT, environment(), command.toArray(String[]::new));
+    return SystemPrograms.output(CONTROL_TIMEOUT, environment(), command.toArray(String[]::new));
   }
 
   /** Returns the Erlang node name. */
@@ -103,7 +103,7 @@ public final class RabbitNode extends Part {
 
   @Override
   List<String> command() throws IOException {
-    knownToHaveStarted = false;
+    startupAwaited = false;
     epmd.start();
     Path cookie = folder().resolve("home/.erlang.cookie");
     Files.createDirectories(folder().resolve("home"));
@@ -121,11 +121,11 @@ public final class RabbitNode extends Part {
   private String configuration() throws IOException {
     StringBuilder conf = new StringBuilder();
     List<String> files = new ArrayList<>(List.of("rabbitmq/rabbitmq.conf", "rabbitmq/kodama.conf"));
-    if (knowsWhatCameWith43(home())) {
+    if (isAtLeastVersion43(home())) {
       files.add("rabbitmq/rabbitmq-4.3.conf");
     }
     for (String common : files) {
-      conf.append(Files.readString(Programs.resource(common, folder()))).append('\n');
+      conf.append(Files.readString(SystemPrograms.extractResource(common, folder()))).append('\n');
     }
     // The last value wins. A local cluster writes little and may have a small disk.
     conf.append("disk_free_limit.absolute = 50MB\n");
@@ -167,7 +167,7 @@ public final class RabbitNode extends Part {
     env.put("RABBITMQ_GENERATED_CONFIG_DIR", folder().resolve("generated").toString());
     env.put("RABBITMQ_ENABLED_PLUGINS_FILE", folder().resolve("enabled_plugins").toString());
     env.put("RABBITMQ_PID_FILE", folder().resolve("rabbit.pid").toString());
-    String options = "-kernel inet_dist_use_interface {127,0,0,1} " + SCHEDULER;
+    String options = "-kernel inet_dist_use_interface {127,0,0,1} " + SCHEDULER_FLAGS;
     env.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", options);
     // By default the first scheduler of every node is bound to the same core, even if that is busy.
     env.put("RABBITMQ_SCHEDULER_BIND_TYPE", "u");
@@ -177,10 +177,10 @@ public final class RabbitNode extends Part {
   }
 
   @Override
-  public boolean ready() {
+  public boolean isReady() {
     byte[] hello = {'A', 'M', 'Q', 'P', 0, 0, 9, 1};
-    String answer = exchange(port(), hello, 7);
-    return answer.length() == 7 && answer.getBytes(StandardCharsets.ISO_8859_1)[0] == 1;
+    String response = exchange(port(), hello, 7);
+    return response.length() == 7 && response.getBytes(StandardCharsets.ISO_8859_1)[0] == 1;
   }
 
   /**
@@ -204,8 +204,8 @@ public final class RabbitNode extends Part {
   /**
    * @param home the installation, which contains {@code plugins/rabbit-VERSION}
    */
-  static boolean knowsWhatCameWith43(Path home) {
-    return Programs.list(home.resolve("plugins")).stream()
+  static boolean isAtLeastVersion43(Path home) {
+    return SystemPrograms.list(home.resolve("plugins")).stream()
         .map(plugin -> plugin.getFileName().toString())
         .filter(name -> name.matches("rabbit-\\d.*"))
         .map(name -> Version.parse(name.substring(name.indexOf('-') + 1)))
@@ -219,30 +219,30 @@ public final class RabbitNode extends Part {
   /** Returns {@code $RABBITMQ_HOME}, or else the installation on the path, or else Debian's. */
   private static Path home() {
     String server = "sbin/rabbitmq-server";
-    return Programs.variable("RABBITMQ_HOME")
+    return SystemPrograms.getenv("RABBITMQ_HOME")
         .map(home -> Path.of(home).toAbsolutePath())
-        .or(() -> Programs.locate("rabbitmq-server").flatMap(RabbitNode::homeOf))
+        .or(() -> SystemPrograms.locate("rabbitmq-server").flatMap(RabbitNode::homeOf))
         .or(
             () ->
-                Programs.newest(Path.of("/usr/lib/rabbitmq/lib"), server)
+                SystemPrograms.findNewest(Path.of("/usr/lib/rabbitmq/lib"), server)
                     .flatMap(RabbitNode::homeOf))
         .filter(home -> Files.isExecutable(home.resolve(server)))
         .orElseThrow(
             () ->
-                new LocalFailure(
+                new LocalClusterException(
                     "RabbitMQ was not found; to install it, see: scripts/programs hint rabbitmq"));
   }
 
   /** Returns empty for Debian's wrapper in {@code /usr/sbin}, which works only for root. */
   private static Optional<Path> homeOf(Path program) {
-    return Optional.ofNullable(Programs.realFolder(program).getParent())
+    return Optional.ofNullable(SystemPrograms.realDirectory(program).getParent())
         .filter(home -> Files.isDirectory(home.resolve("plugins")));
   }
 
   /** Returns free ports for the given number of nodes. */
   public static List<Ports> freePorts(int nodes) {
     return IntStream.range(0, nodes)
-        .mapToObj(i -> new Ports(Programs.freePort(), Programs.freePort()))
+        .mapToObj(i -> new Ports(SystemPrograms.freePort(), SystemPrograms.freePort()))
         .collect(Collectors.toList());
   }
 }

@@ -37,8 +37,8 @@ public final class RedisGroup implements AutoCloseable {
   public static RedisGroup temporary(Path folder) {
     return new RedisGroup(
         folder,
-        List.of(Programs.freePort(), Programs.freePort()),
-        List.of(Programs.freePort(), Programs.freePort(), Programs.freePort()));
+        List.of(SystemPrograms.freePort(), SystemPrograms.freePort()),
+        List.of(SystemPrograms.freePort(), SystemPrograms.freePort(), SystemPrograms.freePort()));
   }
 
   /** Makes the Sentinels require a password. Call it before they start. */
@@ -47,17 +47,17 @@ public final class RedisGroup implements AutoCloseable {
   }
 
   /** Returns the members, then the Sentinels. */
-  List<Part> parts() {
-    List<Part> parts = new ArrayList<>(members);
-    parts.addAll(sentinels);
-    return parts;
+  List<ClusterComponent> components() {
+    List<ClusterComponent> components = new ArrayList<>(members);
+    components.addAll(sentinels);
+    return components;
   }
 
   /** Returns the current primary, or the first member if no Sentinel is running. */
-  public RedisServer inUse() {
+  public RedisServer primary() {
     return sentinels.stream()
-        .filter(Part::isRunning)
-        .map(SentinelServer::master)
+        .filter(ClusterComponent::isRunning)
+        .map(SentinelServer::primaryPort)
         .flatMapToInt(OptionalInt::stream)
         .boxed()
         .flatMap(port -> members.stream().filter(member -> member.port() == port))
@@ -66,27 +66,27 @@ public final class RedisGroup implements AutoCloseable {
   }
 
   /** Returns the replication line for a member's configuration. */
-  String replication(RedisServer member) {
-    RedisServer master = inUse();
+  String replicationConfig(RedisServer member) {
+    RedisServer master = primary();
     return master == member ? "" : "replicaof 127.0.0.1 %d%n".formatted(master.port());
   }
 
   /** Returns the Sentinel URI for the servers' user. */
   public String uri() {
-    String signIn = "redis-sentinel://kodama:" + RedisServer.PASSWORD + "@";
+    String prefix = "redis-sentinel://kodama:" + RedisServer.PASSWORD + "@";
     return sentinels.stream()
         .map(sentinel -> "127.0.0.1:" + sentinel.port())
-        .collect(Collectors.joining(",", signIn, "#" + SentinelServer.MASTER));
+        .collect(Collectors.joining(",", prefix, "#" + SentinelServer.MASTER_NAME));
   }
 
   /** Starts all processes and waits until failover is possible. */
   public void start() {
-    parts().forEach(Part::launch);
-    parts().forEach(Part::awaitReady);
+    components().forEach(ClusterComponent::launch);
+    components().forEach(ClusterComponent::awaitReady);
   }
 
   @Override
   public void close() {
-    parts().reversed().forEach(Part::close);
+    components().reversed().forEach(ClusterComponent::close);
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A Redis server without persistence, because all its data can be rebuilt. It has the users of
  * {@code deploy/redis/start.sh}, which share one password because it listens on loopback only.
  */
-public final class RedisServer extends Part {
+public final class RedisServer extends ClusterComponent {
 
   static final String PASSWORD = "kodama";
 
@@ -37,7 +37,7 @@ public final class RedisServer extends Part {
 
   /** Returns a server on a free port in a temporary directory. Does not start it. */
   public static RedisServer temporary(Path folder) {
-    return new RedisServer("redis", folder, Programs.freePort());
+    return new RedisServer("redis", folder, SystemPrograms.freePort());
   }
 
   public int port() {
@@ -56,20 +56,20 @@ public final class RedisServer extends Part {
 
   @Override
   List<String> command() throws IOException {
-    Path configuration = Programs.resource("redis/redis.conf", folder());
+    Path configuration = SystemPrograms.extractResource("redis/redis.conf", folder());
     Files.writeString(configuration, settings, StandardOpenOption.APPEND);
     if (group != null) {
       // Sentinels record the replication source in this file.
-      Files.writeString(configuration, group.replication(this), StandardOpenOption.APPEND);
+      Files.writeString(configuration, group.replicationConfig(this), StandardOpenOption.APPEND);
     }
-    Files.writeString(password(), PASSWORD);
+    Files.writeString(passwordFile(), PASSWORD);
     // start.sh runs the redis-server that is first on PATH.
     Path link = Files.createDirectories(folder().resolve("bin")).resolve("redis-server");
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, program());
     return List.of(
         "/bin/sh",
-        Programs.resource("redis/start.sh", folder()).toString(),
+        SystemPrograms.extractResource("redis/start.sh", folder()).toString(),
         configuration.toString(),
         "--bind",
         "127.0.0.1",
@@ -81,10 +81,10 @@ public final class RedisServer extends Part {
 
   /** Returns {@code $REDIS_SERVER}, or else {@code redis-server} on the path. */
   static Path program() {
-    return Programs.find(Programs.variable("REDIS_SERVER").orElse("redis-server"));
+    return SystemPrograms.find(SystemPrograms.getenv("REDIS_SERVER").orElse("redis-server"));
   }
 
-  private Path password() {
+  private Path passwordFile() {
     return folder().resolve("password");
   }
 
@@ -92,10 +92,11 @@ public final class RedisServer extends Part {
   Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>();
     for (String user : List.of("", "REPLICA_", "MONITOR_", "ADMIN_")) {
-      environment.put("KODAMA_REDIS_" + user + "PASSWORD_FILE", password().toString());
+      environment.put("KODAMA_REDIS_" + user + "PASSWORD_FILE", passwordFile().toString());
     }
     environment.put(
-        "PATH", folder().resolve("bin") + ":" + Programs.variable("PATH").orElse("/usr/bin:/bin"));
+        "PATH",
+        folder().resolve("bin") + ":" + SystemPrograms.getenv("PATH").orElse("/usr/bin:/bin"));
     // Redis 7.2 and newer do not start with a locale that is not installed.
     environment.put("LC_ALL", "C");
     return environment;
@@ -103,27 +104,30 @@ public final class RedisServer extends Part {
 
   /** Deletes all keys. */
   public void flush() {
-    String answer = ask("FLUSHALL", 3);
-    if (!answer.equals("+OK")) {
-      throw new LocalFailure("Redis could not be emptied: " + answer);
+    String response = execute("FLUSHALL", 3);
+    if (!response.equals("+OK")) {
+      throw new LocalClusterException("Redis could not be emptied: " + response);
     }
   }
 
   /**
-   * Runs a command as the admin user and returns up to {@code atMost} characters of the response.
+   * Runs a command as the admin user and returns up to {@code maxLength} characters of the
+   * response.
    */
-  public String ask(String command, int atMost) {
-    String signIn = "AUTH admin " + PASSWORD + "\r\n";
-    String welcome = "+OK\r\n";
+  public String execute(String command, int maxLength) {
+    String auth = "AUTH admin " + PASSWORD + "\r\n";
+    String authResponse = "+OK\r\n";
     // QUIT ends a reply that is shorter than expected.
-    byte[] request = (signIn + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
+    byte[] request = (auth + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    String answer = exchange(address, request, welcome.length() + atMost, Programs.COMMAND_TIMEOUT);
-    return answer.startsWith(welcome) ? answer.substring(welcome.length()) : answer;
+    String response =
+        exchange(
+            address, request, authResponse.length() + maxLength, SystemPrograms.COMMAND_TIMEOUT);
+    return response.startsWith(authResponse) ? response.substring(authResponse.length()) : response;
   }
 
   @Override
-  public boolean ready() {
+  public boolean isReady() {
     return exchange(port, "PING\r\n".getBytes(StandardCharsets.US_ASCII), 5).equals("+PONG");
   }
 }

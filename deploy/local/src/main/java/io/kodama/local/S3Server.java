@@ -12,7 +12,7 @@ import java.util.Optional;
  * An S3-compatible store backed by a directory, using the bundled S3Proxy. It listens on loopback
  * only and has one bucket.
  */
-public final class S3Server extends Part {
+public final class S3Server extends ClusterComponent {
 
   public static final String BUCKET = "kodama-files";
   public static final String ACCESS_KEY = "kodama";
@@ -22,7 +22,7 @@ public final class S3Server extends Part {
   private static final String LIBRARIES = "s3proxy";
 
   private final int port;
-  private String more = "";
+  private String extraProperties = "";
 
   public S3Server(String name, Path folder, int port) {
     super(name, "s3", folder);
@@ -31,7 +31,7 @@ public final class S3Server extends Part {
 
   /** Returns a server on a free port in a temporary directory. Does not start it. */
   public static S3Server temporary(Path folder) {
-    return new S3Server("s3", folder, Programs.freePort());
+    return new S3Server("s3", folder, SystemPrograms.freePort());
   }
 
   /** Returns whether S3Proxy is bundled. If not, files are stored in a directory. */
@@ -40,7 +40,7 @@ public final class S3Server extends Part {
   }
 
   /** Returns the bucket's directory, which holds each object under its key. */
-  Path bucket() {
+  Path bucketDirectory() {
     return folder().resolve("data").resolve(BUCKET);
   }
 
@@ -50,7 +50,7 @@ public final class S3Server extends Part {
 
   /** Sets additional S3Proxy properties for its next start. */
   public void configure(String properties) {
-    more = properties;
+    extraProperties = properties;
   }
 
   /** Returns the environment variables that configure a server to use this store. */
@@ -64,7 +64,7 @@ public final class S3Server extends Part {
 
   @Override
   List<String> command() throws IOException {
-    Path data = Files.createDirectories(bucket()).getParent();
+    Path data = Files.createDirectories(bucketDirectory()).getParent();
     Path configuration = folder().resolve("s3proxy.conf");
     Files.writeString(
         configuration,
@@ -77,7 +77,7 @@ public final class S3Server extends Part {
         jclouds.filesystem.basedir=%s
         """
                 .formatted(port, ACCESS_KEY, SECRET_KEY, data)
-            + more);
+            + extraProperties);
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx128m",
@@ -86,7 +86,7 @@ public final class S3Server extends Part {
         "--sun-misc-unsafe-memory-access=allow",
         "-DLOG_LEVEL=warn",
         "-cp",
-        Programs.folder(LIBRARIES, folder().resolve("lib")) + "/*",
+        SystemPrograms.resourceDirectory(LIBRARIES, folder().resolve("lib")) + "/*",
         "org.gaul.s3proxy.Main",
         "--properties",
         configuration.toString());
@@ -94,7 +94,7 @@ public final class S3Server extends Part {
 
   /** A running S3Proxy rejects an unsigned request with 403. */
   @Override
-  public boolean ready() {
+  public boolean isReady() {
     byte[] request = "GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     return exchange(port, request, 12).endsWith(" 403");
   }

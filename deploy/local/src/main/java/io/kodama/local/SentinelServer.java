@@ -12,10 +12,10 @@ import java.util.OptionalInt;
  * A Redis Sentinel, which monitors the primary, takes part in failover and reports the current
  * primary to clients. After a restart, it learns the primary from the other Sentinels.
  */
-public final class SentinelServer extends Part {
+public final class SentinelServer extends ClusterComponent {
 
   /** The master name under which the Sentinels monitor the primary. */
-  static final String MASTER = "kodama";
+  static final String MASTER_NAME = "kodama";
 
   private final int port;
   private final RedisGroup group;
@@ -61,7 +61,7 @@ public final class SentinelServer extends Part {
         sentinel down-after-milliseconds kodama 3000
         sentinel failover-timeout kodama 10000
         """
-                .formatted(port, folder(), group.inUse().port(), RedisServer.PASSWORD)
+                .formatted(port, folder(), group.primary().port(), RedisServer.PASSWORD)
             + authentication());
     return List.of(RedisServer.program().toString(), configuration.toString(), "--sentinel");
   }
@@ -73,27 +73,28 @@ public final class SentinelServer extends Part {
   }
 
   /** Returns the port of the current primary, or empty if the Sentinel does not report one. */
-  OptionalInt master() {
+  OptionalInt primaryPort() {
     // The response is an array of two bulk strings: address and port.
-    List<String> answer = ask("SENTINEL GET-MASTER-ADDR-BY-NAME " + MASTER, 64).lines().toList();
-    return answer.size() < 5
+    List<String> response =
+        execute("SENTINEL GET-MASTER-ADDR-BY-NAME " + MASTER_NAME, 64).lines().toList();
+    return response.size() < 5
         ? OptionalInt.empty()
-        : OptionalInt.of(Integer.parseInt(answer.get(4)));
+        : OptionalInt.of(Integer.parseInt(response.get(4)));
   }
 
   /** Returns whether failover is possible: there is a quorum and a replica. */
   @Override
-  public boolean ready() {
-    return ask("SENTINEL CKQUORUM " + MASTER, 3).equals("+OK")
-        && ask("SENTINEL REPLICAS " + MASTER, 2).matches("\\*[1-9]");
+  public boolean isReady() {
+    return execute("SENTINEL CKQUORUM " + MASTER_NAME, 3).equals("+OK")
+        && execute("SENTINEL REPLICAS " + MASTER_NAME, 2).matches("\\*[1-9]");
   }
 
-  private String ask(String command, int atMost) {
-    String signIn = password.isEmpty() ? "" : "AUTH " + password + "\r\n";
-    String welcome = password.isEmpty() ? "" : "+OK\r\n";
+  private String execute(String command, int maxLength) {
+    String auth = password.isEmpty() ? "" : "AUTH " + password + "\r\n";
+    String authResponse = password.isEmpty() ? "" : "+OK\r\n";
     // QUIT closes the connection, which ends a response of unknown length.
-    byte[] request = (signIn + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
-    String answer = exchange(port, request, welcome.length() + atMost);
-    return answer.startsWith(welcome) ? answer.substring(welcome.length()) : answer;
+    byte[] request = (auth + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
+    String response = exchange(port, request, authResponse.length() + maxLength);
+    return response.startsWith(authResponse) ? response.substring(authResponse.length()) : response;
   }
 }

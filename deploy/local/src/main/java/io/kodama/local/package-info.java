@@ -3,8 +3,9 @@
  * component is a separate process with its own directory, ports and names, isolated from other
  * instances. Used by {@code ./kodama cluster} and by tests that need a service they can kill.
  *
- * <p>A {@link io.kodama.local.Part} is one process group, and {@link io.kodama.local.LocalCluster}
- * combines them. Calls block. Objects are not thread-safe unless documented.
+ * <p>A {@link io.kodama.local.ClusterComponent} is one process group, and {@link
+ * io.kodama.local.LocalCluster} combines them. Calls block. Objects are not thread-safe unless
+ * documented.
  */
 @NullMarked
 package io.kodama.local;

@@ -17,44 +17,44 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresGroupIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String SAID = "SELECT string_agg(word, ' ' ORDER BY word) FROM said";
+  private static final String SELECT_WORDS = "SELECT string_agg(word, ' ' ORDER BY word) FROM said";
 
   @TempDir Path folder;
 
-  private static void say(PostgresServer server, String word) {
+  private static void insert(PostgresServer server, String word) {
     server.sql("INSERT INTO said VALUES ('" + word + "')", TIMEOUT);
   }
 
-  private static void awaitSaid(PostgresServer server, String words) {
-    await().until(() -> server.sql(SAID, TIMEOUT).strip().equals(words));
+  private static void awaitRows(PostgresServer server, String words) {
+    await().until(() -> server.sql(SELECT_WORDS, TIMEOUT).strip().equals(words));
   }
 
   @Test
-  void shouldKeepEveryCommitThroughPromotionsAndHaveOnePrimaryOnly() {
+  void shouldKeepAllCommitsAndOnePrimaryAcrossPromotions() {
     try (PostgresGroup group = PostgresGroup.temporary(folder)) {
       group.start();
       PostgresServer first = group.primary();
       first.sql("CREATE TABLE said (word text)", TIMEOUT);
-      say(first, "a");
-      PostgresServer away = group.member("postgres-3");
-      away.kill();
-      say(first, "b"); // one standby is enough
+      insert(first, "a");
+      PostgresServer stoppedStandby = group.member("postgres-3");
+      stoppedStandby.kill();
+      insert(first, "b"); // one standby is enough
 
       assertThatThrownBy(group::promote)
-          .isInstanceOf(LocalFailure.class)
+          .isInstanceOf(LocalClusterException.class)
           .hasMessageStartingWith("postgres-3 may hold commits");
-      away.start();
+      stoppedStandby.start();
       first.kill();
       PostgresServer second = group.promote();
-      assertThat(second.sql(SAID, TIMEOUT).strip()).isEqualTo("a b");
-      say(second, "c");
+      assertThat(second.sql(SELECT_WORDS, TIMEOUT).strip()).isEqualTo("a b");
+      insert(second, "c");
 
       second.kill();
       second.start(); // restarts as the primary
       first.start(); // restarts as a standby of its successor
-      say(second, "d");
-      group.members().forEach(member -> awaitSaid(member, "a b c d"));
-      assertThatThrownBy(() -> say(first, "x")).hasMessageContaining("read-only");
+      insert(second, "d");
+      group.members().forEach(member -> awaitRows(member, "a b c d"));
+      assertThatThrownBy(() -> insert(first, "x")).hasMessageContaining("read-only");
     }
   }
 }

@@ -14,10 +14,10 @@ class RabbitNodeTest {
   /** A node does not start with an unknown setting. */
   @ParameterizedTest
   @CsvSource({"3.10.8, false", "3.13.7, false", "4.2.9, false", "4.3.0, true", "4.10.1, true"})
-  void shouldTellANodeOfNewSettingsOnlyIfItKnowsThem(
-      String version, boolean known, @TempDir Path home) throws IOException {
+  void shouldUseNewSettingsOnlyFromVersion43(String version, boolean supported, @TempDir Path home)
+      throws IOException {
     Files.createDirectories(home.resolve("plugins/rabbit-" + version));
     Files.createDirectories(home.resolve("plugins/rabbit_common-9.9"));
-    assertThat(RabbitNode.knowsWhatCameWith43(home)).isEqualTo(known);
+    assertThat(RabbitNode.isAtLeastVersion43(home)).isEqualTo(supported);
   }
 }

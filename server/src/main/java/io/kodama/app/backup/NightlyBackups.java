@@ -1,11 +1,11 @@
 package io.kodama.app.backup;
 
-import io.kodama.app.backup.BackupPlace.Kept;
+import io.kodama.app.backup.BackupStorage.StoredBackup;
 import io.kodama.platform.config.BackupConfig;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.FileTree;
 import io.kodama.platform.runtime.PeriodicTask;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,29 +32,30 @@ import org.slf4j.LoggerFactory;
 public final class NightlyBackups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(NightlyBackups.class);
-  private static final Duration PERIOD = Duration.ofMinutes(1);
-  private static final Duration AFTER_FAILURE = Duration.ofHours(1);
-  private static final DateTimeFormatter NAME =
+  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration RETRY_DELAY = Duration.ofHours(1);
+  private static final DateTimeFormatter NAME_FORMAT =
       DateTimeFormatter.ofPattern("'kodama-'yyyy-MM-dd'T'HH-mm'.tar.gz'");
-  private static final Pattern OURS =
+  private static final Pattern NAME_PATTERN =
       Pattern.compile("kodama-\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d\\.tar\\.gz");
 
   /** Space that is kept free for messages. */
   private static final long RESERVE_BYTES = 1L << 30;
 
   private final Config config;
-  private final LocalTime at;
-  private final BackupPlace place;
+  private final LocalTime scheduledTime;
+  private final BackupStorage storage;
   private final InstantSource clock;
   private final ZoneId zone;
-  private final PeriodicTask looking = new PeriodicTask("nightly-backups", PERIOD, this::look);
+  private final PeriodicTask pollTask =
+      new PeriodicTask("nightly-backups", POLL_INTERVAL, this::poll);
   private volatile boolean isClosed;
   private Instant notBefore = Instant.MIN;
 
-  NightlyBackups(Config config, BackupPlace place, InstantSource clock, ZoneId zone) {
+  NightlyBackups(Config config, BackupStorage storage, InstantSource clock, ZoneId zone) {
     this.config = config;
-    this.at = config.backup().at().orElseThrow();
-    this.place = place;
+    this.scheduledTime = config.backup().at().orElseThrow();
+    this.storage = storage;
     this.clock = clock;
     this.zone = zone;
   }
@@ -63,45 +64,47 @@ public final class NightlyBackups implements AutoCloseable {
    * Returns empty if nightly backups are not configured. The caller starts and closes the result.
    */
   public static Optional<NightlyBackups> of(Config config, Metrics metrics) {
-    BackupConfig wanted = config.backup();
-    if (wanted.at().isEmpty()) {
+    BackupConfig backupConfig = config.backup();
+    if (backupConfig.at().isEmpty()) {
       return Optional.empty();
     }
-    BackupPlace place =
-        wanted
+    BackupStorage storage =
+        backupConfig
             .s3()
-            .<BackupPlace>map(store -> new BucketPlace(store, metrics))
-            .orElseGet(() -> new FolderPlace(wanted.dir()));
+            .<BackupStorage>map(store -> new S3BackupStorage(store, metrics))
+            .orElseGet(() -> new FolderBackupStorage(backupConfig.dir()));
     return Optional.of(
-        new NightlyBackups(config, place, InstantSource.system(), ZoneId.systemDefault()));
+        new NightlyBackups(config, storage, InstantSource.system(), ZoneId.systemDefault()));
   }
 
   /** Warns immediately if backups cannot be written. The first one starts after a minute. */
   public void start() {
     // A network disk may not respond, which must not delay the server's start.
     Thread.ofPlatform().name("backup-check").daemon().start(this::warnOfProblem);
-    looking.startLater();
+    pollTask.startDelayed();
   }
 
   private void warnOfProblem() {
-    place.problem().ifPresent(problem -> LOG.warn("nightly backups will fail: {}", problem));
+    storage.problem().ifPresent(problem -> LOG.warn("nightly backups will fail: {}", problem));
   }
 
   /** Returns the creation times of the stored backups. Blocks. */
   public List<Instant> times() throws IOException {
-    return ours().stream().map(Kept::madeAt).toList();
+    return listOwnBackups().stream().map(StoredBackup::createdAt).toList();
   }
 
-  private List<Kept> ours() throws IOException {
-    return place.all().stream().filter(kept -> OURS.matcher(kept.name()).matches()).toList();
+  private List<StoredBackup> listOwnBackups() throws IOException {
+    return storage.list().stream()
+        .filter(backup -> NAME_PATTERN.matcher(backup.name()).matches())
+        .toList();
   }
 
-  private void look() {
+  private void poll() {
     if (clock.instant().isBefore(notBefore)) {
       return;
     }
     // Compression takes minutes and would occupy one of the few carrier threads that serve users.
-    Thread work = Thread.ofPlatform().name("backup").daemon().start(this::makeIfDue);
+    Thread work = Thread.ofPlatform().name("backup").daemon().start(this::backUpIfDue);
     try {
       work.join();
     } catch (InterruptedException e) {
@@ -110,57 +113,60 @@ public final class NightlyBackups implements AutoCloseable {
   }
 
   /** Creates a backup if one is due, and deletes expired ones. Must not be called concurrently. */
-  void makeIfDue() {
+  void backUpIfDue() {
     try {
       Optional<Instant> newest = times().stream().max(Comparator.naturalOrder());
-      if (newest.isEmpty() || newest.get().isBefore(lastTime())) {
-        make();
-        removeOld();
+      if (newest.isEmpty() || newest.get().isBefore(lastScheduledTime())) {
+        backUp();
+        deleteExpired();
       }
-    } catch (StartFailure | IOException | RuntimeException | Error e) {
+    } catch (StartupException | IOException | RuntimeException | Error e) {
       if (!isClosed) {
-        notBefore = clock.instant().plus(AFTER_FAILURE);
-        looking.failed(new IOException("the nightly backup failed", e));
+        notBefore = clock.instant().plus(RETRY_DELAY);
+        pollTask.failed(new IOException("the nightly backup failed", e));
         LOG.error(
             "the backup failed and is tried again in an hour: {}",
-            place
+            storage
                 .problem()
                 .orElseGet(
-                    () -> e instanceof StartFailure ? e.getMessage() : StartFailure.root(e)));
+                    () ->
+                        e instanceof StartupException
+                            ? e.getMessage()
+                            : StartupException.rootMessage(e)));
       }
     }
   }
 
   /** Returns the most recent scheduled time. */
-  private Instant lastTime() {
+  private Instant lastScheduledTime() {
     ZonedDateTime now = clock.instant().atZone(zone);
-    ZonedDateTime today = now.with(at);
+    ZonedDateTime today = now.with(scheduledTime);
     return (today.isAfter(now) ? today.minusDays(1) : today).toInstant();
   }
 
-  private void make() throws StartFailure, IOException {
-    String name = NAME.format(clock.instant().atZone(zone));
-    Path draft = place.draft(name);
-    Path trial = config.dataDir().resolve("backup-check");
+  private void backUp() throws StartupException, IOException {
+    String name = NAME_FORMAT.format(clock.instant().atZone(zone));
+    Path tempFile = storage.temporaryPath(name);
+    Path checkDirectory = config.dataDir().resolve("backup-check");
     try {
       long database = FileTree.size(config.dataDir().resolve("postgres").resolve("data"));
       long files = config.filesDir().isPresent() ? FileTree.size(config.filesDir().get()) : 0;
-      requireRoom(draft.resolveSibling(""), database / 2 + files);
-      long bytes = Backup.write(config, draft);
-      requireRoom(config.dataDir(), database);
-      long messages = RestoreCheck.run(draft, trial);
-      place.keep(draft, name);
+      requireFreeSpace(tempFile.resolveSibling(""), database / 2 + files);
+      long bytes = BackupWriter.write(config, tempFile);
+      requireFreeSpace(config.dataDir(), database);
+      long messages = RestoreCheck.run(tempFile, checkDirectory);
+      storage.store(tempFile, name);
       LOG.info(
           "wrote the backup {} ({} MB before compression, {} messages), verified by a test restore",
           name,
           bytes / 1_000_000,
           messages);
     } finally {
-      Files.deleteIfExists(draft);
+      Files.deleteIfExists(tempFile);
     }
   }
 
-  private static void requireRoom(Path folder, long bytes) throws IOException {
+  private static void requireFreeSpace(Path folder, long bytes) throws IOException {
     long free = Files.getFileStore(folder).getUsableSpace();
     if (free < bytes + RESERVE_BYTES) {
       throw new IOException(
@@ -169,12 +175,13 @@ public final class NightlyBackups implements AutoCloseable {
     }
   }
 
-  private void removeOld() throws IOException {
-    Instant before = clock.instant().minus(config.backup().keep());
-    List<Kept> oldestFirst = ours().stream().sorted(Comparator.comparing(Kept::madeAt)).toList();
-    for (Kept kept : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
-      if (kept.madeAt().isBefore(before)) {
-        place.remove(kept.name());
+  private void deleteExpired() throws IOException {
+    Instant cutoff = clock.instant().minus(config.backup().keep());
+    List<StoredBackup> oldestFirst =
+        listOwnBackups().stream().sorted(Comparator.comparing(StoredBackup::createdAt)).toList();
+    for (StoredBackup backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
+      if (backup.createdAt().isBefore(cutoff)) {
+        storage.delete(backup.name());
       }
     }
   }
@@ -183,7 +190,7 @@ public final class NightlyBackups implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    looking.close();
-    place.close();
+    pollTask.close();
+    storage.close();
   }
 }

@@ -1,8 +1,8 @@
 package io.kodama.app.backup;
 
-import io.kodama.platform.db.embedded.DatabaseCheck;
+import io.kodama.platform.db.embedded.DatabaseIntegrityCheck;
 import io.kodama.platform.runtime.FileTree;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -14,22 +14,22 @@ final class RestoreCheck {
   /**
    * Runs the check.
    *
-   * @param place a temporary folder with space for a second database
+   * @param tempDirectory a temporary folder with space for a second database
    * @return the number of messages in the backup
-   * @throws StartFailure if the backup is incomplete or corrupt
+   * @throws StartupException if the backup is incomplete or corrupt
    */
-  static long run(Path file, Path place) throws StartFailure {
+  static long run(Path file, Path tempDirectory) throws StartupException {
     try {
-      FileTree.delete(place);
+      FileTree.delete(tempDirectory);
       try {
-        Restoration.unpackDatabase(place, file);
-        return DatabaseCheck.run(place);
+        BackupRestorer.restoreDatabase(tempDirectory, file);
+        return DatabaseIntegrityCheck.run(tempDirectory);
       } finally {
-        FileTree.delete(place);
+        FileTree.delete(tempDirectory);
       }
     } catch (IOException e) {
-      throw new StartFailure(
-          "what %s has cannot be read (%s)".formatted(file, StartFailure.root(e)), e);
+      throw new StartupException(
+          "what %s has cannot be read (%s)".formatted(file, StartupException.rootMessage(e)), e);
     }
   }
 }

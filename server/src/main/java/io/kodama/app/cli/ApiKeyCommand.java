@@ -1,12 +1,12 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.core.auth.ApiKeys;
-import io.kodama.core.auth.ApiKeys.Creation;
+import io.kodama.core.auth.ApiKeyService;
+import io.kodama.core.auth.ApiKeyService.CreationResult;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.TokenStore.ApiKey;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -50,22 +50,23 @@ final class ApiKeyCommand implements Runnable {
   }
 
   /** The base class of the subcommands, which opens and closes the installation. */
-  abstract static class OnKeys implements Callable<Integer> {
+  abstract static class ApiKeySubcommand implements Callable<Integer> {
 
     @Spec private @Nullable CommandSpec spec;
 
-    abstract int work(ApiKeys keys, PrintWriter out) throws StartFailure;
+    abstract int execute(ApiKeyService keys, PrintWriter out) throws StartupException;
 
     @Override
-    public final Integer call() throws StartFailure {
-      var line = Objects.requireNonNull(spec).commandLine();
-      Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
+    public final Integer call() throws StartupException {
+      var commandLine = Objects.requireNonNull(spec).commandLine();
+      Config config = ConfigFlags.load(commandLine.getParseResult(), System.getenv());
       try (Installation installation = Installation.open(config)) {
-        ApiKeys keys =
-            new ApiKeys(installation.stores().tokens(), Optional.empty(), InstantSource.system());
-        return work(keys, line.getOut());
+        ApiKeyService keys =
+            new ApiKeyService(
+                installation.stores().tokens(), Optional.empty(), InstantSource.system());
+        return execute(keys, commandLine.getOut());
       } finally {
-        line.getOut().flush();
+        commandLine.getOut().flush();
       }
     }
   }
@@ -78,7 +79,7 @@ final class ApiKeyCommand implements Runnable {
         "Send it as: Authorization: Bearer kdm_…"
       },
       sortOptions = false)
-  static final class Create extends OnKeys {
+  static final class Create extends ApiKeySubcommand {
 
     @Parameters(
         paramLabel = "NAME",
@@ -96,20 +97,20 @@ final class ApiKeyCommand implements Runnable {
     private Set<Right> rights = EnumSet.allOf(Right.class);
 
     @Override
-    int work(ApiKeys keys, PrintWriter out) throws StartFailure {
+    int execute(ApiKeyService keys, PrintWriter out) throws StartupException {
       return switch (keys.create(name, rights)) {
-        case Creation.Created created -> {
+        case CreationResult.Created created -> {
           out.println(created.key());
           yield 0;
         }
-        case Creation.NameTaken() ->
-            throw new StartFailure(
+        case CreationResult.NameTaken() ->
+            throw new StartupException(
                 "there is a key named %s already; revoke it first, or choose another name"
                     .formatted(name));
-        case Creation.BadName() ->
-            throw new StartFailure(
+        case CreationResult.InvalidName() ->
+            throw new StartupException(
                 "'%s' cannot name a key: 1 to 64 of A-Z a-z 0-9 . _ - are allowed, but not the name %s"
-                    .formatted(name, ApiKeys.CONFIGURED_NAME));
+                    .formatted(name, ApiKeyService.CONFIGURED_NAME));
       };
     }
   }
@@ -119,13 +120,13 @@ final class ApiKeyCommand implements Runnable {
       description =
           "Lists the keys by name, with their rights and when they were made and revoked.",
       sortOptions = false)
-  static final class ListAll extends OnKeys {
+  static final class ListAll extends ApiKeySubcommand {
 
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
 
     @Override
-    int work(ApiKeys keys, PrintWriter out) {
+    int execute(ApiKeyService keys, PrintWriter out) {
       List<ApiKey> all = keys.list();
       if (all.isEmpty()) {
         out.println("There are no keys yet; make one with: kodama apikey create NAME");
@@ -138,14 +139,14 @@ final class ApiKeyCommand implements Runnable {
             key.name(),
             TIME.format(key.createdAt()),
             key.revokedAt().map(at -> ", revoked " + TIME.format(at)).orElse(""),
-            limits(key.rights()));
+            describeRights(key.rights()));
       }
       return 0;
     }
   }
 
   /** Describes the rights of a restricted key. Empty for a key with all rights. */
-  private static String limits(Set<Right> rights) {
+  private static String describeRights(Set<Right> rights) {
     return rights.size() == Right.values().length
         ? ""
         : rights.stream()
@@ -154,15 +155,15 @@ final class ApiKeyCommand implements Runnable {
   }
 
   @Command(name = "revoke", description = "Ends a key.", sortOptions = false)
-  static final class Revoke extends OnKeys {
+  static final class Revoke extends ApiKeySubcommand {
 
     @Parameters(paramLabel = "NAME", description = "of a key that is in use")
     private String name = "";
 
     @Override
-    int work(ApiKeys keys, PrintWriter out) throws StartFailure {
+    int execute(ApiKeyService keys, PrintWriter out) throws StartupException {
       if (!keys.revoke(name)) {
-        throw new StartFailure("there is no key named " + name + " in use");
+        throw new StartupException("there is no key named " + name + " in use");
       }
       out.println(name + " is revoked");
       return 0;

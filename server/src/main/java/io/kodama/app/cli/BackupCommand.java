@@ -1,9 +1,9 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.app.backup.Backup;
+import io.kodama.app.backup.BackupWriter;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -17,14 +17,14 @@ import picocli.CommandLine.Parameters;
       "Bring it back with restore. Keep it as safe as the server: whoever has it can read all."
     },
     sortOptions = false)
-final class BackupCommand extends OnInstallation {
+final class BackupCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "FILE", description = "Such as /backup/kodama.tar.gz.")
   private Path file = Path.of("");
 
   @Override
-  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-    long bytes = Backup.write(config, file);
+  int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+    long bytes = BackupWriter.write(config, file);
     out.printf(
         "Wrote %s (%,d MB before compression). It does not include the configuration.%n",
         file, bytes / 1_000_000);

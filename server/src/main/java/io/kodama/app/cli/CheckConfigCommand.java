@@ -1,6 +1,6 @@
 package io.kodama.app.cli;
 
-import io.kodama.app.NamedFiles;
+import io.kodama.app.ConfigFileValidator;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
@@ -43,7 +43,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     try {
       ConfigSources sources = new ConfigSources().file(path).environment(System.getenv());
       List<String> warnings = new ArrayList<>();
-      Config config = sources.load(read -> problemsOfFiles(read, warnings));
+      Config config = sources.load(read -> fileProblems(read, warnings));
       warnings.addAll(sources.warnings());
       warnings.addAll(unwritableDirectories(config));
       warnings.forEach(warning -> out.println("warning: " + warning));
@@ -57,8 +57,8 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
   }
 
-  private static List<String> problemsOfFiles(Config config, List<String> warnings) {
-    NamedFiles files = new NamedFiles(config, InstantSource.system());
+  private static List<String> fileProblems(Config config, List<String> warnings) {
+    ConfigFileValidator files = new ConfigFileValidator(config, InstantSource.system());
     warnings.addAll(files.warnings());
     return files.problems();
   }
@@ -82,7 +82,7 @@ final class CheckConfigCommand implements Callable<Integer> {
         (directory, setting) ->
             service
                 .map(sandbox -> sandbox.problems(directory))
-                .orElseGet(() -> WritableDirectory.problem(directory).stream().toList())
+                .orElseGet(() -> WritableDirectory.findProblem(directory).stream().toList())
                 .forEach(problem -> warnings.add(setting + ": " + problem)));
     return warnings;
   }

@@ -4,7 +4,7 @@ import io.kodama.app.demo.DemoSettings;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.Setting;
-import io.kodama.platform.config.Settings;
+import io.kodama.platform.config.SettingsCatalog;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -24,27 +24,27 @@ final class ConfigFlags {
    * @param name a short name, or the setting's key
    * @param label the placeholder for its value
    */
-  private record Shown(String key, String name, String label) {}
+  private record VisibleFlag(String key, String name, String label) {}
 
-  private static final Shown DATA = new Shown("data.dir", "--data", "DIR");
+  private static final VisibleFlag DATA_FLAG = new VisibleFlag("data.dir", "--data", "DIR");
 
-  private static final List<Shown> USUAL =
+  private static final List<VisibleFlag> COMMON_FLAGS =
       List.of(
-          new Shown("http.port", "--port", "PORT"),
-          new Shown("http.host", "--host", "ADDRESS"),
-          DATA,
-          new Shown("roles", "--roles", "ROLE,…"));
+          new VisibleFlag("http.port", "--port", "PORT"),
+          new VisibleFlag("http.host", "--host", "ADDRESS"),
+          DATA_FLAG,
+          new VisibleFlag("roles", "--roles", "ROLE,…"));
 
   private ConfigFlags() {}
 
   /** For a command that runs a server. The help lists the most common settings. */
   static void addTo(CommandSpec spec) {
-    add(spec, USUAL);
+    add(spec, COMMON_FLAGS);
   }
 
   /** For a command that operates on an installation. The help lists the flags that select it. */
-  static void addPlaceTo(CommandSpec spec) {
-    add(spec, List.of(DATA));
+  static void addInstallationFlagsTo(CommandSpec spec) {
+    add(spec, List.of(DATA_FLAG));
   }
 
   /**
@@ -55,11 +55,11 @@ final class ConfigFlags {
     add(spec, List.of());
   }
 
-  private static void add(CommandSpec spec, List<Shown> help) {
-    for (Shown shown : help) {
-      Settings.all().stream()
-          .filter(setting -> setting.key().equals(shown.key()))
-          .forEach(setting -> spec.addOption(option(setting, Optional.of(shown))));
+  private static void add(CommandSpec spec, List<VisibleFlag> help) {
+    for (VisibleFlag visible : help) {
+      SettingsCatalog.all().stream()
+          .filter(setting -> setting.key().equals(visible.key()))
+          .forEach(setting -> spec.addOption(option(setting, Optional.of(visible))));
     }
     spec.addOption(
         OptionSpec.builder("--config")
@@ -67,21 +67,22 @@ final class ConfigFlags {
             .paramLabel("FILE")
             .description("Settings in YAML, see docs/configuration.md; flags win over it.")
             .build());
-    for (Setting<?> setting : Settings.all()) {
-      if (help.stream().noneMatch(shown -> shown.key().equals(setting.key()))) {
+    for (Setting<?> setting : SettingsCatalog.all()) {
+      if (help.stream().noneMatch(visible -> visible.key().equals(setting.key()))) {
         spec.addOption(option(setting, Optional.empty()));
       }
     }
   }
 
-  private static OptionSpec option(Setting<?> setting, Optional<Shown> shown) {
-    String own = "--" + setting.key();
-    String name = shown.map(Shown::name).orElse(own);
-    return OptionSpec.builder(name.equals(own) ? new String[] {own} : new String[] {name, own})
+  private static OptionSpec option(Setting<?> setting, Optional<VisibleFlag> visible) {
+    String fullName = "--" + setting.key();
+    String name = visible.map(VisibleFlag::name).orElse(fullName);
+    return OptionSpec.builder(
+            name.equals(fullName) ? new String[] {fullName} : new String[] {name, fullName})
         .type(String.class)
-        .paramLabel(shown.map(Shown::label).orElse("X"))
-        .hidden(shown.isEmpty())
-        .description(setting.reason() + " Default: " + setting.defaultText())
+        .paramLabel(visible.map(VisibleFlag::label).orElse("X"))
+        .hidden(visible.isEmpty())
+        .description(setting.description() + " Default: " + setting.defaultText())
         .build();
   }
 
@@ -93,16 +94,16 @@ final class ConfigFlags {
   /**
    * Loads the configuration with command-specific values.
    *
-   * @param unlessSet defaults, by key
-   * @param always overrides, by key
+   * @param defaults defaults, by key
+   * @param overrides overrides, by key
    */
   private static Config load(
       ParseResult parsed,
       Map<String, String> environment,
-      Map<String, String> unlessSet,
-      Map<String, String> always) {
-    ConfigSources sources = new ConfigSources().flags(unlessSet);
-    Config config = add(sources, parsed, environment).flags(always).load();
+      Map<String, String> defaults,
+      Map<String, String> overrides) {
+    ConfigSources sources = new ConfigSources().flags(defaults);
+    Config config = add(sources, parsed, environment).flags(overrides).load();
     Logging.configure(config.logFormat());
     sources
         .warnings()
@@ -112,19 +113,20 @@ final class ConfigFlags {
 
   /** Loads the configuration of a demo server. */
   static Config loadForDemo(ParseResult parsed, Map<String, String> environment) {
-    Config asked = add(new ConfigSources(), parsed, environment).load();
-    boolean folderNamed = parsed.hasMatchedOption("--" + DATA.key());
+    Config requested = add(new ConfigSources(), parsed, environment).load();
+    boolean folderNamed = parsed.hasMatchedOption("--" + DATA_FLAG.key());
     return load(
         parsed,
         environment,
-        DemoSettings.unlessSet(asked),
-        DemoSettings.always(asked, folderNamed));
+        DemoSettings.defaults(requested),
+        DemoSettings.overrides(requested, folderNamed));
   }
 
   private static ConfigSources add(
       ConfigSources sources, ParseResult parsed, Map<String, String> environment) {
-    String usual = environment.getOrDefault(ConfigSources.FILE_VARIABLE, "");
-    Path file = parsed.matchedOptionValue("--config", usual.isEmpty() ? null : Path.of(usual));
+    String defaultFile = environment.getOrDefault(ConfigSources.FILE_VARIABLE, "");
+    Path file =
+        parsed.matchedOptionValue("--config", defaultFile.isEmpty() ? null : Path.of(defaultFile));
     if (file != null) {
       sources.file(file);
     }
@@ -133,7 +135,7 @@ final class ConfigFlags {
 
   private static Map<String, String> flags(ParseResult parsed) {
     Map<String, String> flags = new HashMap<>();
-    for (Setting<?> setting : Settings.all()) {
+    for (Setting<?> setting : SettingsCatalog.all()) {
       String value = parsed.matchedOptionValue("--" + setting.key(), null);
       if (value != null) {
         flags.put(setting.key(), value);

@@ -1,10 +1,10 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.feature.importexport.Exports;
+import io.kodama.feature.importexport.ExportRunner;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "Passwords and other credentials are not exported; use the backup command for a full copy."
     },
     sortOptions = false)
-final class ExportCommand extends OnInstallation {
+final class ExportCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "FILE", description = "The zip; it must not be there yet.")
   private Path file = Path.of("");
@@ -35,7 +35,7 @@ final class ExportCommand extends OnInstallation {
         "mattermost: Mattermost's bulk import format. html: pages to read without a server.",
         "Default: ${DEFAULT-VALUE}"
       })
-  private Exporter.Kind kind = Exporter.Kind.KODAMA;
+  private Exporter.OutputFormat kind = Exporter.OutputFormat.KODAMA;
 
   @Option(
       names = "--room",
@@ -49,14 +49,15 @@ final class ExportCommand extends OnInstallation {
       order = 1,
       paramLabel = "NAME",
       description = "Only what this user can see: their rooms, without email addresses.")
-  private @Nullable String person;
+  private @Nullable String username;
 
   @Override
-  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-    Exporter.Sum sum =
-        Exports.run(installation.stores(), config, file, kind, rooms, person, this::tell);
-    sum.omitted().forEach(out::println);
-    out.printf("%s has %,d rooms with %,d messages%n", file, sum.rooms(), sum.messages());
+  int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+    Exporter.Summary summary =
+        ExportRunner.run(
+            installation.stores(), config, file, kind, rooms, username, this::printToStderr);
+    summary.omitted().forEach(out::println);
+    out.printf("%s has %,d rooms with %,d messages%n", file, summary.rooms(), summary.messages());
     return 0;
   }
 }

@@ -1,9 +1,9 @@
 package io.kodama.app.cli;
 
-import io.kodama.app.FileMove;
+import io.kodama.app.FileMigration;
 import io.kodama.app.Installation;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ final class FilesCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: move.");
   }
 
-  private enum Place {
+  private enum Destination {
     S3,
     FOLDER
   }
@@ -40,7 +40,7 @@ final class FilesCommand implements Runnable {
         "People go on; it can be repeated, and removes nothing unless told."
       },
       sortOptions = false)
-  static final class Move extends OnInstallation {
+  static final class Move extends InstallationCommand {
 
     @Option(
         names = "--to",
@@ -48,19 +48,21 @@ final class FilesCommand implements Runnable {
         required = true,
         paramLabel = "s3|folder",
         description = "Where the files are to be.")
-    private Place to = Place.S3;
+    private Destination to = Destination.S3;
 
     @Option(
         names = "--remove",
         order = 1,
         description =
             "Removes each file from the other place, once it is read here as it was sent.")
-    private boolean removes;
+    private boolean deleteSource;
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-      boolean isWhole = FileMove.run(installation, config, to == Place.S3, removes, lines(out));
-      return isWhole ? 0 : 1;
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      boolean isComplete =
+          FileMigration.run(
+              installation, config, to == Destination.S3, deleteSource, linePrinter(out));
+      return isComplete ? 0 : 1;
     }
   }
 }

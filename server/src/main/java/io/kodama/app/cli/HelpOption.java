@@ -15,9 +15,9 @@ final class HelpOption {
       order = 2,
       usageHelp = true,
       description = "Shows this text.")
-  private boolean asked;
+  private boolean requested;
 
-  boolean asked() {
-    return asked;
+  boolean isRequested() {
+    return requested;
   }
 }

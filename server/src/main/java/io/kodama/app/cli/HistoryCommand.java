@@ -1,10 +1,10 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.HistoryCheck;
-import io.kodama.app.HistoryMove;
+import io.kodama.app.HistoryMigration;
 import io.kodama.app.Installation;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -30,7 +30,7 @@ final class HistoryCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: move or check.");
   }
 
-  private enum Place {
+  private enum Destination {
     CASSANDRA,
     POSTGRES
   }
@@ -42,7 +42,7 @@ final class HistoryCommand implements Runnable {
         "People go on; it can be repeated, and undone by moving the other way."
       },
       sortOptions = false)
-  static final class Move extends OnInstallation {
+  static final class Move extends InstallationCommand {
 
     @Option(
         names = "--to",
@@ -50,12 +50,13 @@ final class HistoryCommand implements Runnable {
         required = true,
         paramLabel = "cassandra|postgres",
         description = "Where the messages are to be.")
-    private Place to = Place.CASSANDRA;
+    private Destination to = Destination.CASSANDRA;
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-      boolean isWhole = HistoryMove.run(installation, config, to == Place.CASSANDRA, lines(out));
-      return isWhole ? 0 : 1;
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      boolean isComplete =
+          HistoryMigration.run(installation, config, to == Destination.CASSANDRA, linePrinter(out));
+      return isComplete ? 0 : 1;
     }
   }
 
@@ -67,7 +68,7 @@ final class HistoryCommand implements Runnable {
         "For after a restore, or the loss of disks. People go on."
       },
       sortOptions = false)
-  static final class Check extends OnInstallation {
+  static final class Check extends InstallationCommand {
 
     @Option(
         names = "--give-up",
@@ -79,9 +80,9 @@ final class HistoryCommand implements Runnable {
     private @Nullable Long giveUp;
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       OptionalLong count = giveUp == null ? OptionalLong.empty() : OptionalLong.of(giveUp);
-      return HistoryCheck.run(installation, config, count, lines(out)) ? 0 : 1;
+      return HistoryCheck.run(installation, config, count, linePrinter(out)) ? 0 : 1;
     }
   }
 }

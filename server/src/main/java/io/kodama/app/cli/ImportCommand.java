@@ -1,11 +1,11 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.feature.importexport.Imports;
-import io.kodama.feature.importexport.imports.Fetcher;
-import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.importexport.ImportRunner;
+import io.kodama.feature.importexport.imports.ImportFileFetcher;
+import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "Running it again imports only what is new. Exits with 1 if nothing is recognized or a record fails."
     },
     sortOptions = false)
-final class ImportCommand extends OnInstallation {
+final class ImportCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "FILE", description = "What another chat let somebody take along.")
   private Path file = Path.of("");
@@ -38,7 +38,7 @@ final class ImportCommand extends OnInstallation {
       names = "--dry-run",
       order = 1,
       description = "Says what would come, and changes nothing.")
-  private boolean isTrial;
+  private boolean dryRun;
 
   @Option(
       names = "--map",
@@ -48,7 +48,7 @@ final class ImportCommand extends OnInstallation {
         "Who is who: a dry run writes the list, and the import takes the accounts from its last column.",
         "People are found by their e-mail address without it, and never by a name alone."
       })
-  private @Nullable Path people;
+  private @Nullable Path userList;
 
   @Option(
       names = "--time-zone",
@@ -68,35 +68,38 @@ final class ImportCommand extends OnInstallation {
   private @Nullable String host;
 
   @Override
-  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-    Fetcher fetcher = host == null ? Fetcher.NONE : new Fetcher(host, isTrial ? "" : token(host));
-    Report report =
-        Imports.run(
+  int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+    ImportFileFetcher fetcher =
+        host == null
+            ? ImportFileFetcher.NONE
+            : new ImportFileFetcher(host, dryRun ? "" : token(host));
+    ImportReport report =
+        ImportRunner.run(
             installation.stores(),
             installation.ids(),
             config,
             file,
             zone,
             fetcher,
-            people,
-            isTrial,
-            this::tell,
+            userList,
+            dryRun,
+            this::printToStderr,
             out::println);
-    if (!report.named().isEmpty()) {
+    if (!report.details().isEmpty()) {
       out.println();
     }
     if (!report.notes().isEmpty()) {
       report.notes().forEach(out::println);
       out.println();
     }
-    report.lines().forEach(out::println);
-    if (isTrial) {
+    report.toTable().forEach(out::println);
+    if (dryRun) {
       out.println("Nothing was changed.");
     }
-    return report.isWhole() ? 0 : 1;
+    return report.isComplete() ? 0 : 1;
   }
 
-  private static String token(String host) throws StartFailure {
+  private static String token(String host) throws StartupException {
     // As of Java 25, there is again no console when the input is not interactive.
     Optional<Console> terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
     if (terminal.isPresent()) {
@@ -107,7 +110,7 @@ final class ImportCommand extends OnInstallation {
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
       return line == null ? "" : line.strip();
     } catch (IOException e) {
-      throw new StartFailure("the token cannot be read: " + e, e);
+      throw new StartupException("the token cannot be read: " + e, e);
     }
   }
 }

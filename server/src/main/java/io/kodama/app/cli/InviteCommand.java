@@ -5,8 +5,8 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore.Credentials;
-import io.kodama.feature.invitations.Invitations;
-import io.kodama.feature.invitations.Invitations.Made;
+import io.kodama.feature.invitations.InvitationService;
+import io.kodama.feature.invitations.InvitationService.Created;
 import io.kodama.feature.invitations.InviteStore;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -14,7 +14,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,9 +37,9 @@ import picocli.CommandLine.Spec;
 final class InviteCommand implements Runnable {
 
   private static final InstantSource CLOCK = InstantSource.system();
-  private static final int MOST_DAYS = 30;
-  private static final int MOST_USES = 10_000;
-  private static final int ALIKE = 100;
+  private static final int MAX_DAYS = 30;
+  private static final int MAX_USES = 10_000;
+  private static final int CHANNEL_SEARCH_LIMIT = 100;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -54,7 +54,7 @@ final class InviteCommand implements Runnable {
       name = "create",
       description = "Prints a link by which people make an account and come into channels.",
       sortOptions = false)
-  static final class Create extends OnInstallation {
+  static final class Create extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "the user who invites")
     private String name = "";
@@ -81,50 +81,50 @@ final class InviteCommand implements Runnable {
     private @Nullable Integer uses;
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-      require(days, MOST_DAYS, "--days");
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      requireInRange(days, MAX_DAYS, "--days");
       if (uses != null) {
-        require(uses, MOST_USES, "--uses");
+        requireInRange(uses, MAX_USES, "--uses");
       }
       CoreStores stores = installation.stores();
       UserId inviter =
           stores
               .users()
-              .credentials(name)
+              .findCredentials(name)
               .map(Credentials::user)
-              .orElseThrow(() -> new StartFailure("there is no user named " + name))
+              .orElseThrow(() -> new StartupException("there is no user named " + name))
               .userId();
       List<RoomId> rooms = new ArrayList<>();
       for (String channel : channels) {
-        rooms.add(channel(installation, channel, inviter));
+        rooms.add(findOrCreateChannel(installation, channel, inviter));
       }
-      Made made =
-          new Invitations(new InviteStore(stores.database()), installation.ids(), CLOCK)
-              .make(inviter, rooms, uses, Duration.ofDays(days), Actor.OPERATOR)
+      Created created =
+          new InvitationService(new InviteStore(stores.database()), installation.ids(), CLOCK)
+              .create(inviter, rooms, uses, Duration.ofDays(days), Actor.OPERATOR)
               .orElseThrow(
                   () ->
-                      new StartFailure(
+                      new StartupException(
                           "%s has %d invitations: end some first"
-                              .formatted(name, InviteStore.MOST)));
-      out.println(link(config, "/invite/" + made.code()));
+                              .formatted(name, InviteStore.MAX_ACTIVE_PER_USER)));
+      out.println(link(config, "/invite/" + created.code()));
       return 0;
     }
 
-    private static void require(int value, int most, String flag) throws StartFailure {
-      if (value < 1 || value > most) {
-        throw new StartFailure("%s must be 1 to %d".formatted(flag, most));
+    private static void requireInRange(int value, int max, String flag) throws StartupException {
+      if (value < 1 || value > max) {
+        throw new StartupException("%s must be 1 to %d".formatted(flag, max));
       }
     }
 
-    private RoomId channel(Installation installation, String channel, UserId inviter)
-        throws StartFailure {
+    private RoomId findOrCreateChannel(Installation installation, String channel, UserId inviter)
+        throws StartupException {
       CoreStores stores = installation.stores();
-      List<RoomId> named =
-          stores.rooms().channels(channel, ALIKE).stream()
+      List<RoomId> matches =
+          stores.rooms().searchChannels(channel, CHANNEL_SEARCH_LIMIT).stream()
               .filter(room -> channel.equals(room.name()))
               .map(Room::roomId)
               .toList();
-      if (named.isEmpty()) {
+      if (matches.isEmpty()) {
         RoomId id = new RoomId(installation.ids().getAsLong());
         stores
             .rooms()
@@ -132,18 +132,18 @@ final class InviteCommand implements Runnable {
                 new NewRoom(id, RoomType.CHANNEL, channel, inviter, List.of(), CLOCK.instant()));
         return id;
       }
-      return named.stream()
+      return matches.stream()
           .filter(
               room ->
                   stores
                       .rooms()
-                      .membership(room, inviter)
-                      .filter(place -> place.role() != Role.MEMBER)
+                      .findMembership(room, inviter)
+                      .filter(membership -> membership.role() != Role.MEMBER)
                       .isPresent())
           .findFirst()
           .orElseThrow(
               () ->
-                  new StartFailure(
+                  new StartupException(
                       "%s does not administer the channel %s, and cannot invite to it"
                           .formatted(name, channel)));
     }

@@ -1,7 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.core.auth.KeyRotation;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -35,14 +35,14 @@ final class KeysCommand implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
   @Override
-  public Integer call() throws StartFailure {
-    KeyRotation asked = Objects.requireNonNull(step);
+  public Integer call() throws StartupException {
+    KeyRotation rotation = Objects.requireNonNull(step);
     Path path = Objects.requireNonNull(file);
     try {
-      int keys = asked.in(path);
+      int keys = rotation.applyTo(path);
       var out = Objects.requireNonNull(spec).commandLine().getOut();
       out.println(
-          switch (asked) {
+          switch (rotation) {
             case ADD ->
                 keys == 1
                     ? path + " has its first key"
@@ -55,7 +55,7 @@ final class KeysCommand implements Callable<Integer> {
           });
       return 0;
     } catch (IOException e) {
-      throw new StartFailure("the keys in %s cannot be changed: %s".formatted(path, e), e);
+      throw new StartupException("the keys in %s cannot be changed: %s".formatted(path, e), e);
     }
   }
 }

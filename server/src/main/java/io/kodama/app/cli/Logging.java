@@ -23,14 +23,14 @@ final class Logging {
    */
   static final Logger ANNOUNCEMENTS = LoggerFactory.getLogger("kodama");
 
-  private static final String FORMAT = "log.format";
+  private static final String FORMAT_PROPERTY = "log.format";
 
   private Logging() {}
 
   static void configure(LogFormat format) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     context.reset();
-    context.putProperty(FORMAT, format.name());
+    context.putProperty(FORMAT_PROPERTY, format.name());
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
     // Includes the UTC offset, because a log file may be read in another time zone.
@@ -52,7 +52,7 @@ final class Logging {
   /** Returns whether every line must be a JSON object. */
   static boolean isJson() {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    return LogFormat.JSON.name().equals(context.getProperty(FORMAT));
+    return LogFormat.JSON.name().equals(context.getProperty(FORMAT_PROPERTY));
   }
 
   private static ConsoleAppender<ILoggingEvent> console(

@@ -3,8 +3,8 @@ package io.kodama.app.cli;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.LogFormat;
 import io.kodama.platform.runtime.CarrierThreads;
-import io.kodama.platform.runtime.HostLookup;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.HostResolver;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.Version;
 import java.io.PrintWriter;
 import java.util.List;
@@ -64,8 +64,8 @@ public final class Main implements Runnable {
   }
 
   public static void main(String[] args) {
-    CarrierThreads.prepare(System.getProperties());
-    HostLookup.forgetUnknownHostsSoon();
+    CarrierThreads.configure(System.getProperties());
+    HostResolver.shortenNegativeCacheTtl();
     Logging.configure(LogFormat.TEXT); // until the configuration is loaded
     System.exit(commandLine().execute(args));
   }
@@ -83,35 +83,35 @@ public final class Main implements Runnable {
           || command.getCommand() instanceof ImportCommand
           || command.getCommand() instanceof ExportCommand
           || command.getCommand() instanceof RestoreCommand) {
-        ConfigFlags.addPlaceTo(command.getCommandSpec());
+        ConfigFlags.addInstallationFlagsTo(command.getCommandSpec());
       }
       if (command.getCommand() instanceof MigrateCommand) {
         ConfigFlags.addHiddenTo(command.getCommandSpec());
       }
-      for (CommandLine keys : command.getSubcommands().values()) {
-        HelpOption.addTo(keys.getCommandSpec());
-        ConfigFlags.addPlaceTo(keys.getCommandSpec());
+      for (CommandLine subcommand : command.getSubcommands().values()) {
+        HelpOption.addTo(subcommand.getCommandSpec());
+        ConfigFlags.addInstallationFlagsTo(subcommand.getCommandSpec());
       }
     }
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionExceptionHandler(
-        (failure, command, parsed) -> tell(failure, command.getErr()));
+        (failure, command, parsed) -> reportFailure(failure, command.getErr()));
     return line;
   }
 
-  private static int tell(Exception failure, PrintWriter err) {
-    List<String> sentences =
+  private static int reportFailure(Exception failure, PrintWriter err) {
+    List<String> messages =
         switch (failure) {
-          case StartFailure known -> List.of(String.valueOf(known.getMessage()));
+          case StartupException known -> List.of(String.valueOf(known.getMessage()));
           case ConfigException settings -> settings.problems();
           default -> List.of();
         };
     if (Logging.isJson()) {
-      sentences.forEach(LOG::error);
+      messages.forEach(LOG::error);
     } else {
-      sentences.forEach(err::println);
+      messages.forEach(err::println);
     }
-    if (sentences.isEmpty()) {
+    if (messages.isEmpty()) {
       LOG.atError().setCause(failure).log("this should not have happened");
     }
     err.flush();

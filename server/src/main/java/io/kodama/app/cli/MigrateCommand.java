@@ -2,7 +2,7 @@ package io.kodama.app.cli;
 
 import io.kodama.app.DatabaseStartup;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -25,18 +25,18 @@ import picocli.CommandLine.Spec;
 final class MigrateCommand implements Callable<Integer> {
 
   /** The database may be starting at the same time. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
 
   @Spec private @Nullable CommandSpec spec;
 
   @Override
-  public Integer call() throws StartFailure {
+  public Integer call() throws StartupException {
     var line = Objects.requireNonNull(spec).commandLine();
     Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
     if (config.db().isEmpty()) {
-      throw new StartFailure("db.url: an embedded server looks after its own database");
+      throw new StartupException("db.url: an embedded server looks after its own database");
     }
-    DatabaseStartup.open(config.db().get(), PATIENCE, DatabaseStartup.NO_IDS).close();
+    DatabaseStartup.open(config.db().get(), STARTUP_TIMEOUT, DatabaseStartup.NO_IDS).close();
     line.getOut().println("The schema is up to date.");
     line.getOut().flush();
     return 0;

@@ -1,9 +1,9 @@
 package io.kodama.app.cli;
 
-import io.kodama.app.ClusterMove;
+import io.kodama.app.ClusterMigration;
 import io.kodama.app.Installation;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
       "Connect as the owner of the cluster's schema: KODAMA_DB_USER and KODAMA_DB_PASSWORD_FILE override the file."
     },
     sortOptions = false)
-final class MoveCommand extends OnInstallation {
+final class MoveCommand extends InstallationCommand {
 
   @Option(
       names = "--to",
@@ -36,13 +36,13 @@ final class MoveCommand extends OnInstallation {
   @Spec private @Nullable CommandSpec command;
 
   @Override
-  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+  int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
     Config cluster =
-        MoveTarget.load(
+        TargetClusterConfig.load(
             to, System.getenv(), Objects.requireNonNull(command).commandLine().getParseResult());
-    new ClusterMove(installation, config, cluster, lines(out)).run();
+    new ClusterMigration(installation, config, cluster, linePrinter(out)).run();
     out.println(
-        installation.isServed()
+        installation.isServerRunning()
             ? "The server still runs, and what is written there from now on is missing in the cluster: stop it, and run this again."
             : "All of it is there: start the cluster. Keep %s until you have seen that all is well."
                 .formatted(config.dataDir()));

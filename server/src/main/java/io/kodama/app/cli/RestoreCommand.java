@@ -1,9 +1,9 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.app.backup.Restoration;
+import io.kodama.app.backup.BackupRestorer;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.SystemdService;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ final class RestoreCommand implements Callable<Integer> {
   private Path file = Path.of("");
 
   @Override
-  public Integer call() throws StartFailure {
+  public Integer call() throws StartupException {
     var line = Objects.requireNonNull(spec).commandLine();
     PrintWriter out = line.getOut();
     Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
-    Restoration.unpack(config, file);
+    BackupRestorer.restore(config, file);
     try (Installation installation = Installation.open(config)) {
       out.printf(
           "Restored %,d messages to %s. %s%n",
@@ -50,9 +50,10 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private static String nextStep(ParseResult parsed, Config config) {
-    boolean isElsewhere = parsed.hasMatchedOption("--data") || parsed.hasMatchedOption("--config");
+    boolean hasCustomLocation =
+        parsed.hasMatchedOption("--data") || parsed.hasMatchedOption("--config");
     return SystemdService.ofPackage()
-        .filter(_ -> !isElsewhere)
+        .filter(_ -> !hasCustomLocation)
         .map(service -> "Start the server: sudo systemctl start " + service)
         .orElse("Start the server with --data " + config.dataDir());
   }

@@ -1,15 +1,15 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Server;
-import io.kodama.app.demo.DemoChat;
 import io.kodama.app.demo.DemoScript;
+import io.kodama.app.demo.DemoSeeder;
 import io.kodama.app.demo.DemoSettings;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.runtime.CarrierThreads;
-import io.kodama.platform.runtime.DataDisk;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.DiskSpace;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.SystemdService;
 import io.kodama.platform.runtime.Version;
 import java.util.List;
@@ -57,7 +57,7 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    HangUp hangUp = HangUp.caught();
+    SighupHandler sighup = SighupHandler.register();
     var line = Objects.requireNonNull(spec).commandLine();
     ParseResult parsed = line.getParseResult();
     Config config =
@@ -65,35 +65,35 @@ final class RunCommand implements Callable<Integer> {
             ? ConfigFlags.loadForDemo(parsed, System.getenv())
             : ConfigFlags.load(parsed, System.getenv());
     if (demo && !config.roles().contains(ServerRole.API)) {
-      throw new StartFailure("--demo needs the role api in this process");
+      throw new StartupException("--demo needs the role api in this process");
     }
     Server server = demo ? Server.startForDemo(config) : Server.start(config);
-    List<User> people = demo ? addDemo(server) : List.of();
-    Shutdown.onSignal(server, config.gateway().drain());
-    hangUp.then(server::reload);
-    introduce(config);
-    announce(config, server, people);
-    CarrierThreads.settle();
+    List<User> demoUsers = demo ? addDemo(server) : List.of();
+    ShutdownHook.install(server, config.gateway().drain());
+    sighup.onReload(server::reload);
+    logStartupInfo(config);
+    announce(config, server, demoUsers);
+    CarrierThreads.reduceAfterStartup();
     new CountDownLatch(1).await();
     return 0;
   }
 
-  private static List<User> addDemo(Server server) throws StartFailure {
+  private static List<User> addDemo(Server server) throws StartupException {
     try {
-      return server.demo().orElseThrow().add(DemoScript.STUDIO);
-    } catch (StartFailure | RuntimeException e) {
+      return server.demo().orElseThrow().seed(DemoScript.STUDIO);
+    } catch (StartupException | RuntimeException e) {
       server.close();
       throw e;
     }
   }
 
   /** Logs the version, the data folder and the free disk space. */
-  private static void introduce(Config config) {
+  private static void logStartupInfo(Config config) {
     LOG.info(
         "Kodama {}, data in {}, {}",
         Version.text(),
         config.dataDir().toAbsolutePath().normalize(),
-        DataDisk.of(config.dataDir()).free());
+        DiskSpace.of(config.dataDir()).describeFree());
   }
 
   private static void announce(Config config, Server server, List<User> demoUsers) {
@@ -123,9 +123,9 @@ final class RunCommand implements Callable<Integer> {
         users.stream()
             .map(user -> user.username() + (user.admin() ? " (administrator)" : ""))
             .collect(Collectors.joining(", "));
-    Logging.ANNOUNCEMENTS.info("Sign in as {}; the password is {}", names, DemoChat.PASSWORD);
+    Logging.ANNOUNCEMENTS.info("Sign in as {}; the password is {}", names, DemoSeeder.PASSWORD);
     Logging.ANNOUNCEMENTS.info(
-        DemoSettings.isForThisMachine(config)
+        DemoSettings.isLoopbackOnly(config)
             ? "Only this machine reaches the demo; --host 0.0.0.0 lets others try it too"
             : "Others reach the demo too, and everybody knows this password: keep nothing of yours in it");
   }

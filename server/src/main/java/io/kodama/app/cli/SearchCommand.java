@@ -34,11 +34,11 @@ final class SearchCommand implements Runnable {
         "People search on in the old one until then."
       },
       sortOptions = false)
-  static final class Rebuild extends OnInstallation {
+  static final class Rebuild extends InstallationCommand {
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) {
-      new PostgresSearchStore(installation.stores().database()).renewIndexes();
+    int execute(Installation installation, Config config, PrintWriter out) {
+      new PostgresSearchStore(installation.stores().database()).requestIndexRebuild();
       out.println("Every server builds its search index anew; people search on meanwhile.");
       return 0;
     }

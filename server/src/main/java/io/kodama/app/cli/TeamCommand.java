@@ -1,13 +1,13 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.core.auth.TeamRules;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.store.Actor;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigSources;
-import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -53,29 +53,30 @@ final class TeamCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: show or set.");
   }
 
-  private static TeamRules rules(Installation installation, Config config) {
-    return new TeamRules(installation.stores().settings(), config.team(), InstantSource.system());
+  private static TeamSettingsService settingsService(Installation installation, Config config) {
+    return new TeamSettingsService(
+        installation.stores().settings(), config.team(), InstantSource.system());
   }
 
   /** Prints one setting per line, for use in scripts. */
-  private static int show(TeamConfig now, PrintWriter out) {
-    out.println("name=" + now.name());
-    out.println("registration=" + word(now.registration()));
-    out.println("invites=" + word(now.invites()));
-    out.println("emoji=" + word(now.emoji()));
-    out.println("edit-window=" + now.editWindow().toSeconds() + "s");
-    out.println("max-file-size=" + now.maxFileSize());
-    out.println("file-quota=" + now.fileQuota());
-    out.println("file-quota-per-person=" + now.fileQuotaPerPerson());
-    out.println("retention-days=" + now.retentionDays());
-    out.println("room-retention=" + word(now.roomRetention()));
+  private static int show(TeamConfig current, PrintWriter out) {
+    out.println("name=" + current.name());
+    out.println("registration=" + lowercaseName(current.registration()));
+    out.println("invites=" + lowercaseName(current.invites()));
+    out.println("emoji=" + lowercaseName(current.emoji()));
+    out.println("edit-window=" + current.editWindow().toSeconds() + "s");
+    out.println("max-file-size=" + current.maxFileSize());
+    out.println("file-quota=" + current.fileQuota());
+    out.println("file-quota-per-person=" + current.fileQuotaPerPerson());
+    out.println("retention-days=" + current.retentionDays());
+    out.println("room-retention=" + lowercaseName(current.roomRetention()));
     out.println(
         "email-domains="
-            + (now.emailDomains().isEmpty() ? "*" : String.join(",", now.emailDomains())));
+            + (current.emailDomains().isEmpty() ? "*" : String.join(",", current.emailDomains())));
     return 0;
   }
 
-  private static String word(Enum<?> value) {
+  private static String lowercaseName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
@@ -83,11 +84,11 @@ final class TeamCommand implements Runnable {
       name = "show",
       description = "Prints what holds now, as NAME=VALUE.",
       sortOptions = false)
-  static final class Show extends OnInstallation {
+  static final class Show extends InstallationCommand {
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) {
-      return show(rules(installation, config).now(), out);
+    int execute(Installation installation, Config config, PrintWriter out) {
+      return show(settingsService(installation, config).current(), out);
     }
   }
 
@@ -98,7 +99,7 @@ final class TeamCommand implements Runnable {
         "Running servers keep to it at once."
       },
       sortOptions = false)
-  static final class Set extends OnInstallation {
+  static final class Set extends InstallationCommand {
 
     @Parameters(
         arity = "1..*",
@@ -113,30 +114,31 @@ final class TeamCommand implements Runnable {
     private Map<String, String> choices = new LinkedHashMap<>();
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       Map<String, String> settings = new LinkedHashMap<>();
       for (Map.Entry<String, String> choice : choices.entrySet()) {
         String key = KEYS.get(choice.getKey());
         if (key == null) {
-          throw new StartFailure(
+          throw new StartupException(
               "there is no setting %s; there are %s"
                   .formatted(choice.getKey(), String.join(", ", KEYS.keySet())));
         }
         settings.put(key, choice.getValue());
       }
-      TeamChoices wanted = new ConfigSources().flags(settings).loadTeam();
-      if (config.mail().isEmpty() && wanted.emailDomains().filter(d -> !d.isEmpty()).isPresent()) {
-        throw new StartFailure(
+      TeamOverrides requested = new ConfigSources().flags(settings).loadTeam();
+      if (config.mail().isEmpty()
+          && requested.emailDomains().filter(d -> !d.isEmpty()).isPresent()) {
+        throw new StartupException(
             "email-domains needs a mail server (mail.host), as addresses are proved by a letter");
       }
-      TeamRules rules = rules(installation, config);
-      rules.change(wanted, Actor.OPERATOR);
-      TeamConfig now = rules.now();
-      if (!now.with(wanted).equals(now)) {
-        throw new StartFailure(
+      TeamSettingsService rules = settingsService(installation, config);
+      rules.update(requested, Actor.OPERATOR);
+      TeamConfig current = rules.current();
+      if (!current.with(requested).equals(current)) {
+        throw new StartupException(
             "the configuration of the server says otherwise, and holds: change it there");
       }
-      return show(now, out);
+      return show(current, out);
     }
   }
 }

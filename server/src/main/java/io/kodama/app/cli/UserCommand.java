@@ -5,13 +5,13 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.signin.Enrolment;
-import io.kodama.feature.signin.Enrolment.Outcome;
-import io.kodama.feature.signin.password.ResetCodes;
-import io.kodama.feature.signin.password.ResetStore;
-import io.kodama.feature.signin.twofactor.SecondStepStore;
+import io.kodama.feature.signin.AccountCreator;
+import io.kodama.feature.signin.AccountCreator.Outcome;
+import io.kodama.feature.signin.password.PasswordResetCodes;
+import io.kodama.feature.signin.password.PasswordResetStore;
+import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -43,11 +43,11 @@ final class UserCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: create or reset.");
   }
 
-  private static String resetPath(CoreStores stores, User user) throws StartFailure {
-    return new ResetCodes(new ResetStore(stores.database()), CLOCK)
-        .make(user.userId(), Actor.OPERATOR)
-        .map(made -> "/reset/" + made.code())
-        .orElseThrow(() -> new StartFailure("the user was removed at this moment"));
+  private static String resetPath(CoreStores stores, User user) throws StartupException {
+    return new PasswordResetCodes(new PasswordResetStore(stores.database()), CLOCK)
+        .create(user.userId(), Actor.OPERATOR)
+        .map(created -> "/reset/" + created.code())
+        .orElseThrow(() -> new StartupException("the user was removed at this moment"));
   }
 
   /** Prints only the link, for use in scripts. */
@@ -58,7 +58,7 @@ final class UserCommand implements Runnable {
         "The link is good once, for a day. Exits with 3 when there is a user of that name."
       },
       sortOptions = false)
-  static final class Create extends OnInstallation {
+  static final class Create extends InstallationCommand {
 
     @Parameters(
         paramLabel = "NAME",
@@ -87,30 +87,30 @@ final class UserCommand implements Runnable {
     private @Nullable Path passwordFile;
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       CoreStores stores = installation.stores();
-      Enrolment enrolment = new Enrolment(stores.database(), installation.ids(), CLOCK);
+      AccountCreator creator = new AccountCreator(stores.database(), installation.ids(), CLOCK);
       String password = passwordFile == null ? null : firstLine(passwordFile);
-      return switch (enrolment.make(name, displayName, password, admin, Actor.OPERATOR)) {
-        case Outcome.Made(User user) -> {
+      return switch (creator.createAccount(name, displayName, password, admin, Actor.OPERATOR)) {
+        case Outcome.Created(User user) -> {
           if (password == null) {
             out.println(link(config, resetPath(stores, user)));
           }
           yield 0;
         }
-        case Outcome.NameTaken() -> {
-          tell("there is a user named " + name + " already");
-          yield DONE_BEFORE;
+        case Outcome.UsernameTaken() -> {
+          printToStderr("there is a user named " + name + " already");
+          yield EXIT_ALREADY_DONE;
         }
-        case Outcome.Invalid(String reason) -> throw new StartFailure(reason);
+        case Outcome.Invalid(String reason) -> throw new StartupException(reason);
       };
     }
 
-    private static String firstLine(Path file) throws StartFailure {
+    private static String firstLine(Path file) throws StartupException {
       try (var lines = Files.lines(file)) {
         return lines.findFirst().orElse("");
       } catch (IOException | RuntimeException e) {
-        throw new StartFailure("the password cannot be read from %s: %s".formatted(file, e), e);
+        throw new StartupException("the password cannot be read from %s: %s".formatted(file, e), e);
       }
     }
   }
@@ -123,7 +123,7 @@ final class UserCommand implements Runnable {
         "It is good once, for a day, and ends all sign-ins of the user when it is used."
       },
       sortOptions = false)
-  static final class Reset extends OnInstallation {
+  static final class Reset extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "a user name")
     private String name = "";
@@ -133,20 +133,20 @@ final class UserCommand implements Runnable {
         order = 1,
         description =
             "Ask them for the password alone again: they have lost their authenticator app.")
-    private boolean secondStep;
+    private boolean disableTwoFactor;
 
     @Override
-    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       User user =
           installation
               .stores()
               .users()
-              .credentials(name)
+              .findCredentials(name)
               .map(Credentials::user)
-              .orElseThrow(() -> new StartFailure("there is no user named " + name));
-      if (secondStep) {
-        new SecondStepStore(installation.stores().database())
-            .turnOff(user.userId(), Actor.OPERATOR, CLOCK.instant());
+              .orElseThrow(() -> new StartupException("there is no user named " + name));
+      if (disableTwoFactor) {
+        new TwoFactorStore(installation.stores().database())
+            .disable(user.userId(), Actor.OPERATOR, CLOCK.instant());
       }
       out.println(link(config, resetPath(installation.stores(), user)));
       return 0;

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class DemoAccounts {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration HASH_TIMEOUT = Duration.ofSeconds(30);
 
   private final UserStore users;
   private final InstantSource clock;
@@ -35,58 +35,59 @@ public final class DemoAccounts {
    *
    * @return the accounts that were enabled
    */
-  public List<User> switchOff() {
-    List<Credentials> named =
-        names().stream()
-            .map(users::credentials)
+  public List<User> disable() {
+    List<Credentials> candidates =
+        usernames().stream()
+            .map(users::findCredentials)
             .flatMap(Optional::stream)
             .filter(credentials -> credentials.passwordHash() != null)
             .toList();
-    if (named.isEmpty()) {
+    if (candidates.isEmpty()) {
       return List.of();
     }
     PasswordHasher hasher = hasher();
-    List<User> open =
-        named.stream()
+    List<User> exposed =
+        candidates.stream()
             .filter(
-                found -> hasher.verify(DemoChat.PASSWORD, found.passwordHash()) == Verdict.MATCHES)
+                found ->
+                    hasher.verify(DemoSeeder.PASSWORD, found.passwordHash()) == Verdict.MATCHES)
             .map(Credentials::user)
             .toList();
-    open.forEach(user -> users.switchOff(user.userId(), clock.instant()));
-    return open;
+    exposed.forEach(user -> users.disable(user.userId(), clock.instant()));
+    return exposed;
   }
 
   /**
    * Returns all disabled accounts, including those from an earlier start, whose sessionless tokens
    * may still be valid.
    */
-  public List<UserId> off() {
-    return users.switchedOff(names()).stream().map(User::userId).toList();
+  public List<UserId> disabledUserIds() {
+    return users.findDisabled(usernames()).stream().map(User::userId).toList();
   }
 
   /**
-   * Re-enables the accounts that {@link #switchOff} disabled. The first becomes an administrator
+   * Re-enables the accounts that {@link #disable} disabled. The first becomes an administrator
    * again only if no other user has registered.
    */
-  public void switchOn() {
-    List<User> off = users.switchedOff(names());
-    if (off.isEmpty()) {
+  public void enable() {
+    List<User> disabled = users.findDisabled(usernames());
+    if (disabled.isEmpty()) {
       return;
     }
-    String hash = hasher().hash(DemoChat.PASSWORD).orElseThrow();
-    off.forEach(
+    String hash = hasher().hash(DemoSeeder.PASSWORD).orElseThrow();
+    disabled.forEach(
         user -> users.changePassword(user.userId(), hash, Credential.NONE, clock.instant()));
-    if (users.search("", names().size() + 1).size() == off.size()) {
-      users.makeAdmins(List.of(names().getFirst()), Actor.OPERATOR, clock.instant());
+    if (users.search("", usernames().size() + 1).size() == disabled.size()) {
+      users.promoteToAdmin(List.of(usernames().getFirst()), Actor.OPERATOR, clock.instant());
     }
   }
 
-  private static List<String> names() {
-    return DemoScript.STUDIO.people().stream().map(DemoScript.Person::username).toList();
+  private static List<String> usernames() {
+    return DemoScript.STUDIO.users().stream().map(DemoScript.DemoUser::username).toList();
   }
 
   /** No other hashing runs at this point of startup. */
   private static PasswordHasher hasher() {
-    return new PasswordHasher(1, PATIENCE);
+    return new PasswordHasher(1, HASH_TIMEOUT);
   }
 }

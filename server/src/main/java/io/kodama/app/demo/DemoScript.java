@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The content of the demo: a small studio that plans a weekend on Yakushima. */
-public record DemoScript(List<Person> people, List<Conversation> conversations) {
+public record DemoScript(List<DemoUser> users, List<Conversation> conversations) {
 
-  record Person(String username, String displayName) {}
+  record DemoUser(String username, String displayName) {}
 
   /**
    * @param name null for a direct room
@@ -29,10 +29,10 @@ public record DemoScript(List<Person> people, List<Conversation> conversations) 
   public static final DemoScript STUDIO =
       new DemoScript(
           List.of(
-              new Person(AIKO, "Aiko Mori"),
-              new Person(BEN, "Ben Carter"),
-              new Person(HARU, "佐藤 陽"),
-              new Person(MEI, "Mei Lin")),
+              new DemoUser(AIKO, "Aiko Mori"),
+              new DemoUser(BEN, "Ben Carter"),
+              new DemoUser(HARU, "佐藤 陽"),
+              new DemoUser(MEI, "Mei Lin")),
           List.of(general(), trip(), direct()));
 
   private static Conversation general() {

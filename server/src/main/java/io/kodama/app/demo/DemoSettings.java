@@ -16,37 +16,37 @@ public final class DemoSettings {
   /** A subfolder of the data folder, so that the demo needs no additional permissions. */
   public static final String FOLDER = "demo";
 
-  private static final Map<String, String> THIS_MACHINE = Map.of("http.host", "127.0.0.1");
+  private static final Map<String, String> LOOPBACK_ONLY = Map.of("http.host", "127.0.0.1");
 
   private DemoSettings() {}
 
   /**
    * Returns the demo's defaults, by key.
    *
-   * @param asked the configuration as given
+   * @param requested the configuration as given
    */
-  public static Map<String, String> unlessSet(Config asked) {
-    return isGuest(asked) ? Map.of() : THIS_MACHINE;
+  public static Map<String, String> defaults(Config requested) {
+    return isCluster(requested) ? Map.of() : LOOPBACK_ONLY;
   }
 
   /**
    * Returns the demo's overrides, by key.
    *
-   * @param asked the configuration as given
+   * @param requested the configuration as given
    * @param folderNamed whether a data folder was given explicitly for the demo
    */
-  public static Map<String, String> always(Config asked, boolean folderNamed) {
-    return isGuest(asked) || folderNamed
+  public static Map<String, String> overrides(Config requested, boolean folderNamed) {
+    return isCluster(requested) || folderNamed
         ? Map.of()
-        : Map.of("data.dir", asked.dataDir().resolve(FOLDER).toString(), "auth.key-file", "");
+        : Map.of("data.dir", requested.dataDir().resolve(FOLDER).toString(), "auth.key-file", "");
   }
 
-  private static boolean isGuest(Config asked) {
-    return asked.composition() == Composition.CLUSTER;
+  private static boolean isCluster(Config requested) {
+    return requested.composition() == Composition.CLUSTER;
   }
 
   /** Returns whether the server listens only on a loopback address. */
-  public static boolean isForThisMachine(Config config) {
+  public static boolean isLoopbackOnly(Config config) {
     try {
       return InetAddress.getByName(config.http().host()).isLoopbackAddress();
     } catch (UnknownHostException e) {

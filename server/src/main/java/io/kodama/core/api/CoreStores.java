@@ -2,14 +2,14 @@ package io.kodama.core.api;
 
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.room.PostgresRoomStore;
-import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.postgres.PostgresChangeStore;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.SettingsStore;
+import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import java.util.function.LongSupplier;
@@ -19,14 +19,14 @@ import java.util.function.LongSupplier;
  * #database}.
  */
 public record CoreStores(
-    PostgresDatabase database,
+    ChatDatabase database,
     UserStore users,
     ProfileStore profiles,
     TokenStore tokens,
     RoomStore rooms,
     MessageStore messages,
-    ChangeStore changes,
-    SettingsStore settings,
+    MessageChangeStore changes,
+    TeamSettingsStore settings,
     AuditStore audit)
     implements AutoCloseable {
 
@@ -35,7 +35,7 @@ public record CoreStores(
    *
    * @param ids generates the ids of new messages
    */
-  public static CoreStores on(PostgresDatabase database, LongSupplier ids) {
+  public static CoreStores on(ChatDatabase database, LongSupplier ids) {
     return new CoreStores(
         database,
         new UserStore(database),
@@ -43,8 +43,8 @@ public record CoreStores(
         new TokenStore(database),
         new PostgresRoomStore(database),
         new PostgresMessageStore(database, ids),
-        new PostgresChangeStore(database),
-        new SettingsStore(database),
+        new PostgresMessageChangeStore(database),
+        new TeamSettingsStore(database),
         new AuditStore(database));
   }
 

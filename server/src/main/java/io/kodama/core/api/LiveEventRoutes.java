@@ -3,16 +3,16 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.core.live.Keep;
-import io.kodama.core.live.LiveBus;
 import io.kodama.core.live.LiveEvent;
-import io.kodama.core.protocol.EventFrames;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.RetainMode;
+import io.kodama.core.protocol.LiveEventFrames;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Json;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageStore;
 import io.kodama.model.EventName;
@@ -35,17 +35,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveEventRoutes implements Routes {
 
-  private static final int MOST = 1_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final int MAX_EVENTS = 1_000;
+  private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final MessageStore messages;
-  private final LiveBus live;
+  private final LiveEventBus live;
   private final int maxDataBytes;
   private final InstantSource clock;
 
   public LiveEventRoutes(
-      MessageStore messages, LiveBus live, int maxDataBytes, InstantSource clock) {
+      MessageStore messages, LiveEventBus live, int maxDataBytes, InstantSource clock) {
     this.messages = messages;
     this.live = live;
     this.maxDataBytes = maxDataBytes;
@@ -57,80 +57,83 @@ public final class LiveEventRoutes implements Routes {
     return List.of(Endpoint.of("POST", "/admin/events", ADMIN_MANAGE, this::publish));
   }
 
-  public record Wanted(@Nullable List<@Nullable WantedEvent> events) {}
+  public record PublishEventsRequest(@Nullable List<@Nullable EventFields> events) {}
 
-  record WantedEvent(
+  record EventFields(
       @Nullable String roomId,
       @Nullable String name,
       @Nullable JsonNode data,
       @Nullable String keep) {}
 
-  record Accepted(String status) {}
+  record PublishEventsResponse(String status) {}
 
-  private Answer publish(Call call) {
-    List<@Nullable WantedEvent> wanted =
-        Fields.required(call.body(Wanted.class).events(), "events");
-    if (wanted.size() > MOST) {
-      throw Problem.of(Problem.Code.TOO_LARGE, "events holds at most " + MOST);
+  private ApiResponse publish(ApiRequest call) {
+    List<@Nullable EventFields> requested =
+        RequestFields.required(call.body(PublishEventsRequest.class).events(), "events");
+    if (requested.size() > MAX_EVENTS) {
+      throw ApiException.of(ApiException.Code.TOO_LARGE, "events holds at most " + MAX_EVENTS);
     }
     Instant now = clock.instant();
-    List<LiveEvent> events = new ArrayList<>(wanted.size());
-    for (WantedEvent event : wanted) {
-      events.add(event(Fields.required(event, "events"), now));
+    List<LiveEvent> events = new ArrayList<>(requested.size());
+    for (EventFields event : requested) {
+      events.add(toEvent(RequestFields.required(event, "events"), now));
     }
     requireRooms(events);
     publish(events);
-    return Answer.accepted(new Accepted("accepted"));
+    return ApiResponse.accepted(new PublishEventsResponse("accepted"));
   }
 
-  private LiveEvent event(WantedEvent wanted, Instant now) {
-    String text = Fields.required(wanted.roomId(), "room_id");
-    RoomId room = RoomId.parse(text).orElseThrow(() -> noRoom(text));
-    String name = Fields.required(wanted.name(), "name");
+  private LiveEvent toEvent(EventFields requested, Instant now) {
+    String text = RequestFields.required(requested.roomId(), "room_id");
+    RoomId room = RoomId.parse(text).orElseThrow(() -> unknownRoom(text));
+    String name = RequestFields.required(requested.name(), "name");
     if (!EventName.isValid(name)) {
-      throw Problem.invalid(EventName.RULE);
+      throw ApiException.invalid(EventName.RULE);
     }
-    String keepText = wanted.keep();
-    Keep keep =
+    String keepText = requested.keep();
+    RetainMode keep =
         keepText == null
-            ? Keep.NO
-            : Keep.parse(keepText)
-                .filter(one -> one == Keep.LAST)
+            ? RetainMode.NO
+            : RetainMode.parse(keepText)
+                .filter(one -> one == RetainMode.LAST)
                 .orElseThrow(
-                    () -> Problem.invalid("keep must be last: no connection stands behind it"));
-    byte[] data = Json.write(Fields.required(wanted.data(), "data"));
+                    () ->
+                        ApiException.invalid("keep must be last: no connection stands behind it"));
+    byte[] data = ApiJson.write(RequestFields.required(requested.data(), "data"));
     if (data.length > maxDataBytes) {
-      throw Problem.invalid("data has at most " + maxDataBytes + " bytes");
+      throw ApiException.invalid("data has at most " + maxDataBytes + " bytes");
     }
-    if (keep == Keep.NO && EventFrames.isNull(data)) {
-      throw Problem.invalid("data is null only to take away what is kept");
+    if (keep == RetainMode.NO && LiveEventFrames.isNull(data)) {
+      throw ApiException.invalid("data is null only to take away what is kept");
     }
-    return EventFrames.event(room, name, data, keep, null, null, now);
+    return LiveEventFrames.event(room, name, data, keep, null, null, now);
   }
 
   private void requireRooms(List<LiveEvent> events) {
     Set<RoomId> rooms = new HashSet<>();
     events.forEach(event -> rooms.add(event.roomId()));
-    Set<RoomId> present = rooms.isEmpty() ? Set.of() : messages.heads(rooms).keySet();
+    Set<RoomId> present = rooms.isEmpty() ? Set.of() : messages.findHeads(rooms).keySet();
     for (LiveEvent event : events) {
       if (!present.contains(event.roomId())) {
-        throw noRoom(event.roomId().toString());
+        throw unknownRoom(event.roomId().toString());
       }
     }
   }
 
-  private static Problem noRoom(String id) {
-    return Problem.invalid("there is no room " + id);
+  private static ApiException unknownRoom(String id) {
+    return ApiException.invalid("there is no room " + id);
   }
 
   private void publish(List<LiveEvent> events) {
     try {
-      live.publish(events).toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      live.publish(events)
+          .toCompletableFuture()
+          .get(PUBLISH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw Problem.busy("events cannot be told now", RETRY);
+      throw ApiException.busy("events cannot be told now", RETRY_AFTER);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw Problem.busy("the server is stopping", RETRY);
+      throw ApiException.busy("the server is stopping", RETRY_AFTER);
     }
   }
 }

@@ -2,11 +2,11 @@ package io.kodama.core.api;
 
 import static io.kodama.core.rest.Permission.READ;
 
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.postgres.MentionStore;
 import java.util.List;
 
@@ -14,9 +14,9 @@ import java.util.List;
 public final class MentionRoutes implements Routes {
 
   private final MentionStore store;
-  private final ChangeStore changes;
+  private final MessageChangeStore changes;
 
-  public MentionRoutes(MentionStore store, ChangeStore changes) {
+  public MentionRoutes(MentionStore store, MessageChangeStore changes) {
     this.store = store;
     this.changes = changes;
   }
@@ -26,10 +26,10 @@ public final class MentionRoutes implements Routes {
     return List.of(Endpoint.of("GET", "/mentions", READ, this::list));
   }
 
-  private Answer list(Call call) {
-    return Answer.ok(
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
         MessageList.of(
-            store.mentions(call.userId(), call.text("cursor"), call.limit(200, 50)),
+            store.list(call.userId(), call.queryText("cursor"), call.limit(200, 50)),
             call.userId(),
             changes));
   }

@@ -1,9 +1,9 @@
 package io.kodama.core.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.protocol.PageSize;
-import io.kodama.core.store.ChangeStore;
-import io.kodama.core.store.Listed;
+import io.kodama.core.protocol.MessagePageLimit;
+import io.kodama.core.store.ListedMessage;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
@@ -16,12 +16,14 @@ public record MessageList(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {
 
   /** Returns as much of the slice as fits into a response. */
-  public static MessageList of(Slice<Listed> slice, UserId reader, ChangeStore changes) {
-    List<Listed> items = slice.items();
+  public static MessageList of(
+      Slice<ListedMessage> slice, UserId reader, MessageChangeStore changes) {
+    List<ListedMessage> items = slice.items();
     List<Message> fitting =
-        PageSize.first(items.stream().map(Listed::message).toList(), PageSize.MAX_BYTES);
+        MessagePageLimit.first(
+            items.stream().map(ListedMessage::message).toList(), MessagePageLimit.MAX_BYTES);
     return new MessageList(
-        changes.seenBy(reader, fitting),
+        changes.withOwnReactions(reader, fitting),
         fitting.size() < items.size()
             ? items.get(fitting.size() - 1).cursor()
             : slice.nextCursor());

@@ -2,13 +2,13 @@ package io.kodama.core.api;
 
 import static io.kodama.core.rest.Permission.WRITE;
 
-import io.kodama.core.intake.Submission;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Fields.ButtonFields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.RequestFields.ButtonFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Button;
@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Sends messages over HTTP. */
 public final class MessageRoutes implements Routes {
 
-  private final Sending sending;
+  private final MessageSubmitter submitter;
   private final ProfileStore profiles;
 
-  public MessageRoutes(Sending sending, ProfileStore profiles) {
-    this.sending = sending;
+  public MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) {
+    this.submitter = submitter;
     this.profiles = profiles;
   }
 
@@ -37,7 +37,7 @@ public final class MessageRoutes implements Routes {
     return List.of(Endpoint.of("POST", "/rooms/:room_id/messages", WRITE, this::send));
   }
 
-  public record Sent(
+  public record SendMessageRequest(
       @Nullable String clientId,
       @Nullable String content,
       @Nullable String messageType,
@@ -50,40 +50,40 @@ public final class MessageRoutes implements Routes {
 
     Placement placement() {
       return new Placement(
-          quoteSeq == null ? null : Fields.seq(quoteSeq, "quote_seq"),
-          threadSeq == null ? null : Fields.seq(threadSeq, "thread_seq"),
+          quoteSeq == null ? null : RequestFields.seq(quoteSeq, "quote_seq"),
+          threadSeq == null ? null : RequestFields.seq(threadSeq, "thread_seq"),
           Boolean.TRUE.equals(inRoom),
           Boolean.TRUE.equals(quiet));
     }
   }
 
-  private List<Button> buttons(Sent body, UserId sender) {
-    List<Button> buttons = Fields.buttons(body.buttons());
-    if (!buttons.isEmpty() && !profiles.profile(sender).bot()) {
-      throw Problem.invalid("buttons are for bots: somebody has to hear who presses them");
+  private List<Button> parseButtons(SendMessageRequest body, UserId sender) {
+    List<Button> buttons = RequestFields.buttons(body.buttons());
+    if (!buttons.isEmpty() && !profiles.getProfile(sender).bot()) {
+      throw ApiException.invalid("buttons are for bots: somebody has to hear who presses them");
     }
     return buttons;
   }
 
-  record Accepted(String clientId, String status, Instant timestamp) {}
+  record SendMessageResponse(String clientId, String status, Instant timestamp) {}
 
-  private Answer send(Call call) {
+  private ApiResponse send(ApiRequest call) {
     RoomId room = call.roomInPath();
-    Sent body = call.body(Sent.class);
-    String clientText = Fields.required(body.clientId(), "client_id");
-    List<FileId> files = Fields.files(body.fileIds());
-    Submission submission =
-        new Submission(
+    SendMessageRequest body = call.body(SendMessageRequest.class);
+    String clientText = RequestFields.required(body.clientId(), "client_id");
+    List<FileId> files = RequestFields.files(body.fileIds());
+    MessageSubmission submission =
+        new MessageSubmission(
             room,
-            Fields.clientId(clientText),
+            RequestFields.clientId(clientText),
             body.messageType(),
             files.isEmpty()
-                ? Fields.required(body.content(), "content")
+                ? RequestFields.required(body.content(), "content")
                 : Objects.requireNonNullElse(body.content(), ""),
             body.placement(),
             files,
-            buttons(body, call.userId()));
-    return Answer.accepted(
-        new Accepted(clientText, "accepted", sending.send(submission, call.userId())));
+            parseButtons(body, call.userId()));
+    return ApiResponse.accepted(
+        new SendMessageResponse(clientText, "accepted", submitter.send(submission, call.userId())));
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.core.api;
 
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Role;
@@ -22,37 +22,37 @@ public final class RoomAccess {
   }
 
   /** Returns the user's membership, or throws 404. */
-  public Membership member(RoomId room, UserId user) {
-    return rooms.membership(room, user).orElseThrow(RoomAccess::absent);
+  public Membership requireMember(RoomId room, UserId user) {
+    return rooms.findMembership(room, user).orElseThrow(RoomAccess::notFound);
   }
 
   /** Returns the user's membership, and rejects direct rooms, whose members are fixed. */
-  public Membership memberOfChanging(RoomId room, UserId user) {
-    Membership place = member(room, user);
-    if (place.room().type() == RoomType.DIRECT) {
-      throw Problem.notAllowed("a direct room stays as it is");
+  public Membership requireNonDirectMember(RoomId room, UserId user) {
+    Membership membership = requireMember(room, user);
+    if (membership.room().type() == RoomType.DIRECT) {
+      throw ApiException.notAllowed("a direct room stays as it is");
     }
-    return place;
+    return membership;
   }
 
   /** Returns the membership of the owner or a room admin, and rejects other members. */
-  public Membership administrator(RoomId room, UserId user) {
-    Membership membership = memberOfChanging(room, user);
+  public Membership requireAdmin(RoomId room, UserId user) {
+    Membership membership = requireNonDirectMember(room, user);
     if (membership.role() == Role.MEMBER) {
-      throw Problem.notAllowed("this is for the room's owner and admins");
+      throw ApiException.notAllowed("this is for the room's owner and admins");
     }
     return membership;
   }
 
   /** Returns a channel, which is visible to all users. */
-  public Room channel(RoomId room) {
+  public Room requireChannel(RoomId room) {
     return rooms
         .find(room)
         .filter(found -> found.type() == RoomType.CHANNEL)
-        .orElseThrow(RoomAccess::absent);
+        .orElseThrow(RoomAccess::notFound);
   }
 
-  public static Problem absent() {
-    return Problem.notFound("room");
+  public static ApiException notFound() {
+    return ApiException.notFound("room");
   }
 }

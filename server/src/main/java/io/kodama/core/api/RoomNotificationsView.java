@@ -1,17 +1,17 @@
 package io.kodama.core.api;
 
-import io.kodama.core.rest.Json;
-import io.kodama.core.room.RoomWishes;
-import io.kodama.model.Notify;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.room.RoomNotificationSettings;
+import io.kodama.model.NotificationLevel;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** A member's notification settings for one room. */
 public record RoomNotificationsView(@Nullable String level, @Nullable Instant mutedUntil) {
 
-  public static RoomNotificationsView of(RoomWishes wishes) {
-    Notify level = wishes.level();
+  public static RoomNotificationsView of(RoomNotificationSettings wishes) {
+    NotificationLevel level = wishes.level();
     return new RoomNotificationsView(
-        level == null ? null : Json.wireName(level), wishes.mutedUntil());
+        level == null ? null : ApiJson.wireName(level), wishes.mutedUntil());
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
+import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.Profile;
@@ -13,11 +14,10 @@ import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomSummary;
-import io.kodama.core.store.Selection;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.model.EventsFrom;
+import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -70,7 +70,7 @@ public final class RoomViews {
       @Nullable Role role,
       Instant createdAt,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
-      EventsFrom eventsFrom,
+      EventPublishers eventsFrom,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
       @JsonUnwrapped @Nullable MemberStateView state) {
 
@@ -116,15 +116,16 @@ public final class RoomViews {
           user.userId(),
           user.username(),
           user.displayName(),
-          user.isFormer() ? true : null,
+          user.isDeleted() ? true : null,
           profile);
     }
   }
 
   /** Returns the public data of users, in the given order. */
-  public List<UserView> users(List<User> some) {
-    Map<UserId, Profile> known = profiles.profiles(some.stream().map(User::userId).toList());
-    return some.stream()
+  public List<UserView> users(List<User> accounts) {
+    Map<UserId, Profile> known =
+        profiles.findProfiles(accounts.stream().map(User::userId).toList());
+    return accounts.stream()
         .map(user -> UserView.of(user, known.getOrDefault(user.userId(), Profile.EMPTY)))
         .toList();
   }
@@ -145,15 +146,15 @@ public final class RoomViews {
       users(users.findAll(peerIds)).forEach(peer -> peers.put(peer.userId(), peer));
     }
     List<RoomId> roomIds = summaries.stream().map(summary -> summary.room().roomId()).toList();
-    Map<RoomId, EventsFrom> publishers = rooms.publishers(roomIds);
-    Map<RoomId, MemberState> state = states.states(caller, roomIds);
+    Map<RoomId, EventPublishers> publishers = rooms.findPublishers(roomIds);
+    Map<RoomId, MemberState> state = states.findStates(caller, roomIds);
     return summaries.stream()
         .map(
             room ->
                 view(
                     room.room(),
                     publishers.getOrDefault(
-                        room.room().roomId(), EventsFrom.usual(room.room().type())),
+                        room.room().roomId(), EventPublishers.defaultFor(room.room().type())),
                     room.role(),
                     room.readSeq(),
                     room.unread(),
@@ -167,35 +168,38 @@ public final class RoomViews {
    * One room, in the response to a change. Without the read right it has no last message and no
    * unread state.
    */
-  public RoomView afterChange(Membership place, Caller.Person caller) {
-    RoomView view = of(place);
+  public RoomView afterChange(Membership membership, Caller.Person caller) {
+    RoomView view = of(membership);
     return caller.mayRead() ? view : view.withoutMessages();
   }
 
   /** Returns a room as seen by a member. */
-  public RoomView of(Membership place) {
-    Room room = place.room();
-    Message last = room.lastSeq() == 0 ? null : lastShown(room);
-    UserView peer = room.type() == RoomType.DIRECT ? peer(room.roomId(), place.userId()) : null;
-    MemberState state = states.states(place.userId(), List.of(room.roomId())).get(room.roomId());
+  public RoomView of(Membership membership) {
+    Room room = membership.room();
+    Message last = room.lastSeq() == 0 ? null : lastVisibleMessage(room);
+    UserView peer =
+        room.type() == RoomType.DIRECT ? peer(room.roomId(), membership.userId()) : null;
+    MemberState state =
+        states.findStates(membership.userId(), List.of(room.roomId())).get(room.roomId());
     return view(
         room,
-        rooms.publishers(room),
-        place.role(),
-        place.readSeq(),
-        place.unread(),
+        rooms.findPublishers(room),
+        membership.role(),
+        membership.readSeq(),
+        membership.unread(),
         last,
         peer,
         state);
   }
 
-  private @Nullable Message lastShown(Room room) {
-    List<Message> last = messages.run(room.roomId(), room.lastSeq(), room.lastSeq(), 1);
-    if (!last.isEmpty() && !last.getFirst().placement().isShown()) {
+  private @Nullable Message lastVisibleMessage(Room room) {
+    List<Message> last = messages.readRange(room.roomId(), room.lastSeq(), room.lastSeq(), 1);
+    if (!last.isEmpty() && !last.getFirst().placement().isShownInRoom()) {
       RoomHead known = new RoomHead(room.lastSeq(), room.lastRev());
       last =
           messages
-              .page(room.roomId(), new Selection.InRoom(), new PageRange.Newest(), 1, known)
+              .readPage(
+                  room.roomId(), new MessageSelection.InRoom(), new PageRange.Newest(), 1, known)
               .messages();
     }
     return last.isEmpty() ? null : last.getFirst();
@@ -203,11 +207,11 @@ public final class RoomViews {
 
   /** Returns a channel as seen by a non-member. */
   public RoomView ofChannel(Room channel) {
-    return view(channel, rooms.publishers(channel), null, 0, 0, null, null, null);
+    return view(channel, rooms.findPublishers(channel), null, 0, 0, null, null, null);
   }
 
   private @Nullable UserView peer(RoomId room, UserId self) {
-    for (Member member : rooms.members(room, null, 2).items()) {
+    for (Member member : rooms.listMembers(room, null, 2).items()) {
       if (!member.userId().equals(self)) {
         return users(users.findAll(List.of(member.userId()))).getFirst();
       }
@@ -217,7 +221,7 @@ public final class RoomViews {
 
   private static RoomView view(
       Room room,
-      EventsFrom eventsFrom,
+      EventPublishers eventsFrom,
       @Nullable Role role,
       long readSeq,
       long unread,

@@ -1,13 +1,13 @@
 package io.kodama.core.api;
 
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Json;
-import io.kodama.core.rest.Problem;
-import io.kodama.platform.config.TeamChoices;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamConfig.Circle;
-import io.kodama.platform.config.TeamConfig.Registration;
-import io.kodama.platform.config.TeamConfig.RuledBy;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
+import io.kodama.platform.config.TeamOverrides;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,66 +27,69 @@ public record SettingsUpdate(
     @Nullable Long fileQuota,
     @Nullable Long fileQuotaPerPerson) {
 
-  private static final long LONGEST_WINDOW = Duration.ofDays(3650).toSeconds();
+  private static final long MAX_EDIT_WINDOW_SECONDS = Duration.ofDays(3650).toSeconds();
 
-  private static final long LARGEST_FILE = 1L << 40;
+  private static final long MAX_FILE_BYTES = 1L << 40;
 
-  private static final long LARGEST_QUOTA = 1L << 50;
+  private static final long MAX_QUOTA_BYTES = 1L << 50;
 
-  private static final int MOST_DOMAINS = 100;
+  private static final int MAX_DOMAINS = 100;
 
-  public TeamChoices choices() {
-    return new TeamChoices(
-        Optional.ofNullable(name).map(Fields::roomName),
-        word(registration, "registration", Registration.class),
-        word(invites, "invites", Circle.class),
-        word(emoji, "emoji", Circle.class),
-        within(editWindowS, "edit_window_s", 0, LONGEST_WINDOW).map(Duration::ofSeconds),
-        within(maxFileSize, "max_file_size", 1, LARGEST_FILE),
-        within(retentionDays, "retention_days", 0, TeamConfig.MAX_RETENTION_DAYS)
+  public TeamOverrides choices() {
+    return new TeamOverrides(
+        Optional.ofNullable(name).map(RequestFields::roomName),
+        parseEnum(registration, "registration", RegistrationPolicy.class),
+        parseEnum(invites, "invites", PermittedUsers.class),
+        parseEnum(emoji, "emoji", PermittedUsers.class),
+        requireInRange(editWindowS, "edit_window_s", 0, MAX_EDIT_WINDOW_SECONDS)
+            .map(Duration::ofSeconds),
+        requireInRange(maxFileSize, "max_file_size", 1, MAX_FILE_BYTES),
+        requireInRange(retentionDays, "retention_days", 0, TeamConfig.MAX_RETENTION_DAYS)
             .map(Math::toIntExact),
-        word(roomRetention, "room_retention", RuledBy.class),
-        Optional.ofNullable(emailDomains).map(SettingsUpdate::domains),
-        within(fileQuota, "file_quota", 0, LARGEST_QUOTA),
-        within(fileQuotaPerPerson, "file_quota_per_person", 0, LARGEST_QUOTA));
+        parseEnum(roomRetention, "room_retention", RoomOverridePolicy.class),
+        Optional.ofNullable(emailDomains).map(SettingsUpdate::parseDomains),
+        requireInRange(fileQuota, "file_quota", 0, MAX_QUOTA_BYTES),
+        requireInRange(fileQuotaPerPerson, "file_quota_per_person", 0, MAX_QUOTA_BYTES));
   }
 
-  private static List<String> domains(List<@Nullable String> some) {
-    if (some.size() > MOST_DOMAINS) {
-      throw Problem.invalid("email_domains holds at most " + MOST_DOMAINS);
+  private static List<String> parseDomains(List<@Nullable String> domains) {
+    if (domains.size() > MAX_DOMAINS) {
+      throw ApiException.invalid("email_domains holds at most " + MAX_DOMAINS);
     }
-    return some.stream()
+    return domains.stream()
         .map(
             one ->
-                TeamConfig.emailDomain(one == null ? "" : one)
+                TeamConfig.parseEmailDomain(one == null ? "" : one)
                     .orElseThrow(
-                        () -> Problem.invalid("email_domains holds names such as example.com")))
+                        () ->
+                            ApiException.invalid("email_domains holds names such as example.com")))
         .distinct()
         .toList();
   }
 
-  private static <E extends Enum<E>> Optional<E> word(
+  private static <E extends Enum<E>> Optional<E> parseEnum(
       @Nullable String text, String field, Class<E> type) {
     if (text == null) {
       return Optional.empty();
     }
     for (E value : type.getEnumConstants()) {
-      if (Json.wireName(value).equals(text)) {
+      if (ApiJson.wireName(value).equals(text)) {
         return Optional.of(value);
       }
     }
-    throw Problem.invalid(field + " has no such value");
+    throw ApiException.invalid(field + " has no such value");
   }
 
-  private static Optional<Long> within(@Nullable Long value, String field, long min, long max) {
+  private static Optional<Long> requireInRange(
+      @Nullable Long value, String field, long min, long max) {
     if (value != null && (value < min || value > max)) {
-      throw Problem.invalid("%s must be %d to %d".formatted(field, min, max));
+      throw ApiException.invalid("%s must be %d to %d".formatted(field, min, max));
     }
     return Optional.ofNullable(value);
   }
 
   /** Returns the JSON names of the settings that are present. */
-  public static List<String> names(TeamChoices fixed) {
+  public static List<String> fieldNames(TeamOverrides fixed) {
     List<String> names = new ArrayList<>();
     fixed.name().ifPresent(_ -> names.add("name"));
     fixed.registration().ifPresent(_ -> names.add("registration"));

@@ -3,13 +3,13 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.room.CursorStore;
+import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
 import java.util.List;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads and advances a device's sync cursors. */
 public final class SyncRoutes implements Routes {
 
-  private final CursorStore cursors;
+  private final DeviceCursorStore cursors;
 
-  public SyncRoutes(CursorStore cursors) {
+  public SyncRoutes(DeviceCursorStore cursors) {
     this.cursors = cursors;
   }
 
@@ -32,7 +32,7 @@ public final class SyncRoutes implements Routes {
         Endpoint.of("PUT", "/sync", WRITE, this::advance));
   }
 
-  record Positions(List<Position> rooms) {}
+  record SyncResponse(List<Position> rooms) {}
 
   /**
    * A device's position in a room.
@@ -42,29 +42,30 @@ public final class SyncRoutes implements Routes {
    */
   record Position(RoomId roomId, long curMaxSeq, long lastSeq) {}
 
-  public record Acknowledged(
+  public record AdvanceCursorsRequest(
       @Nullable String deviceId, @Nullable Map<String, @Nullable Long> cursors) {}
 
-  private Answer read(Call call) {
-    return Answer.ok(
-        new Positions(
-            cursors.cursors(call.userId(), call.device(call.text("device_id"))).stream()
+  private ApiResponse read(ApiRequest call) {
+    return ApiResponse.ok(
+        new SyncResponse(
+            cursors.list(call.userId(), call.device(call.queryText("device_id"))).stream()
                 .map(c -> new Position(c.roomId(), c.acknowledged(), c.newest()))
                 .toList()));
   }
 
-  private Answer advance(Call call) {
-    Acknowledged body = call.body(Acknowledged.class);
+  private ApiResponse advance(ApiRequest call) {
+    AdvanceCursorsRequest body = call.body(AdvanceCursorsRequest.class);
     Map<RoomId, Long> seqs = new HashMap<>();
-    Fields.required(body.cursors(), "cursors")
+    RequestFields.required(body.cursors(), "cursors")
         .forEach(
             (id, seq) ->
                 seqs.put(
                     RoomId.parse(id)
                         .orElseThrow(
-                            () -> Problem.invalid("cursors holds something that is no room id")),
-                    Fields.seq(seq, "cursors")));
+                            () ->
+                                ApiException.invalid("cursors holds something that is no room id")),
+                    RequestFields.seq(seq, "cursors")));
     cursors.advance(call.userId(), call.device(body.deviceId()), seqs);
-    return Answer.done();
+    return ApiResponse.noContent();
   }
 }

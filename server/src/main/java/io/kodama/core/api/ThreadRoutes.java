@@ -5,15 +5,15 @@ import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.delivery.StateChange.Topic;
-import io.kodama.core.protocol.PageSize;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.protocol.MessagePageLimit;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Limits;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.postgres.ThreadStore;
 import io.kodama.core.store.postgres.ThreadStore.Followed;
 import io.kodama.model.Message;
@@ -27,74 +27,85 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadRoutes implements Routes {
 
   private final ThreadStore store;
-  private final ChangeStore changes;
+  private final MessageChangeStore changes;
   private final RoomAccess access;
-  private final Limits limits;
-  private final Announcements announcements;
+  private final ApiRateLimits limits;
+  private final RoomChangePublisher publisher;
 
   public ThreadRoutes(
-      CoreStores stores, RoomAccess access, Limits limits, Announcements announcements) {
+      CoreStores stores, RoomAccess access, ApiRateLimits limits, RoomChangePublisher publisher) {
     this.store = new ThreadStore(stores.database());
     this.changes = stores.changes();
     this.access = access;
     this.limits = limits;
-    this.announcements = announcements;
+    this.publisher = publisher;
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/threads", READ, this::list),
-        Endpoint.of("POST", ChangeRoutes.MESSAGE + "/thread/read", WRITE, this::read),
-        Endpoint.of("PUT", ChangeRoutes.MESSAGE + "/follow", WRITE, call -> follow(call, true)),
         Endpoint.of(
-            "DELETE", ChangeRoutes.MESSAGE + "/follow", WRITE, call -> follow(call, false)));
+            "POST", MessageChangeRoutes.MESSAGE_PATH + "/thread/read", WRITE, this::markRead),
+        Endpoint.of(
+            "PUT",
+            MessageChangeRoutes.MESSAGE_PATH + "/follow",
+            WRITE,
+            call -> setFollowing(call, true)),
+        Endpoint.of(
+            "DELETE",
+            MessageChangeRoutes.MESSAGE_PATH + "/follow",
+            WRITE,
+            call -> setFollowing(call, false)));
   }
 
-  record Threads(
+  record ThreadList(
       List<FollowedThread> threads,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   record FollowedThread(Message message, long unread, long readSeq) {}
 
-  public record Read(@Nullable Long seq) {}
+  public record ReadPositionRequest(@Nullable Long seq) {}
 
-  private Answer list(Call call) {
-    Slice<Followed> slice = store.followed(call.userId(), call.text("cursor"), call.limit(200, 50));
+  private ApiResponse list(ApiRequest call) {
+    Slice<Followed> slice =
+        store.listFollowed(call.userId(), call.queryText("cursor"), call.limit(200, 50));
     List<Followed> items = slice.items();
     List<Message> fitting =
-        PageSize.first(items.stream().map(Followed::message).toList(), PageSize.MAX_BYTES);
-    List<Message> seen = changes.seenBy(call.userId(), fitting);
-    List<FollowedThread> threads = new ArrayList<>(seen.size());
-    for (int i = 0; i < seen.size(); i++) {
-      threads.add(new FollowedThread(seen.get(i), items.get(i).unread(), items.get(i).readSeq()));
+        MessagePageLimit.first(
+            items.stream().map(Followed::message).toList(), MessagePageLimit.MAX_BYTES);
+    List<Message> visible = changes.withOwnReactions(call.userId(), fitting);
+    List<FollowedThread> threads = new ArrayList<>(visible.size());
+    for (int i = 0; i < visible.size(); i++) {
+      threads.add(
+          new FollowedThread(visible.get(i), items.get(i).unread(), items.get(i).readSeq()));
     }
     String next =
-        seen.size() < items.size()
-            ? store.cursorAfter(items.get(seen.size() - 1))
+        visible.size() < items.size()
+            ? store.cursorAfter(items.get(visible.size() - 1))
             : slice.nextCursor();
-    return Answer.ok(new Threads(threads, next));
+    return ApiResponse.ok(new ThreadList(threads, next));
   }
 
-  private Answer read(Call call) {
+  private ApiResponse markRead(ApiRequest call) {
     RoomId room = call.roomInPath();
-    long seq = Fields.seq(call.body(Read.class).seq(), "seq");
-    access.member(room, call.userId());
-    return done(call, store.read(room, call.seqInPath(), call.userId(), seq));
+    long seq = RequestFields.seq(call.body(ReadPositionRequest.class).seq(), "seq");
+    access.requireMember(room, call.userId());
+    return publishChange(call, store.markRead(room, call.seqInPath(), call.userId(), seq));
   }
 
-  private Answer follow(Call call, boolean follows) {
+  private ApiResponse setFollowing(ApiRequest call, boolean follows) {
     RoomId room = call.roomInPath();
-    limits.changeBy(call.userId());
-    access.member(room, call.userId());
-    return done(call, store.follow(room, call.seqInPath(), call.userId(), follows));
+    limits.checkMessageChange(call.userId());
+    access.requireMember(room, call.userId());
+    return publishChange(call, store.setFollowing(room, call.seqInPath(), call.userId(), follows));
   }
 
-  private Answer done(Call call, boolean found) {
+  private ApiResponse publishChange(ApiRequest call, boolean found) {
     if (!found) {
-      throw Problem.notFound("message");
+      throw ApiException.notFound("message");
     }
-    announcements.stateChanged(call.userId(), Topic.THREADS, call.roomInPath());
-    return Answer.done();
+    publisher.publishStateChange(call.userId(), Topic.THREADS, call.roomInPath());
+    return ApiResponse.noContent();
   }
 }

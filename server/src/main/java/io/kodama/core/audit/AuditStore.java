@@ -1,9 +1,9 @@
 package io.kodama.core.audit;
 
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Keyset;
+import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditStore {
 
-  private static final Sql ENTRIES = Sql.of("audit", "entries");
+  private static final Sql LIST_AUDIT_ENTRIES = Sql.of("audit", "entries");
 
   /** Time bounds that include all entries. */
-  private static final Instant FIRST = Instant.EPOCH;
+  private static final Instant MIN_TIME = Instant.EPOCH;
 
-  private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
+  private static final Instant MAX_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public AuditStore(PostgresDatabase database) {
+  public AuditStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -36,7 +36,7 @@ public final class AuditStore {
     database.autocommit(
         "add to the audit log",
         connection -> {
-          new AuditLog(connection, actor, now).add(action, target);
+          new AuditLogWriter(connection, actor, now).add(action, target);
           return true;
         });
   }
@@ -46,30 +46,30 @@ public final class AuditStore {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<Entry> page(Filter filter, @Nullable String cursor, int limit) {
-    long before = Keyset.before(cursor);
-    return Keyset.slice(
+  public Slice<Entry> list(Filter filter, @Nullable String cursor, int limit) {
+    long before = KeysetPagination.upperBound(cursor);
+    return KeysetPagination.slice(
         database.read(
             "read the audit log",
             connection -> {
-              try (Query statement = ENTRIES.on(connection)) {
-                UserId person = filter.person();
+              try (Query statement = LIST_AUDIT_ENTRIES.on(connection)) {
+                UserId user = filter.person();
                 Instant since = filter.since();
                 Instant until = filter.until();
                 statement.set("before", before);
-                statement.set("since", since == null ? FIRST : since);
-                statement.set("until", until == null ? LAST : until);
+                statement.set("since", since == null ? MIN_TIME : since);
+                statement.set("until", until == null ? MAX_TIME : until);
                 statement.set("action", filter.action());
-                statement.setOrNull("person", person == null ? null : person.value());
+                statement.setOrNull("person", user == null ? null : user.value());
                 statement.set("limit", limit + 1);
-                return statement.all(AuditStore::entry);
+                return statement.all(AuditStore::readEntry);
               }
             }),
         limit,
         Entry::number);
   }
 
-  private static Entry entry(ResultSet row) throws SQLException {
+  private static Entry readEntry(ResultSet row) throws SQLException {
     Long user = SqlValues.longOrNull(row, 3);
     return new Entry(
         row.getLong(1),

@@ -3,9 +3,9 @@ package io.kodama.core.auth;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
-import io.kodama.core.store.Standing;
 import io.kodama.core.user.TokenStore;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
@@ -38,24 +38,24 @@ import org.jspecify.annotations.Nullable;
 public final class AccessTokens {
 
   /** Longer input is rejected without parsing. A valid token has about 300 characters. */
-  private static final int MAX_CHARS = 2048;
+  private static final int MAX_TOKEN_LENGTH = 2048;
 
-  private static final String DEVICE = "device_id";
-  private static final String ADMIN = "admin";
-  private static final String SIGN_IN = "sid";
-  private static final String CREDENTIAL = "cred";
-  private static final String BOT_RIGHTS = "bot";
+  private static final String DEVICE_CLAIM = "device_id";
+  private static final String ADMIN_CLAIM = "admin";
+  private static final String SESSION_CLAIM = "sid";
+  private static final String CREDENTIAL_CLAIM = "cred";
+  private static final String BOT_RIGHTS_CLAIM = "bot";
 
   private final SigningKeys keys;
-  private final Signatures signatures;
+  private final TokenSigner signer;
   private final InstantSource clock;
-  private final Revocations revocations;
+  private final RevocationCache revocations;
   private final List<TokenVerifier> verifiers = new CopyOnWriteArrayList<>();
 
-  public AccessTokens(SigningKeys keys, Revocations revocations, InstantSource clock) {
+  public AccessTokens(SigningKeys keys, RevocationCache revocations, InstantSource clock) {
 
     this.keys = keys;
-    this.signatures = new Signatures(keys, JOSEObjectType.JWT);
+    this.signer = new TokenSigner(keys, JOSEObjectType.JWT);
     this.clock = clock;
     this.revocations = revocations;
   }
@@ -86,39 +86,39 @@ public final class AccessTokens {
 
   /** Issues a token that is revoked with its session. */
   public String issue(
-      UserId user, @Nullable DeviceId device, long signInId, boolean admin, Duration ttl) {
+      UserId user, @Nullable DeviceId device, long sessionId, boolean admin, Duration ttl) {
     JWTClaimsSet.Builder claims = claims(user, admin, ttl);
     if (device != null) {
-      claims.claim(DEVICE, device.value());
+      claims.claim(DEVICE_CLAIM, device.value());
     }
-    if (signInId != 0) {
-      claims.claim(SIGN_IN, Long.toString(signInId));
+    if (sessionId != 0) {
+      claims.claim(SESSION_CLAIM, Long.toString(sessionId));
     }
-    return signatures.sign(claims.build());
+    return signer.sign(claims.build());
   }
 
   /** Issues a token that an administrator or an API key requested for a user. */
-  public String issue(Standing user, Credential credential, Duration ttl) {
+  public String issue(AccountStatus user, Credential credential, Duration ttl) {
     JWTClaimsSet.Builder claims =
-        claims(user.userId(), user.admin(), ttl).claim(CREDENTIAL, credential.encode());
+        claims(user.userId(), user.admin(), ttl).claim(CREDENTIAL_CLAIM, credential.encode());
     if (user.bot()) {
-      claims.claim(BOT_RIGHTS, user.rights().stream().map(Right::name).toList());
+      claims.claim(BOT_RIGHTS_CLAIM, user.rights().stream().map(Right::name).toList());
     }
-    return signatures.sign(claims.build());
+    return signer.sign(claims.build());
   }
 
   private JWTClaimsSet.Builder claims(UserId user, boolean admin, Duration ttl) {
     Instant now = clock.instant();
     return new JWTClaimsSet.Builder()
         .subject(user.toString())
-        .claim(ADMIN, admin)
+        .claim(ADMIN_CLAIM, admin)
         .issueTime(Date.from(now))
         .expirationTime(Date.from(now.plus(ttl)));
   }
 
   /** Verifies a token. Never throws for invalid input. */
   public Verified verify(String token) {
-    if (token.length() > MAX_CHARS) {
+    if (token.length() > MAX_TOKEN_LENGTH) {
       return new Verified.Invalid(Reason.MALFORMED);
     }
     for (TokenVerifier verifier : verifiers) {
@@ -127,7 +127,7 @@ public final class AccessTokens {
       }
     }
     try {
-      return read(signatures.verify(token));
+      return read(signer.verify(token));
     } catch (ParseException | IllegalArgumentException e) {
       return new Verified.Invalid(Reason.MALFORMED);
     } catch (JOSEException e) {
@@ -147,45 +147,45 @@ public final class AccessTokens {
       return new Verified.Invalid(Reason.EXPIRED);
     }
     Credential credential = credential(user, claims);
-    if (revocations.isRevoked(credential) || revocations.has(user)) {
+    if (revocations.isRevoked(credential) || revocations.isBlocked(user)) {
       return new Verified.Invalid(Reason.REVOKED);
     }
-    Standing standing = revocations.standing(user);
-    String device = claims.getStringClaim(DEVICE);
+    AccountStatus status = revocations.statusOf(user);
+    String device = claims.getStringClaim(DEVICE_CLAIM);
     return new Verified.Valid(
         user,
         device == null ? null : new DeviceId(device),
         credential,
-        standing == null ? Boolean.TRUE.equals(claims.getBooleanClaim(ADMIN)) : standing.admin(),
+        status == null ? Boolean.TRUE.equals(claims.getBooleanClaim(ADMIN_CLAIM)) : status.admin(),
         expiresAt,
-        botRights(standing, claims));
+        botRights(status, claims));
   }
 
   /** A token with neither claim is from an earlier release, and belongs to epoch 0. */
   private static Credential credential(UserId user, JWTClaimsSet claims) throws ParseException {
-    String session = claims.getStringClaim(SIGN_IN);
+    String session = claims.getStringClaim(SESSION_CLAIM);
     if (session != null) {
       return Credential.ofSession(user, Long.parseLong(session));
     }
-    String encoded = claims.getStringClaim(CREDENTIAL);
+    String encoded = claims.getStringClaim(CREDENTIAL_CLAIM);
     return Credential.parse(encoded == null ? user.toString() : encoded);
   }
 
-  private static @Nullable Set<Right> botRights(@Nullable Standing standing, JWTClaimsSet claims)
+  private static @Nullable Set<Right> botRights(@Nullable AccountStatus status, JWTClaimsSet claims)
       throws ParseException {
-    if (standing != null) {
-      return standing.bot() ? standing.rights() : null;
+    if (status != null) {
+      return status.bot() ? status.rights() : null;
     }
-    List<String> names = claims.getStringListClaim(BOT_RIGHTS);
+    List<String> names = claims.getStringListClaim(BOT_RIGHTS_CLAIM);
     return names == null ? null : names.stream().map(Right::valueOf).collect(Collectors.toSet());
   }
 
-  /** See {@link Revocations#isRevoked}. */
+  /** See {@link RevocationCache#isRevoked}. */
   public boolean isRevoked(Credential credential) {
     return revocations.isRevoked(credential);
   }
 
-  /** See {@link Revocations#refresh}. */
+  /** See {@link RevocationCache#refresh}. */
   public void refreshRevocations() {
     revocations.refresh();
   }
@@ -194,14 +194,14 @@ public final class AccessTokens {
    * Returns whether a user still has a right. A bot's rights can be revoked. Does not query the
    * database.
    */
-  public boolean keeps(UserId user, Right right) {
-    Standing standing = revocations.standing(user);
-    return standing == null || standing.rights().contains(right);
+  public boolean stillHasRight(UserId user, Right right) {
+    AccountStatus status = revocations.statusOf(user);
+    return status == null || status.rights().contains(right);
   }
 
   /** Returns an issuer of sign-in tickets that uses the same keys. */
-  public Tickets tickets(TokenStore store) {
-    return new Tickets(keys, store, clock);
+  public SignInTickets tickets(TokenStore store) {
+    return new SignInTickets(keys, store, clock);
   }
 
   /** Registers a listener for deactivated users. It is called on any thread and must not block. */
@@ -234,7 +234,7 @@ public final class AccessTokens {
         implements Verified {
 
       /** Returns true for a human user, or for a bot that has the right. */
-      public boolean may(Right right) {
+      public boolean hasRight(Right right) {
         return botRights == null || botRights.contains(right);
       }
     }

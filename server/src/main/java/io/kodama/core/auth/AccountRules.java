@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 public final class AccountRules {
 
   /** In code points. */
-  public static final int MAX_USERNAME = 64;
+  public static final int MAX_USERNAME_LENGTH = 64;
 
   /** In code points. */
-  public static final int MAX_DISPLAY_NAME = 64;
+  public static final int MAX_DISPLAY_NAME_LENGTH = 64;
 
   /** In code points. */
-  public static final int MIN_PASSWORD = 8;
+  public static final int MIN_PASSWORD_LENGTH = 8;
 
   /** In code points. */
-  public static final int MAX_PASSWORD = 256;
+  public static final int MAX_PASSWORD_LENGTH = 256;
 
   /** The limit of RFC 5321, 4.5.3.1.3. */
-  private static final int MAX_EMAIL = 254;
+  private static final int MAX_EMAIL_LENGTH = 254;
 
   private static final Pattern EMAIL =
       Pattern.compile("[^\\s\\p{Cntrl}@<>,;\"]+@[^\\s\\p{Cntrl}@<>,;\"]+");
@@ -34,15 +34,15 @@ public final class AccountRules {
    * starts with a letter or digit.
    */
   public static Optional<String> username(String text) {
-    if (text.length() > 4 * MAX_USERNAME) {
+    if (text.length() > 4 * MAX_USERNAME_LENGTH) {
       return Optional.empty();
     }
     String name = Normalizer.normalize(text, Normalizer.Form.NFKC);
     boolean wellFormed =
         !name.isEmpty()
-            && name.codePointCount(0, name.length()) <= MAX_USERNAME
+            && name.codePointCount(0, name.length()) <= MAX_USERNAME_LENGTH
             && Character.isLetterOrDigit(name.codePointAt(0))
-            && name.codePoints().allMatch(AccountRules::inUsername);
+            && name.codePoints().allMatch(AccountRules::isUsernameCharacter);
     return wellFormed ? Optional.of(name) : Optional.empty();
   }
 
@@ -52,15 +52,15 @@ public final class AccountRules {
   }
 
   /**
-   * Returns the normalized display name (see {@link VisibleText#name}), or empty if it is invalid.
-   * It must have 1 to 64 code points, no control characters or unpaired surrogates, and at least
-   * one visible character.
+   * Returns the normalized display name (see {@link VisibleText#normalizeName}), or empty if it is
+   * invalid. It must have 1 to 64 code points, no control characters or unpaired surrogates, and at
+   * least one visible character.
    */
   public static Optional<String> displayName(String text) {
-    String name = VisibleText.name(text);
+    String name = VisibleText.normalizeName(text);
     boolean wellFormed =
         !VisibleText.isBlank(name)
-            && name.codePointCount(0, name.length()) <= MAX_DISPLAY_NAME
+            && name.codePointCount(0, name.length()) <= MAX_DISPLAY_NAME_LENGTH
             && name.codePoints().noneMatch(AccountRules::isControlOrSurrogate);
     return wellFormed ? Optional.of(name) : Optional.empty();
   }
@@ -70,23 +70,23 @@ public final class AccountRules {
    * Only the syntax is checked, and leniently. Deliverability is known only after sending.
    */
   public static Optional<String> email(String text) {
-    if (text.length() > 4 * MAX_EMAIL) {
+    if (text.length() > 4 * MAX_EMAIL_LENGTH) {
       return Optional.empty();
     }
     String address = Normalizer.normalize(text, Normalizer.Form.NFKC).strip();
-    return address.length() <= MAX_EMAIL && EMAIL.matcher(address).matches()
+    return address.length() <= MAX_EMAIL_LENGTH && EMAIL.matcher(address).matches()
         ? Optional.of(address)
         : Optional.empty();
   }
 
   /** Returns whether the text has 8 to 256 code points after password normalization. */
-  public static boolean isPassword(String text) {
-    String password = OpaqueString.of(text);
+  public static boolean isValidPassword(String text) {
+    String password = OpaqueString.normalize(text);
     int length = password.codePointCount(0, password.length());
-    return length >= MIN_PASSWORD && length <= MAX_PASSWORD;
+    return length >= MIN_PASSWORD_LENGTH && length <= MAX_PASSWORD_LENGTH;
   }
 
-  private static boolean inUsername(int c) {
+  private static boolean isUsernameCharacter(int c) {
     int type = Character.getType(c);
     return Character.isLetterOrDigit(c)
         || type == Character.NON_SPACING_MARK

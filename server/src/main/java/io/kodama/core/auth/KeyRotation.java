@@ -17,18 +17,18 @@ public enum KeyRotation {
   ADD {
     @Override
     List<JWK> apply(List<JWK> keys) {
-      List<JWK> with = new ArrayList<>(keys);
-      with.add(SigningKeys.newKey());
-      return with;
+      List<JWK> updated = new ArrayList<>(keys);
+      updated.add(SigningKeys.newKey());
+      return updated;
     }
   },
   /** Makes the newest key the signing key. */
   USE {
     @Override
     List<JWK> apply(List<JWK> keys) {
-      List<JWK> with = new ArrayList<>(keys);
-      with.addFirst(with.removeLast());
-      return with;
+      List<JWK> updated = new ArrayList<>(keys);
+      updated.addFirst(updated.removeLast());
+      return updated;
     }
   },
   /** Removes all keys except the signing key. */
@@ -47,11 +47,11 @@ public enum KeyRotation {
    * @return the number of keys now in the file
    * @throws IOException if it cannot be read or written, or is not a key file
    */
-  public int in(Path file) throws IOException {
+  public int applyTo(Path file) throws IOException {
     List<JWK> before =
         this == ADD && !Files.exists(file) ? List.of() : SigningKeys.load(file).keys();
     List<JWK> after = apply(before);
-    KeyFile.replace(file, after);
+    SigningKeyFile.replace(file, after);
     return after.size();
   }
 }

@@ -12,7 +12,7 @@ public final class OpaqueString {
 
   private OpaqueString() {}
 
-  public static String of(String password) {
+  public static String normalize(String password) {
     StringBuilder text = new StringBuilder(password.length());
     password
         .codePoints()

@@ -21,19 +21,19 @@ public final class Secrets {
   public static final String API_KEY_PREFIX = "kdm_";
 
   private static final String REFRESH_PREFIX = "kdr_";
-  private static final int BYTES = 32;
+  private static final int SECRET_BYTES = 32;
   private static final int CODE_BITS = 160;
-  private static final String LEGIBLE = "0123456789abcdefghjkmnpqrstvwxyz";
-  private static final int RECOVERY_CHARS = 24;
+  private static final String RECOVERY_ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz";
+  private static final int RECOVERY_CODE_LENGTH = 24;
 
   private final SecureRandom random = new SecureRandom();
 
   String newApiKey() {
-    return API_KEY_PREFIX + random();
+    return API_KEY_PREFIX + randomToken();
   }
 
   public String newRefreshToken() {
-    return REFRESH_PREFIX + random();
+    return REFRESH_PREFIX + randomToken();
   }
 
   /**
@@ -50,15 +50,15 @@ public final class Secrets {
    */
   public String newRecoveryCode() {
     return random
-        .ints(RECOVERY_CHARS, 0, LEGIBLE.length())
-        .mapToObj(i -> LEGIBLE.substring(i, i + 1))
+        .ints(RECOVERY_CODE_LENGTH, 0, RECOVERY_ALPHABET.length())
+        .mapToObj(i -> RECOVERY_ALPHABET.substring(i, i + 1))
         .collect(Collectors.joining())
         .replaceAll("(.{4})(?!$)", "$1-");
   }
 
   /** Normalizes a typed recovery code. */
-  public static String recoveryCode(String typed) {
-    return typed
+  public static String normalizeRecoveryCode(String input) {
+    return input
         .replaceAll("[\\s-]", "")
         .toLowerCase(Locale.ROOT)
         .replace('o', '0')
@@ -75,8 +75,8 @@ public final class Secrets {
     }
   }
 
-  private String random() {
-    byte[] bytes = new byte[BYTES];
+  private String randomToken() {
+    byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }

@@ -25,7 +25,7 @@ import java.util.UUID;
  */
 public record SigningKeys(List<JWK> keys) {
 
-  private static final int BITS = 256;
+  private static final int KEY_BITS = 256;
 
   public SigningKeys {
     keys = List.copyOf(keys);
@@ -61,7 +61,7 @@ public record SigningKeys(List<JWK> keys) {
     return new SigningKeys(List.of(newKey()));
   }
 
-  JWK signing() {
+  JWK signingKey() {
     return keys.getFirst();
   }
 
@@ -83,7 +83,7 @@ public record SigningKeys(List<JWK> keys) {
 
   private static boolean isUsable(JWK key) {
     return switch (key) {
-      case OctetSequenceKey secret -> secret.size() >= BITS;
+      case OctetSequenceKey secret -> secret.size() >= KEY_BITS;
       case ECKey pair -> Curve.P_256.equals(pair.getCurve());
       default -> false;
     };
@@ -94,22 +94,22 @@ public record SigningKeys(List<JWK> keys) {
     if (folder != null) {
       Files.createDirectories(folder);
     }
-    Path draft = KeyFile.draft(file, List.of(newKey()));
+    Path tempFile = SigningKeyFile.writeTemporary(file, List.of(newKey()));
     try {
-      Files.createLink(file, draft);
+      Files.createLink(file, tempFile);
     } catch (FileAlreadyExistsException e) {
       // Another process created the file first, so its key is used.
       if (!Files.isRegularFile(file)) {
         throw e;
       }
     } finally {
-      Files.deleteIfExists(draft);
+      Files.deleteIfExists(tempFile);
     }
   }
 
   static JWK newKey() {
     try {
-      return new OctetSequenceKeyGenerator(BITS)
+      return new OctetSequenceKeyGenerator(KEY_BITS)
           .keyUse(KeyUse.SIGNATURE)
           .algorithm(JWSAlgorithm.HS256)
           .keyID(UUID.randomUUID().toString())

@@ -17,23 +17,23 @@ public interface Delivery extends AutoCloseable {
    * publish per gateway. Messages must be in ascending {@code seq} order within each room. Call
    * only after the commit. It may be called again with the same messages.
    */
-  CompletionStage<Void> committed(List<Message> messages, Instant committedAt);
+  CompletionStage<Void> publishMessages(List<Message> messages, Instant committedAt);
 
   /** Publishes an ephemeral signal to every gateway that holds a member of the room. */
-  CompletionStage<Void> signal(RoomSignal signal);
+  CompletionStage<Void> publishSignal(RoomSignal signal);
 
   /**
    * Publishes a change of rooms or members to every live gateway. Completes when all have applied
    * it, so that a removed member can no longer send or receive, or after two seconds if one does
    * not respond. A gateway that is gone never causes a failure.
    */
-  CompletionStage<Void> changed(RoomChange change);
+  CompletionStage<Void> publishChange(RoomChange change);
 
   /** Publishes a change of a user's private state to every live gateway. */
-  CompletionStage<Void> stateChanged(StateChange change);
+  CompletionStage<Void> publishStateChange(StateChange change);
 
   /** Sends a directive to one gateway about one of its connections. */
-  CompletionStage<Void> direct(String gatewayId, Directive directive);
+  CompletionStage<Void> sendDirective(String gatewayId, ConnectionDirective directive);
 
   @Override
   void close();

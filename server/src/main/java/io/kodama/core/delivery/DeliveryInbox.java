@@ -63,7 +63,7 @@ public interface DeliveryInbox extends AutoCloseable {
 
     void onStateChange(StateChange change);
 
-    void onDirective(Directive directive);
+    void onDirective(ConnectionDirective directive);
 
     /**
      * Hints may have been lost up to now. The receiver must reconcile rooms, positions and

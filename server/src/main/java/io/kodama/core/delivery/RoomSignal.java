@@ -11,10 +11,10 @@ public sealed interface RoomSignal {
   /**
    * Returns the signal for a read marker that advanced.
    *
-   * @param isNews whether the position is new to the other members
+   * @param isNewPosition whether the position is new to the other members
    */
-  static RoomSignal read(RoomId room, UserId user, long seq, boolean isNews) {
-    return isNews ? new ReadMoved(room, user, seq) : new ReadAgain(room, user, seq);
+  static RoomSignal read(RoomId room, UserId user, long seq, boolean isNewPosition) {
+    return isNewPosition ? new ReadMoved(room, user, seq) : new ReadAgain(room, user, seq);
   }
 
   /** A member's read marker advanced. It is stored before it is published. */
@@ -35,7 +35,7 @@ public sealed interface RoomSignal {
       implements RoomSignal {}
 
   /** Messages changed. Their current state must be read from the store. */
-  record Changed(RoomId roomId, long rev) implements RoomSignal {}
+  record MessagesChanged(RoomId roomId, long rev) implements RoomSignal {}
 
   /** A member started or stopped typing. Never stored, and not sent to that member. */
   record Typing(RoomId roomId, UserId userId, boolean isTyping) implements RoomSignal {}

@@ -2,11 +2,11 @@ package io.kodama.core.feature;
 
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.ingest.IngestLog;
-import io.kodama.core.live.LiveBus;
+import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.platform.ratelimit.RateLimiter;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 
 /**
  * The core's adapters: in memory for an embedded server, Redis and RabbitMQ in a cluster. Each
@@ -14,15 +14,15 @@ import io.kodama.platform.runtime.StartFailure;
  * methods only from the thread that starts the server.
  */
 public interface Adapters {
-  IngestLog ingest() throws StartFailure;
+  IngestLog ingest() throws StartupException;
 
-  Delivery delivery() throws StartFailure;
+  Delivery delivery() throws StartupException;
 
-  Presence presence() throws StartFailure;
+  Presence presence() throws StartupException;
 
-  LiveBus live() throws StartFailure;
+  LiveEventBus live() throws StartupException;
 
-  DeliveryReceipts receipts() throws StartFailure;
+  DeliveryReceipts receipts() throws StartupException;
 
-  RateLimiter limiter() throws StartFailure;
+  RateLimiter limiter() throws StartupException;
 }

@@ -2,9 +2,9 @@ package io.kodama.core.feature;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.auth.Revocations;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.auth.RevocationCache;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
@@ -17,22 +17,22 @@ import java.util.function.LongSupplier;
  * The services that the core offers to every feature, in a process with any roles.
  *
  * @param ids generates unique ids; throws in a process that has neither the API nor the worker role
- * @param rules the current server settings
+ * @param teamSettings the current server settings
  */
 public record CoreServices(
     Config config,
     CoreStores stores,
     Adapters adapters,
-    AccessTokens tokens,
-    Revocations revocations,
-    TeamRules rules,
+    AccessTokens accessTokens,
+    RevocationCache revocations,
+    TeamSettingsService teamSettings,
     LongSupplier ids,
     InstantSource clock,
     Metrics metrics,
     Readiness readiness,
     Lifecycle lifecycle) {
 
-  public PostgresDatabase database() {
+  public ChatDatabase database() {
     return stores.database();
   }
 

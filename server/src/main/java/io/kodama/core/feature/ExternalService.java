@@ -2,7 +2,7 @@ package io.kodama.core.feature;
 
 import io.kodama.core.ingest.rabbit.UnusableBrokerException;
 import io.kodama.platform.config.ConfigException;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.net.URI;
 import java.util.function.Supplier;
 
@@ -14,16 +14,16 @@ public final class ExternalService {
   /**
    * Connects to an external service.
    *
-   * @param where its address, which may contain a password
+   * @param address its address, which may contain a password
    */
-  public static <T> T connect(String what, String where, String setting, Supplier<T> connect)
-      throws StartFailure {
+  public static <T> T connect(String service, String address, String setting, Supplier<T> connect)
+      throws StartupException {
     try {
       return connect.get();
     } catch (UnusableBrokerException | ConfigException e) {
-      throw new StartFailure(String.valueOf(e.getMessage()), e);
+      throw new StartupException(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException e) {
-      throw StartFailure.unreachable(what, withoutPassword(where), setting, e);
+      throw StartupException.unreachable(service, withoutPassword(address), setting, e);
     }
   }
 

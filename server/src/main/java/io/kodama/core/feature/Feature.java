@@ -1,7 +1,7 @@
 package io.kodama.core.feature;
 
 import io.kodama.model.UserId;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 
 /**
  * The entry class of a feature. {@code app.Features} lists all of them.
@@ -16,10 +16,10 @@ public interface Feature {
    * Called once in every process, before the port opens. Starts the background jobs of the
    * process's roles.
    */
-  default void start() throws StartFailure {}
+  default void start() throws StartupException {}
 
   /** Called once in a process with the API role, after {@link #start}. */
-  default void registerRoutes(ApiContext api) throws StartFailure {}
+  default void registerRoutes(ApiContext api) throws StartupException {}
 
   /**
    * Adds what this feature stores about a user to the user's data export. Never add a credential.

@@ -10,36 +10,36 @@ import io.netty.channel.Channel;
 final class Backpressure {
 
   /** Enough for any client that occasionally waits for acks. */
-  private static final int MOST_UNANSWERED = 256;
+  private static final int MAX_UNACKNOWLEDGED = 256;
 
-  private static final int MOST_UNREAD_BYTES = 256 * 1024;
+  private static final int MAX_UNREAD_BYTES = 256 * 1024;
 
   private final Channel channel;
-  private boolean holding;
+  private boolean paused;
 
   Backpressure(Channel channel) {
     this.channel = channel;
   }
 
   /** Returns whether reading is paused. */
-  boolean isHolding() {
-    return holding;
+  boolean isPaused() {
+    return paused;
   }
 
   /**
    * Pauses reading at the limits, and resumes it at half of them.
    *
-   * @param unanswered the number of unacknowledged messages
+   * @param unacknowledged the number of unacknowledged messages
    * @param unreadBytes the output that the client's socket has not accepted yet
    */
-  void regulate(int unanswered, int unreadBytes) {
-    boolean tooMuch =
-        holding
-            ? unanswered > MOST_UNANSWERED / 2 || unreadBytes > MOST_UNREAD_BYTES / 2
-            : unanswered >= MOST_UNANSWERED || unreadBytes >= MOST_UNREAD_BYTES;
-    if (tooMuch != holding) {
-      holding = tooMuch;
-      channel.config().setAutoRead(!tooMuch);
+  void update(int unacknowledged, int unreadBytes) {
+    boolean overLimit =
+        paused
+            ? unacknowledged > MAX_UNACKNOWLEDGED / 2 || unreadBytes > MAX_UNREAD_BYTES / 2
+            : unacknowledged >= MAX_UNACKNOWLEDGED || unreadBytes >= MAX_UNREAD_BYTES;
+    if (overLimit != paused) {
+      paused = overLimit;
+      channel.config().setAutoRead(!overLimit);
     }
   }
 }

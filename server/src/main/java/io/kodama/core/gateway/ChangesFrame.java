@@ -5,9 +5,9 @@ import io.kodama.model.UserId;
 
 /** A frame of message changes for the room members who subscribed to changes. */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
-record ChangesFrame(RoomId roomId, byte[] bytes, OwnFrames own) {
+record ChangesFrame(RoomId roomId, byte[] bytes, PersonalizedFrames own) {
 
-  byte[] of(UserId user) {
-    return own.of(user, bytes);
+  byte[] bytesFor(UserId user) {
+    return own.forUser(user, bytes);
   }
 }

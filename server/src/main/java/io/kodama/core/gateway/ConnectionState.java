@@ -23,7 +23,7 @@ sealed interface ConnectionState {
    * The hello is being verified and the user's rooms are being loaded. Room changes, and frames
    * that the client sends before the welcome, are buffered.
    */
-  record Joining(long deadlineNanos, List<Runnable> changes, List<Runnable> early)
+  record Joining(long deadlineNanos, List<Runnable> changes, List<Runnable> earlyFrames)
       implements ConnectionState {
 
     /**
@@ -35,7 +35,7 @@ sealed interface ConnectionState {
      * Reading pauses until the welcome once this many frames are buffered. Frames from the same
      * socket read are still added.
      */
-    static final int MAX_EARLY = 16;
+    static final int MAX_EARLY_FRAMES = 16;
 
     Joining(long deadlineNanos) {
       this(deadlineNanos, new ArrayList<>(2), new ArrayList<>(2));
@@ -55,12 +55,13 @@ sealed interface ConnectionState {
    * The authenticated client.
    *
    * @param expiresAt the token's expiry
-   * @param writes whether the token had the write right, which a bot may lack
+   * @param canWrite whether the token had the write right, which a bot may lack
    */
-  record Identity(Session session, Credential credential, Instant expiresAt, boolean writes) {
+  record Identity(Session session, Credential credential, Instant expiresAt, boolean canWrite) {
 
     static Identity of(Session session, Verified.Valid token) {
-      return new Identity(session, token.credential(), token.expiresAt(), token.may(Right.WRITE));
+      return new Identity(
+          session, token.credential(), token.expiresAt(), token.hasRight(Right.WRITE));
     }
 
     UserId userId() {
@@ -72,7 +73,7 @@ sealed interface ConnectionState {
     }
 
     /** Returns this identity with a new token. */
-    Identity with(Verified.Valid token) {
+    Identity withToken(Verified.Valid token) {
       return of(session, token);
     }
   }

@@ -1,13 +1,13 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.gateway.live.LiveEvents;
+import io.kodama.core.gateway.live.LiveEventService;
 import io.kodama.core.intake.Intake;
-import io.kodama.core.intake.QueueDelay;
+import io.kodama.core.intake.QueueDelayAdmissionControl;
 import io.kodama.core.protocol.CloseCode;
+import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.config.LiveConfig;
-import io.kodama.platform.config.Origins;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.channel.Channel;
 import io.vertx.core.http.HttpServerRequest;
@@ -25,19 +25,19 @@ import java.util.concurrent.Executors;
 public final class Gateway implements AutoCloseable {
 
   /** How long after its last stored message a partition is considered to be making progress. */
-  private static final Duration STORING = Duration.ofSeconds(1);
+  private static final Duration PROGRESS_WINDOW = Duration.ofSeconds(1);
 
   private final GatewayPorts ports;
   private final GatewayConfig config;
   private final WebSocketUpgrade upgrade;
-  private final Connections connections;
-  private final Handlers handlers;
-  private final Reconciler reconciler;
-  private final Archive archive;
-  private final LiveEvents live;
-  private final Departures departures;
-  private final Appearances appearances;
-  private final Deliveries deliveries;
+  private final ConnectionRegistry connections;
+  private final FrameHandlers handlers;
+  private final GatewayReconciler reconciler;
+  private final ArchivedRooms archivedRooms;
+  private final LiveEventService live;
+  private final MemberRemovalPoller removalPoller;
+  private final ProfileChangePoller profilePoller;
+  private final DeliveryDispatcher deliveryDispatcher;
   private final ExecutorService virtualThreads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("gateway-", 0).factory());
   private volatile boolean draining;
@@ -51,11 +51,20 @@ public final class Gateway implements AutoCloseable {
       AccessTokens tokens,
       GatewayConfig config,
       LiveConfig liveLimits,
-      Origins origins,
+      AllowedOrigins origins,
       String serverName,
       InstantSource clock,
       Metrics metrics) {
-    this(ports, tokens, config, liveLimits, origins, serverName, clock, metrics, Periods.DEFAULT);
+    this(
+        ports,
+        tokens,
+        config,
+        liveLimits,
+        origins,
+        serverName,
+        clock,
+        metrics,
+        GatewayIntervals.DEFAULT);
   }
 
   Gateway(
@@ -63,50 +72,58 @@ public final class Gateway implements AutoCloseable {
       AccessTokens tokens,
       GatewayConfig config,
       LiveConfig liveLimits,
-      Origins origins,
+      AllowedOrigins origins,
       String serverName,
       InstantSource clock,
       Metrics metrics,
-      Periods periods) {
+      GatewayIntervals periods) {
     this.ports = ports;
     this.config = config;
     upgrade = new WebSocketUpgrade(origins, config.maxFrameBytes());
-    connections = new Connections(config.maxConnections(), periods.tick(), clock, metrics);
+    connections = new ConnectionRegistry(config.maxConnections(), periods.tick(), clock, metrics);
     RoomFeeds feeds =
         new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
-    Revisions revisions = new Revisions(ports.changes(), feeds, virtualThreads);
-    archive = new Archive(ports.rooms(), periods.archive());
+    MessageChangeDispatcher revisions =
+        new MessageChangeDispatcher(ports.changes(), feeds, virtualThreads);
+    archivedRooms = new ArchivedRooms(ports.rooms(), periods.archive());
     live =
-        new LiveEvents(
+        new LiveEventService(
             ports.live(),
             ports.rooms(),
             liveLimits,
             periods.watchers(),
             clock,
             virtualThreads,
-            metrics::eventsDelivered);
-    RoomChanges changes =
-        new RoomChanges(
-            connections, feeds, ports.rooms(), ports.messages(), archive, live, virtualThreads);
-    QueueDelay delay =
-        new QueueDelay(
-            ports.ingest().partitions(), config.maxQueueDelay(), STORING, System::nanoTime);
+            metrics::recordEventsDelivered);
+    RoomChangeApplier changes =
+        new RoomChangeApplier(
+            connections,
+            feeds,
+            ports.rooms(),
+            ports.messages(),
+            archivedRooms,
+            live,
+            virtualThreads);
+    QueueDelayAdmissionControl delay =
+        new QueueDelayAdmissionControl(
+            ports.ingest().partitions(), config.maxQueueDelay(), PROGRESS_WINDOW, System::nanoTime);
     Intake intake = new Intake(ports.ingest(), delay, ports.messages(), clock, metrics.traces());
     handlers =
-        new Handlers(
+        new FrameHandlers(
             config,
             clock,
             metrics,
             connections,
             feeds,
-            new Joiner(ports, tokens, config, serverName, connections, feeds, virtualThreads),
-            new Sender(intake, archive, ports.inbox().gatewayId()),
-            new Signals(ports.delivery(), ports.rooms(), ports.receipts(), virtualThreads),
-            new History(ports, changes, virtualThreads),
-            new Watches(ports.presence()),
+            new HandshakeHandler(
+                ports, tokens, config, serverName, connections, feeds, virtualThreads),
+            new SendFrameHandler(intake, archivedRooms, ports.inbox().gatewayId()),
+            new SignalHandler(ports.delivery(), ports.rooms(), ports.receipts(), virtualThreads),
+            new HistoryReader(ports, changes, virtualThreads),
+            new PresenceSubscriptions(ports.presence()),
             live);
     reconciler =
-        new Reconciler(
+        new GatewayReconciler(
             connections,
             feeds,
             revisions,
@@ -114,15 +131,17 @@ public final class Gateway implements AutoCloseable {
             ports.rooms(),
             ports.messages(),
             periods.reconcile());
-    departures = new Departures(connections, changes, ports.rooms(), clock, periods.departures());
-    appearances = new Appearances(connections, ports.profiles(), periods.appearances());
-    tokens.onDeactivated(connections::shutOut);
-    deliveries = new Deliveries(connections, feeds, revisions, changes, reconciler, delay);
-    metrics.connections(
+    removalPoller =
+        new MemberRemovalPoller(connections, changes, ports.rooms(), clock, periods.departures());
+    profilePoller = new ProfileChangePoller(connections, ports.profiles(), periods.appearances());
+    tokens.onDeactivated(connections::disconnectUser);
+    deliveryDispatcher =
+        new DeliveryDispatcher(connections, feeds, revisions, changes, reconciler, delay);
+    metrics.registerConnections(
         connections,
-        Connections::count,
-        Connections::opened,
-        Connections::outboxBytes,
+        ConnectionRegistry::count,
+        ConnectionRegistry::totalOpened,
+        ConnectionRegistry::outboxBytes,
         all -> feeds.size());
   }
 
@@ -131,22 +150,22 @@ public final class Gateway implements AutoCloseable {
     handlers.watches().open();
     live.open();
     reconciler.start();
-    archive.start();
-    departures.start();
-    appearances.start();
-    return ports.inbox().open(deliveries);
+    archivedRooms.start();
+    removalPoller.start();
+    profilePoller.start();
+    return ports.inbox().open(deliveryDispatcher);
   }
 
   /** Handles a request for {@code /ws}. Call on the connection's event loop. */
   public void handle(HttpServerRequest request) {
-    WebSocketUpgrade.Fault fault = upgrade.fault(request);
+    WebSocketUpgrade.HandshakeError fault = upgrade.validate(request);
     if (fault != null) {
-      WebSocketUpgrade.refuse(request, fault);
-    } else if (draining || !connections.admit()) {
-      WebSocketUpgrade.refuse(
-          request, new WebSocketUpgrade.Fault(503, "No more connections here now."));
+      WebSocketUpgrade.reject(request, fault);
+    } else if (draining || !connections.tryReserveSlot()) {
+      WebSocketUpgrade.reject(
+          request, new WebSocketUpgrade.HandshakeError(503, "No more connections here now."));
     } else {
-      upgrade.take(request, this::connection, connections::dismiss);
+      upgrade.upgrade(request, this::createConnection, connections::releaseSlot);
     }
   }
 
@@ -155,11 +174,12 @@ public final class Gateway implements AutoCloseable {
     return connections.shards();
   }
 
-  private Connection connection(Channel channel) {
+  private GatewayConnection createConnection(Channel channel) {
     LoopShard shard = connections.shard(channel.eventLoop());
-    Connection connection = new Connection(connections.newId(), channel, shard, handlers);
+    GatewayConnection connection =
+        new GatewayConnection(connections.newId(), channel, shard, handlers);
     shard.add(connection);
-    connections.began(connection);
+    connections.add(connection);
     return connection;
   }
 
@@ -170,7 +190,7 @@ public final class Gateway implements AutoCloseable {
    */
   public void drain() {
     draining = true;
-    new Drain(connections, config.drain()).run();
+    new ConnectionDrainer(connections, config.drain()).run();
   }
 
   /** Closes all connections immediately. Idempotent. */
@@ -179,9 +199,9 @@ public final class Gateway implements AutoCloseable {
     draining = true;
     reconciler.close();
     live.close();
-    archive.close();
-    departures.close();
-    appearances.close();
+    archivedRooms.close();
+    removalPoller.close();
+    profilePoller.close();
     connections
         .shards()
         .forEach(

@@ -3,10 +3,10 @@ package io.kodama.core.gateway;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.ingest.IngestLog;
-import io.kodama.core.live.LiveBus;
+import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.receipts.DeliveryReceipts;
-import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.user.ProfileStore;
@@ -17,9 +17,9 @@ public record GatewayPorts(
     DeliveryInbox inbox,
     Delivery delivery,
     Presence presence,
-    LiveBus live,
+    LiveEventBus live,
     DeliveryReceipts receipts,
     RoomStore rooms,
     MessageStore messages,
-    ChangeStore changes,
+    MessageChangeStore changes,
     ProfileStore profiles) {}

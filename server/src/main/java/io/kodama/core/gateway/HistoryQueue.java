@@ -18,70 +18,72 @@ final class HistoryQueue {
    * Maximum number of queued requests. A client with more rooms must send further requests as
    * responses arrive.
    */
-  private static final int MAX_WAITING = 5_000;
+  private static final int MAX_QUEUED = 5_000;
 
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  private final Connection connection;
-  private final History history;
-  private final Deque<ClientFrame.Question> waiting = new ArrayDeque<>(4);
+  private final GatewayConnection connection;
+  private final HistoryReader history;
+  private final Deque<ClientFrame.Question> queue = new ArrayDeque<>(4);
   private boolean reading;
 
-  HistoryQueue(Connection connection, History history) {
+  HistoryQueue(GatewayConnection connection, HistoryReader history) {
     this.connection = connection;
     this.history = history;
   }
 
-  void add(ClientFrame.Question question) {
-    if (waiting.size() >= MAX_WAITING) {
-      connection.refuse(question, ErrorCode.BUSY, "too many syncs are waiting", RETRY);
+  void add(ClientFrame.Question request) {
+    if (queue.size() >= MAX_QUEUED) {
+      connection.refuse(request, ErrorCode.BUSY, "too many syncs are waiting", RETRY_AFTER);
       return;
     }
-    waiting.add(question);
+    queue.add(request);
     proceed();
   }
 
   /** Starts the next read if possible. */
   void proceed() {
-    while (!reading && !waiting.isEmpty() && connection.hasRoom()) {
-      ClientFrame.Question question = waiting.remove();
-      RoomId room = question.roomId().orElse(null);
+    while (!reading && !queue.isEmpty() && connection.hasWriteCapacity()) {
+      ClientFrame.Question request = queue.remove();
+      RoomId room = request.roomId().orElse(null);
       ConnectionState.Identity identity = connection.identity();
-      if (room == null || identity == null || !connection.isIn(room)) {
-        refuse(question);
+      if (room == null || identity == null || !connection.isSubscribed(room)) {
+        rejectNotMember(request);
       } else {
         reading = true;
         history.read(
             room,
             identity.userId(),
-            question,
-            connection.seats().known(room),
-            answer -> connection.shard().execute(() -> answer(room, question, answer)));
+            request,
+            connection.subscriptions().currentHead(room),
+            result -> connection.shard().execute(() -> onResult(room, request, result)));
       }
     }
   }
 
-  private void answer(RoomId room, ClientFrame.Question question, History.Answer answer) {
+  private void onResult(RoomId room, ClientFrame.Question request, HistoryReader.Result result) {
     reading = false;
     if (connection.identity() == null) {
-      waiting.clear();
+      queue.clear();
       return;
     }
-    switch (answer) {
-      case History.Answer.Page(byte[] frame) when connection.isIn(room) -> connection.send(frame);
-      case History.Answer.Page _ -> refuse(question); // removed from the room during the read
-      case History.Answer.NotMember() -> refuse(question);
-      case History.Answer.UnknownRev() ->
+    switch (result) {
+      case HistoryReader.Result.Page(byte[] frame) when connection.isSubscribed(room) ->
+          connection.send(frame);
+      case HistoryReader.Result.Page _ ->
+          rejectNotMember(request); // removed from the room during the read
+      case HistoryReader.Result.NotMember() -> rejectNotMember(request);
+      case HistoryReader.Result.UnknownRev() ->
           connection.refuse(
-              question, ErrorCode.UNKNOWN_REV, "the room has no such change: read it anew", null);
-      case History.Answer.Unreadable() ->
-          connection.refuse(question, ErrorCode.BUSY, "the history cannot be read now", RETRY);
+              request, ErrorCode.UNKNOWN_REV, "the room has no such change: read it anew", null);
+      case HistoryReader.Result.Unavailable() ->
+          connection.refuse(request, ErrorCode.BUSY, "the history cannot be read now", RETRY_AFTER);
     }
     proceed();
   }
 
-  private void refuse(ClientFrame.Question question) {
+  private void rejectNotMember(ClientFrame.Question request) {
     connection.refuse(
-        question, ErrorCode.NOT_MEMBER, "not a member of room " + question.roomText(), null);
+        request, ErrorCode.NOT_MEMBER, "not a member of room " + request.roomText(), null);
   }
 }

@@ -30,25 +30,25 @@ public final class LoopShard {
    * Ratio of pause to flush time. Limits writing to an eighth of a busy loop's time, unless frames
    * would wait too long.
    */
-  private static final int PAUSES = 7;
+  private static final int PAUSE_RATIO = 7;
 
-  private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
-  private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+  private static final long MIN_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+  private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
   /**
    * Upper bound on the cost of one socket write. Any time beyond it means that the thread was
    * descheduled, which is no reason to delay the next message too.
    */
-  private static final long MOST_FOR_A_SOCKET_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
+  private static final long MAX_SOCKET_WRITE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
   private final EventLoop loop;
   private final Duration tick;
   private final InstantSource clock;
   private final Metrics metrics;
-  private final ScheduledFuture<?> ticking;
-  private final Map<RoomId, List<Seat>> rooms = new HashMap<>();
-  private final List<Connection> connections = new ArrayList<>();
-  private final List<Connection> unflushed = new ArrayList<>();
+  private final ScheduledFuture<?> tickTask;
+  private final Map<RoomId, List<RoomSubscription>> rooms = new HashMap<>();
+  private final List<GatewayConnection> connections = new ArrayList<>();
+  private final List<GatewayConnection> unflushed = new ArrayList<>();
   private boolean flushScheduled;
   private long flushedNanos = System.nanoTime();
 
@@ -63,7 +63,7 @@ public final class LoopShard {
     this.tick = tick;
     this.clock = clock;
     this.metrics = metrics;
-    this.ticking =
+    this.tickTask =
         loop.scheduleWithFixedDelay(
             job.guard(this::tick), tick.toMillis(), tick.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -101,18 +101,18 @@ public final class LoopShard {
   }
 
   void stop() {
-    ticking.cancel(false);
+    tickTask.cancel(false);
   }
 
   // Event loop only.
 
-  void add(Connection connection) {
+  void add(GatewayConnection connection) {
     connection.setIndex(connections.size());
     connections.add(connection);
   }
 
-  void remove(Connection connection) {
-    Connection last = connections.removeLast();
+  void remove(GatewayConnection connection) {
+    GatewayConnection last = connections.removeLast();
     if (last != connection) {
       connections.set(connection.index(), last);
       last.setIndex(connection.index());
@@ -120,7 +120,7 @@ public final class LoopShard {
   }
 
   /** Runs an action for each connection. The action may close the connection. */
-  void forEach(Consumer<Connection> action) {
+  void forEach(Consumer<GatewayConnection> action) {
     for (int i = connections.size() - 1; i >= 0; i--) {
       action.accept(connections.get(i));
     }
@@ -131,41 +131,42 @@ public final class LoopShard {
    *
    * @param stored the room head, read from the store after the bus subscription was established
    */
-  Seat seat(Connection connection, RoomFeed feed, RoomHead stored) {
-    List<Seat> seats = rooms.get(feed.roomId());
-    if (seats == null) {
-      seats = new ArrayList<>(2);
-      rooms.put(feed.roomId(), seats);
+  RoomSubscription subscribe(GatewayConnection connection, RoomFeed feed, RoomHead stored) {
+    List<RoomSubscription> subscriptions = rooms.get(feed.roomId());
+    if (subscriptions == null) {
+      subscriptions = new ArrayList<>(2);
+      rooms.put(feed.roomId(), subscriptions);
       feed.addShard(this);
     }
     long rev =
-        connection.hearsChanges()
-            ? feed.revs().enter(stored.rev())
+        connection.wantsChanges()
+            ? feed.revs().addSubscriber(stored.rev())
             : feed.revs().newest(stored.rev());
-    Seat seat =
-        new Seat(connection, feed, new RoomHead(Math.max(stored.seq(), feed.position()), rev));
-    seat.moveTo(seats.size());
-    seats.add(seat);
-    return seat;
+    RoomSubscription subscription =
+        new RoomSubscription(
+            connection, feed, new RoomHead(Math.max(stored.seq(), feed.position()), rev));
+    subscription.setIndex(subscriptions.size());
+    subscriptions.add(subscription);
+    return subscription;
   }
 
-  void unseat(Seat seat) {
-    RoomId room = seat.feed().roomId();
-    List<Seat> seats = rooms.get(room);
-    if (seats == null) {
+  void unsubscribe(RoomSubscription subscription) {
+    RoomId room = subscription.feed().roomId();
+    List<RoomSubscription> subscriptions = rooms.get(room);
+    if (subscriptions == null) {
       return;
     }
-    Seat last = seats.removeLast();
-    if (last != seat) {
-      seats.set(seat.index(), last);
-      last.moveTo(seat.index());
+    RoomSubscription last = subscriptions.removeLast();
+    if (last != subscription) {
+      subscriptions.set(subscription.index(), last);
+      last.setIndex(subscription.index());
     }
-    if (seat.connection().hearsChanges()) {
-      seat.feed().revs().leave();
+    if (subscription.connection().wantsChanges()) {
+      subscription.feed().revs().removeSubscriber();
     }
-    if (seats.isEmpty()) {
+    if (subscriptions.isEmpty()) {
       rooms.remove(room);
-      seat.feed().removeShard(this);
+      subscription.feed().removeShard(this);
     }
   }
 
@@ -173,24 +174,25 @@ public final class LoopShard {
    * Minimum number of subscribers in a room at which a message is encoded once for all idle sockets
    * instead of being copied for each.
    */
-  private static final int MANY_SEATS = 32;
+  private static final int MIN_SUBSCRIBERS_FOR_SHARED_FRAME = 32;
 
   /** Queues each frame for the subscribers of its room. */
-  void hand(List<RoomFrame> roomFrames) {
+  void deliver(List<RoomFrame> roomFrames) {
     long copies = 0;
     for (RoomFrame roomFrame : roomFrames) {
-      List<Seat> seats = rooms.get(roomFrame.roomId());
-      if (seats == null) {
+      List<RoomSubscription> subscriptions = rooms.get(roomFrame.roomId());
+      if (subscriptions == null) {
         continue;
       }
-      boolean isShared = seats.size() >= MANY_SEATS && roomFrame.own().isEmpty();
+      boolean isShared =
+          subscriptions.size() >= MIN_SUBSCRIBERS_FOR_SHARED_FRAME && roomFrame.own().isEmpty();
       ByteBuf shared = isShared ? WebSocketFrames.text(roomFrame.bytes()) : null;
       // Iterate backwards: a slow consumer may be unsubscribed during the loop.
-      for (int i = seats.size() - 1; i >= 0; i--) {
-        Seat seat = seats.get(i);
-        Connection connection = seat.connection();
-        if (roomFrame.seq() > seat.after() && !connection.isUser(roomFrame.except())) {
-          if (shared == null || !connection.write(shared)) {
+      for (int i = subscriptions.size() - 1; i >= 0; i--) {
+        RoomSubscription subscription = subscriptions.get(i);
+        GatewayConnection connection = subscription.connection();
+        if (roomFrame.seq() > subscription.after() && !connection.isUser(roomFrame.except())) {
+          if (shared == null || !connection.writeShared(shared)) {
             connection.send(bytes(roomFrame, connection));
           }
           copies++;
@@ -200,53 +202,53 @@ public final class LoopShard {
         shared.release();
       }
     }
-    record(roomFrames, copies);
+    recordMetrics(roomFrames, copies);
   }
 
-  private static byte[] bytes(RoomFrame roomFrame, Connection connection) {
+  private static byte[] bytes(RoomFrame roomFrame, GatewayConnection connection) {
     ConnectionState.Identity identity = roomFrame.own().isEmpty() ? null : connection.identity();
     return identity == null
         ? roomFrame.bytes()
-        : roomFrame.own().of(identity.userId(), roomFrame.bytes());
+        : roomFrame.own().forUser(identity.userId(), roomFrame.bytes());
   }
 
   /** Queues a frame of message changes for the subscribers that requested changes. */
-  void hand(ChangesFrame frame) {
-    List<Seat> seats = rooms.getOrDefault(frame.roomId(), List.of());
-    for (int i = seats.size() - 1; i >= 0; i--) {
-      Connection connection = seats.get(i).connection();
+  void deliver(ChangesFrame frame) {
+    List<RoomSubscription> subscriptions = rooms.getOrDefault(frame.roomId(), List.of());
+    for (int i = subscriptions.size() - 1; i >= 0; i--) {
+      GatewayConnection connection = subscriptions.get(i).connection();
       ConnectionState.Identity identity = connection.identity();
-      if (connection.hearsChanges() && identity != null) {
-        connection.send(frame.of(identity.userId()));
+      if (connection.wantsChanges() && identity != null) {
+        connection.send(frame.bytesFor(identity.userId()));
       }
     }
   }
 
-  private void record(List<RoomFrame> roomFrames, long copies) {
+  private void recordMetrics(List<RoomFrame> roomFrames, long copies) {
     if (roomFrames.getFirst().seq() == RoomFrame.NOT_A_MESSAGE) {
       return;
     }
-    metrics.delivered(copies);
+    metrics.recordDelivered(copies);
     Instant now = clock.instant();
     for (RoomFrame roomFrame : roomFrames) {
       if (roomFrame.committedAt() != null) {
-        metrics.commitToDelivery(Duration.between(roomFrame.committedAt(), now));
+        metrics.recordCommitToDelivery(Duration.between(roomFrame.committedAt(), now));
       }
     }
   }
 
   /**
    * Schedules a flush of the connection's write queue. The flush runs after the loop's current
-   * work, and after a pause of {@link #PAUSES} times the duration of the previous flush. A socket
-   * write costs the same for one frame as for ten, so a busy loop batches more frames per write,
-   * while a nearly idle loop adds almost no delay.
+   * work, and after a pause of {@link #PAUSE_RATIO} times the duration of the previous flush. A
+   * socket write costs the same for one frame as for ten, so a busy loop batches more frames per
+   * write, while a nearly idle loop adds almost no delay.
    */
-  void flushSoon(Connection connection) {
+  void flushSoon(GatewayConnection connection) {
     unflushed.add(connection);
     if (!flushScheduled) {
       flushScheduled = true;
       long wait = nextFlushNanos - System.nanoTime();
-      if (wait < SHORTEST_PAUSE_NANOS) {
+      if (wait < MIN_PAUSE_NANOS) {
         execute(this::flush);
       } else {
         executeAfter(Duration.ofNanos(wait), this::flush);
@@ -261,7 +263,7 @@ public final class LoopShard {
 
   private void flush() {
     flushScheduled = false;
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     // The list may grow during the loop: a connection whose queue has drained responds to its
     // pending requests.
     for (int i = 0; i < unflushed.size(); i++) {
@@ -270,16 +272,16 @@ public final class LoopShard {
     int sockets = unflushed.size();
     unflushed.clear();
     flushedNanos = System.nanoTime();
-    nextFlushNanos = flushedNanos + pauseNanos(flushedNanos - began, sockets);
+    nextFlushNanos = flushedNanos + pauseNanos(flushedNanos - startNanos, sockets);
   }
 
   /**
    * Returns how long to accumulate writes after a flush of the given duration. Writes also
    * accumulated during that flush.
    */
-  static long pauseNanos(long tookNanos, int sockets) {
-    long writing = Math.min(tookNanos, sockets * MOST_FOR_A_SOCKET_NANOS);
-    return Math.clamp(LONGEST_PAUSE_NANOS - writing, 0, PAUSES * writing);
+  static long pauseNanos(long elapsedNanos, int sockets) {
+    long writing = Math.min(elapsedNanos, sockets * MAX_SOCKET_WRITE_NANOS);
+    return Math.clamp(MAX_PAUSE_NANOS - writing, 0, PAUSE_RATIO * writing);
   }
 
   /** Runs the timers of all connections once. */
@@ -288,7 +290,7 @@ public final class LoopShard {
     Instant time = clock.instant();
     long bytes = 0;
     for (int i = connections.size() - 1; i >= 0; i--) {
-      Connection connection = connections.get(i);
+      GatewayConnection connection = connections.get(i);
       connection.tick(now, time);
       bytes += connection.outboxBytes();
     }

@@ -21,7 +21,7 @@ final class RoomFeed {
   private static final LoopShard[] NONE = {};
 
   /** How a hint relates to the current position. */
-  enum Verdict {
+  enum HintOrder {
     /** The hint is the next message. */
     NEXT,
     /** The message was already dispatched. */
@@ -34,13 +34,13 @@ final class RoomFeed {
 
   private final RoomId roomId;
   private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
-  private int holders;
+  private int refCount;
   private volatile long position = UNKNOWN;
-  private long newestHeard;
-  private long suspect;
-  private boolean closing;
+  private long newestAnnounced;
+  private long newestAtLastCheck;
+  private boolean fillingGap;
   private volatile LoopShard[] shards = NONE;
-  private final RevPosition revs = new RevPosition();
+  private final RevisionCursor revs = new RevisionCursor();
 
   RoomFeed(RoomId roomId) {
     this.roomId = roomId;
@@ -59,7 +59,7 @@ final class RoomFeed {
   }
 
   /** Returns the delivery position of the room's message changes. */
-  RevPosition revs() {
+  RevisionCursor revs() {
     return revs;
   }
 
@@ -67,70 +67,70 @@ final class RoomFeed {
     return position;
   }
 
-  long newestHeard() {
-    return newestHeard;
+  long newestAnnounced() {
+    return newestAnnounced;
   }
 
   // Must be called under the map's lock for this room.
 
-  void hold() {
-    holders++;
+  void retain() {
+    refCount++;
   }
 
   /** Releases a reference and returns true if it was the last. */
   boolean release() {
-    return --holders == 0;
+    return --refCount == 0;
   }
 
   // Guarded by the lock of RoomFeeds.
 
   /**
    * Classifies the {@code seq} of a committed message. Advances the position on {@link
-   * Verdict#NEXT}.
+   * HintOrder#NEXT}.
    */
-  Verdict offer(long seq) {
-    newestHeard = Math.max(newestHeard, seq);
+  HintOrder offer(long seq) {
+    newestAnnounced = Math.max(newestAnnounced, seq);
     if (position == UNKNOWN) {
-      return Verdict.WAITS;
+      return HintOrder.WAITS;
     }
     if (seq <= position) {
-      return Verdict.OLD;
+      return HintOrder.OLD;
     }
     if (seq == position + 1) {
       position = seq;
-      return Verdict.NEXT;
+      return HintOrder.NEXT;
     }
-    return beginClosing() ? Verdict.GAP : Verdict.WAITS;
+    return beginGapFill() ? HintOrder.GAP : HintOrder.WAITS;
   }
 
   /**
    * Sets the position if it is unknown. Returns true if later messages were announced and the
    * caller must fill the gap.
    */
-  boolean settle(long newestStored) {
+  boolean initialize(long newestStored) {
     if (position == UNKNOWN) {
       position = newestStored;
     }
-    return newestHeard > position && beginClosing();
+    return newestAnnounced > position && beginGapFill();
   }
 
   /**
    * Records that the store has this message. Returns true if it is missing here and no gap fill is
    * running.
    */
-  boolean shouldReach(long newestStored) {
-    newestHeard = Math.max(newestHeard, newestStored);
-    return position != UNKNOWN && newestStored > position && beginClosing();
+  boolean detectGap(long newestStored) {
+    newestAnnounced = Math.max(newestAnnounced, newestStored);
+    return position != UNKNOWN && newestStored > position && beginGapFill();
   }
 
   /**
    * Checks for a message that may still be in transit. Returns true only if it was already missing
    * at the previous check.
    */
-  boolean shouldHaveReached(long newestStored) {
-    boolean late = position != UNKNOWN && suspect > position;
-    suspect = newestStored;
-    return late && shouldReach(newestStored);
+  boolean detectPersistentGap(long newestStored) {
+    boolean late = position != UNKNOWN && newestAtLastCheck > position;
+    newestAtLastCheck = newestStored;
+    return late && detectGap(newestStored);
   }
 
   /** Skips to a new position. Clients see a gap before the next dispatched message. */
@@ -138,24 +138,24 @@ final class RoomFeed {
     position = newPosition;
   }
 
-  private boolean beginClosing() {
-    if (closing) {
+  private boolean beginGapFill() {
+    if (fillingGap) {
       return false;
     }
-    closing = true;
+    fillingGap = true;
     return true;
   }
 
   /** Ends the gap fill and returns true if no message is missing. */
-  boolean endClosing() {
-    closing = newestHeard > position;
-    return !closing;
+  boolean endGapFill() {
+    fillingGap = newestAnnounced > position;
+    return !fillingGap;
   }
 
   /** Ends the gap fill because the announced messages do not exist. */
   void abandonGap() {
-    newestHeard = position;
-    closing = false;
+    newestAnnounced = position;
+    fillingGap = false;
   }
 
   // Callable from any thread.

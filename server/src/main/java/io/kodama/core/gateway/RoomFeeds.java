@@ -1,8 +1,8 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.delivery.DeliveryInbox;
-import io.kodama.core.store.ChangeStore;
-import io.kodama.core.store.ChangeStore.OwnReaction;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
@@ -10,7 +10,7 @@ import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.ReconciledFor;
+import io.kodama.platform.telemetry.Metrics.ReconciliationReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,8 +40,8 @@ public final class RoomFeeds {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoomFeeds.class);
   private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(2);
-  private static final int PAGE = 200;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+  private static final int PAGE_SIZE = 200;
 
   /**
    * The largest gap that the gateway fills, in messages. Larger gaps are left to the clients, which
@@ -50,17 +50,17 @@ public final class RoomFeeds {
   private static final int MAX_GAP = 2_000;
 
   private final Map<RoomId, RoomFeed> feeds = new ConcurrentHashMap<>();
-  private final ReentrantLock turn = new ReentrantLock();
+  private final ReentrantLock orderingLock = new ReentrantLock();
   private final DeliveryInbox inbox;
   private final MessageStore store;
-  private final ChangeStore changes;
+  private final MessageChangeStore changes;
   private final Executor virtualThreads;
   private final Metrics metrics;
 
   RoomFeeds(
       DeliveryInbox inbox,
       MessageStore store,
-      ChangeStore changes,
+      MessageChangeStore changes,
       Executor virtualThreads,
       Metrics metrics) {
     this.inbox = inbox;
@@ -74,9 +74,9 @@ public final class RoomFeeds {
    * Retains the feed of each room, and starts a bus subscription for each new feed (see {@link
    * RoomFeed#subscribed}). Each feed must be released with {@link #release}.
    */
-  List<RoomFeed> hold(Collection<RoomId> rooms) {
+  List<RoomFeed> retain(Collection<RoomId> rooms) {
     List<RoomFeed> held = new ArrayList<>(rooms.size());
-    List<RoomFeed> fresh = new ArrayList<>();
+    List<RoomFeed> created = new ArrayList<>();
     for (RoomId room : rooms) {
       RoomFeed feed =
           feeds.compute(
@@ -84,16 +84,16 @@ public final class RoomFeeds {
               (id, known) -> {
                 RoomFeed one = known == null ? new RoomFeed(id) : known;
                 if (known == null) {
-                  fresh.add(one);
+                  created.add(one);
                 }
-                one.hold();
+                one.retain();
                 return one;
               });
       held.add(feed);
     }
-    if (!fresh.isEmpty()) {
+    if (!created.isEmpty()) {
       inbox
-          .subscribe(fresh.stream().map(RoomFeed::roomId).toList())
+          .subscribe(created.stream().map(RoomFeed::roomId).toList())
           .toCompletableFuture()
           .copy()
           .orTimeout(SUBSCRIBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -102,9 +102,11 @@ public final class RoomFeeds {
                 if (failure != null) {
                   // The inbox subscribes as soon as it can and then reports a possible loss.
                   LOG.warn(
-                      "{} rooms wait for their subscription: {}", fresh.size(), failure.toString());
+                      "{} rooms wait for their subscription: {}",
+                      created.size(),
+                      failure.toString());
                 }
-                fresh.forEach(feed -> feed.subscribed().complete(null));
+                created.forEach(feed -> feed.subscribed().complete(null));
               });
     }
     return held;
@@ -129,26 +131,26 @@ public final class RoomFeeds {
    * Initializes feeds with room heads that were read from the store after the bus subscription was
    * established.
    */
-  void settle(Map<RoomFeed, RoomHead> stored) {
-    turn.lock();
+  void initialize(Map<RoomFeed, RoomHead> stored) {
+    orderingLock.lock();
     try {
       stored.forEach(
           (feed, head) -> {
-            feed.revs().settle(head.rev());
-            if (feed.settle(head.seq())) {
-              closeGap(feed, ReconciledFor.GAP);
+            feed.revs().initialize(head.rev());
+            if (feed.initialize(head.seq())) {
+              startGapFill(feed, ReconciliationReason.GAP);
             }
           });
     } finally {
-      turn.unlock();
+      orderingLock.unlock();
     }
   }
 
   /** Accepts hints for committed messages, in arrival order. */
   void accept(List<Message> messages, Instant committedAt) {
-    turn.lock();
+    orderingLock.lock();
     try {
-      Dispatch dispatch = new Dispatch();
+      FanOutBatch dispatch = new FanOutBatch();
       for (Message message : messages) {
         RoomFeed feed = feeds.get(message.roomId());
         if (feed == null) {
@@ -157,39 +159,39 @@ public final class RoomFeeds {
         if (!message.revision().reactions().isEmpty()) {
           // A message republished long after its commit. Read it from the store, which knows who
           // reacted.
-          if (feed.shouldReach(message.seq())) {
-            closeGap(feed, ReconciledFor.GAP);
+          if (feed.detectGap(message.seq())) {
+            startGapFill(feed, ReconciliationReason.GAP);
           }
         } else {
           switch (feed.offer(message.seq())) {
             case NEXT -> {
               dispatch.add(feed, message, List.of(), committedAt);
-              metrics.traces().delivered(message.clientId(), committedAt);
+              metrics.traces().recordDelivery(message.clientId(), committedAt);
             }
-            case GAP -> closeGap(feed, ReconciledFor.GAP);
+            case GAP -> startGapFill(feed, ReconciliationReason.GAP);
             case OLD, WAITS -> {}
           }
         }
       }
       dispatch.send();
     } finally {
-      turn.unlock();
+      orderingLock.unlock();
     }
   }
 
   /** Sends an ephemeral frame to all local members of a room. */
-  void tell(RoomFrame roomFrame) {
+  void broadcast(RoomFrame roomFrame) {
     RoomFeed feed = feeds.get(roomFrame.roomId());
     if (feed == null) {
       return;
     }
-    turn.lock();
+    orderingLock.lock();
     try {
-      Dispatch dispatch = new Dispatch();
+      FanOutBatch dispatch = new FanOutBatch();
       dispatch.add(feed, roomFrame);
       dispatch.send();
     } finally {
-      turn.unlock();
+      orderingLock.unlock();
     }
   }
 
@@ -202,22 +204,22 @@ public final class RoomFeeds {
    * Blocks until the room's messages have been dispatched up to a stored {@code seq}. Call on a
    * virtual thread.
    */
-  void awaitTold(RoomFeed feed, long seq) throws InterruptedException {
+  void awaitDispatched(RoomFeed feed, long seq) throws InterruptedException {
     while (feed.position() < seq && feeds.get(feed.roomId()) == feed) {
       if (isMissing(feed, seq)) {
-        fill(feed);
+        fillGap(feed);
       } else {
-        Thread.sleep(LOOK_AGAIN); // another thread is filling the gap
+        Thread.sleep(POLL_INTERVAL); // another thread is filling the gap
       }
     }
   }
 
   private boolean isMissing(RoomFeed feed, long seq) {
-    turn.lock();
+    orderingLock.lock();
     try {
-      return feed.shouldReach(seq);
+      return feed.detectGap(seq);
     } finally {
-      turn.unlock();
+      orderingLock.unlock();
     }
   }
 
@@ -237,35 +239,35 @@ public final class RoomFeeds {
    *     and count as lost only if still missing at the next comparison.
    */
   void compare(Map<RoomId, RoomHead> stored, boolean certain) {
-    turn.lock();
+    orderingLock.lock();
     try {
       stored.forEach(
           (room, head) -> {
             long seq = head.seq();
             RoomFeed feed = feeds.get(room);
-            if (feed != null && (certain ? feed.shouldReach(seq) : feed.shouldHaveReached(seq))) {
-              closeGap(feed, ReconciledFor.POSSIBLE_LOSS);
+            if (feed != null && (certain ? feed.detectGap(seq) : feed.detectPersistentGap(seq))) {
+              startGapFill(feed, ReconciliationReason.POSSIBLE_LOSS);
             }
           });
     } finally {
-      turn.unlock();
+      orderingLock.unlock();
     }
   }
 
-  private void closeGap(RoomFeed feed, ReconciledFor reason) {
-    metrics.reconciled(reason);
-    virtualThreads.execute(() -> fill(feed));
+  private void startGapFill(RoomFeed feed, ReconciliationReason reason) {
+    metrics.recordReconciliation(reason);
+    virtualThreads.execute(() -> fillGap(feed));
   }
 
   /** Reads missing messages until the gap is closed. Runs on a virtual thread. */
-  private void fill(RoomFeed feed) {
+  private void fillGap(RoomFeed feed) {
     Backoff backoff =
         new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
     while (feeds.get(feed.roomId()) == feed) {
       try {
         long from = feed.position() + 1;
-        List<Message> run = store.run(feed.roomId(), from, from + PAGE - 1, PAGE);
-        if (handOn(feed, run, changes.reactionsTo(feed.roomId(), run))) {
+        List<Message> run = store.readRange(feed.roomId(), from, from + PAGE_SIZE - 1, PAGE_SIZE);
+        if (dispatchRange(feed, run, changes.listReactions(feed.roomId(), run))) {
           return;
         }
         backoff.reset();
@@ -283,12 +285,12 @@ public final class RoomFeeds {
    * @param reactions the reactions that these messages received before they reached this gateway
    * @return true if the gap is closed
    */
-  private boolean handOn(RoomFeed feed, List<Message> run, List<OwnReaction> reactions) {
-    turn.lock();
+  private boolean dispatchRange(RoomFeed feed, List<Message> run, List<OwnReaction> reactions) {
+    orderingLock.lock();
     try {
-      Dispatch dispatch = new Dispatch();
+      FanOutBatch dispatch = new FanOutBatch();
       for (Message message : run) {
-        if (feed.offer(message.seq()) == RoomFeed.Verdict.NEXT) {
+        if (feed.offer(message.seq()) == RoomFeed.HintOrder.NEXT) {
           dispatch.add(feed, message, reactions, null);
         }
       }
@@ -297,12 +299,12 @@ public final class RoomFeeds {
         feed.abandonGap();
         return true;
       }
-      if (feed.newestHeard() - feed.position() > MAX_GAP) {
-        feed.jumpTo(feed.newestHeard() - PAGE);
+      if (feed.newestAnnounced() - feed.position() > MAX_GAP) {
+        feed.jumpTo(feed.newestAnnounced() - PAGE_SIZE);
       }
-      return feed.endClosing();
+      return feed.endGapFill();
     } finally {
-      turn.unlock();
+      orderingLock.unlock();
     }
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record RoomFrame(
     RoomId roomId,
     byte[] bytes,
-    OwnFrames own,
+    PersonalizedFrames own,
     long seq,
     @Nullable UserId except,
     @Nullable Instant committedAt) {
@@ -28,6 +28,6 @@ record RoomFrame(
   static final long NOT_A_MESSAGE = Long.MAX_VALUE;
 
   static RoomFrame signal(RoomId roomId, byte[] bytes, @Nullable UserId except) {
-    return new RoomFrame(roomId, bytes, OwnFrames.NONE, NOT_A_MESSAGE, except, null);
+    return new RoomFrame(roomId, bytes, PersonalizedFrames.NONE, NOT_A_MESSAGE, except, null);
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.core.gateway;
 
-import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.AllowedOrigins;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPipeline;
@@ -48,47 +48,47 @@ public final class WebSocketUpgrade {
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(32 * 1024, 64 * 1024);
 
-  private final Origins origins;
+  private final AllowedOrigins origins;
   private final int maxFrameBytes;
 
-  WebSocketUpgrade(Origins origins, int maxFrameBytes) {
+  WebSocketUpgrade(AllowedOrigins origins, int maxFrameBytes) {
     this.origins = origins;
     this.maxFrameBytes = maxFrameBytes;
   }
 
   /** The reason a handshake is rejected. */
-  record Fault(int status, String text) {}
+  record HandshakeError(int status, String text) {}
 
   /** Returns the handshake error, or null if the request can be upgraded. */
-  @Nullable Fault fault(HttpServerRequest request) {
+  @Nullable HandshakeError validate(HttpServerRequest request) {
     if (!HttpMethod.GET.equals(request.method()) || request.version() != HttpVersion.HTTP_1_1) {
-      return new Fault(400, "A WebSocket begins with GET and HTTP/1.1.");
+      return new HandshakeError(400, "A WebSocket begins with GET and HTTP/1.1.");
     }
-    if (!has(request.getHeader("Upgrade"), "websocket")
-        || !has(request.getHeader("Connection"), "upgrade")) {
-      return new Fault(426, "This is a WebSocket: ask for an upgrade.");
+    if (!containsToken(request.getHeader("Upgrade"), "websocket")
+        || !containsToken(request.getHeader("Connection"), "upgrade")) {
+      return new HandshakeError(426, "This is a WebSocket: ask for an upgrade.");
     }
     if (!"13".equals(request.getHeader("Sec-WebSocket-Version"))) {
-      return new Fault(426, "WebSocket version 13 only.");
+      return new HandshakeError(426, "WebSocket version 13 only.");
     }
     if (!isKey(request.getHeader("Sec-WebSocket-Key"))) {
-      return new Fault(400, "Sec-WebSocket-Key must be 16 bytes in base64.");
+      return new HandshakeError(400, "Sec-WebSocket-Key must be 16 bytes in base64.");
     }
-    if (!origins.allow(request.getHeader("Origin"), request.getHeader("Host"))) {
-      return new Fault(403, "This origin may not connect.");
+    if (!origins.allows(request.getHeader("Origin"), request.getHeader("Host"))) {
+      return new HandshakeError(403, "This origin may not connect.");
     }
     return null;
   }
 
-  static void refuse(HttpServerRequest request, Fault fault) {
-    HttpServerResponse response = request.response().setStatusCode(fault.status());
-    if (fault.status() == 426) {
+  static void reject(HttpServerRequest request, HandshakeError error) {
+    HttpServerResponse response = request.response().setStatusCode(error.status());
+    if (error.status() == 426) {
       response.putHeader("Upgrade", "websocket").putHeader("Sec-WebSocket-Version", "13");
     }
-    if (fault.status() == 503) {
+    if (error.status() == 503) {
       response.putHeader("Retry-After", "1");
     }
-    response.putHeader("Content-Type", "text/plain; charset=utf-8").end(fault.text() + "\n");
+    response.putHeader("Content-Type", "text/plain; charset=utf-8").end(error.text() + "\n");
   }
 
   /**
@@ -97,12 +97,12 @@ public final class WebSocketUpgrade {
    * @param connection creates the last handler of the pipeline
    * @param failed called instead if the client has already disconnected
    */
-  void take(
+  void upgrade(
       HttpServerRequest request, Function<Channel, ChannelHandler> connection, Runnable failed) {
     HttpServerResponse response = request.response();
     response.putHeader("Upgrade", "websocket").putHeader("Connection", "Upgrade");
-    response.putHeader("Sec-WebSocket-Accept", accept(request.getHeader("Sec-WebSocket-Key")));
-    if (has(request.getHeader("Sec-WebSocket-Protocol"), PROTOCOL)) {
+    response.putHeader("Sec-WebSocket-Accept", acceptKey(request.getHeader("Sec-WebSocket-Key")));
+    if (containsToken(request.getHeader("Sec-WebSocket-Protocol"), PROTOCOL)) {
       response.putHeader("Sec-WebSocket-Protocol", PROTOCOL);
     }
     request
@@ -141,10 +141,10 @@ public final class WebSocketUpgrade {
     channel.read();
   }
 
-  private static boolean has(@Nullable String list, String wanted) {
+  private static boolean containsToken(@Nullable String list, String token) {
     return list != null
         && Arrays.stream(list.split(",", -1))
-            .anyMatch(one -> one.strip().toLowerCase(Locale.ROOT).equals(wanted));
+            .anyMatch(one -> one.strip().toLowerCase(Locale.ROOT).equals(token));
   }
 
   private static boolean isKey(@Nullable String key) {
@@ -155,7 +155,7 @@ public final class WebSocketUpgrade {
     }
   }
 
-  private static String accept(String key) {
+  private static String acceptKey(String key) {
     try {
       byte[] text = (key.strip() + GUID).getBytes(StandardCharsets.US_ASCII);
       return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1").digest(text));

@@ -1,7 +1,7 @@
 package io.kodama.core.ingest;
 
 import io.kodama.model.Draft;
-import io.kodama.model.Refusal;
+import io.kodama.model.DraftRejection;
 import java.util.List;
 
 /**
@@ -17,14 +17,15 @@ public interface IngestBatch {
    * Acknowledges the batch after its transaction has committed. The batch is not redelivered unless
    * a crash or connection loss follows immediately. Every draft that is not listed has been stored,
    * by this or an earlier attempt. Each rejection is reported to the sender. An {@link
-   * Refusal#UNSTORABLE} draft is first written durably to the dead-letter queue, with its reason.
+   * DraftRejection#UNSTORABLE} draft is first written durably to the dead-letter queue, with its
+   * reason.
    */
-  void settle(List<Refused> refused);
+  void settle(List<RejectedDraft> rejected);
 
   /**
    * A draft that was not stored.
    *
    * @param detail the database error, for the operator; never shown to users
    */
-  record Refused(Draft draft, Refusal reason, String detail) {}
+  record RejectedDraft(Draft draft, DraftRejection reason, String detail) {}
 }

@@ -16,7 +16,7 @@ public interface PartitionReader extends AutoCloseable {
    * @param wait how long to wait for the first draft before returning an empty batch
    * @throws ReaderClosedException if the connection was lost; open a new reader
    */
-  IngestBatch take(int maxDrafts, Duration wait) throws InterruptedException;
+  IngestBatch poll(int maxDrafts, Duration wait) throws InterruptedException;
 
   /** Requeues unsettled drafts. Idempotent. */
   @Override

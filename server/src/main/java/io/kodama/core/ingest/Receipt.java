@@ -1,6 +1,6 @@
 package io.kodama.core.ingest;
 
-import io.kodama.model.Refusal;
+import io.kodama.model.DraftRejection;
 import java.time.Duration;
 
 /**
@@ -28,12 +28,12 @@ public sealed interface Receipt {
      *
      * @param fill the fill level, where 0 is empty
      */
-    public static Busy at(double fill) {
+    public static Busy forFillLevel(double fill) {
       double millis = MIN_RETRY_MILLIS + Math.min(1, fill) * (MAX_RETRY_MILLIS - MIN_RETRY_MILLIS);
       return new Busy(Duration.ofMillis((long) millis));
     }
   }
 
   /** The store rejected the draft. Occurs only in logs where durable means committed. */
-  record Refused(Refusal reason) implements Receipt {}
+  record Refused(DraftRejection reason) implements Receipt {}
 }

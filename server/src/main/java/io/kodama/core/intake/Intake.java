@@ -2,11 +2,11 @@ package io.kodama.core.intake;
 
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
-import io.kodama.core.intake.Outcome.Accepted;
-import io.kodama.core.intake.Outcome.Busy;
-import io.kodama.core.intake.Outcome.RateLimited;
-import io.kodama.core.intake.Outcome.Reason;
-import io.kodama.core.intake.Outcome.Refused;
+import io.kodama.core.intake.SubmissionOutcome.Accepted;
+import io.kodama.core.intake.SubmissionOutcome.Busy;
+import io.kodama.core.intake.SubmissionOutcome.RateLimited;
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.intake.SubmissionOutcome.Rejected;
 import io.kodama.core.store.MessageStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
@@ -14,7 +14,7 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
-import io.kodama.platform.telemetry.Traces;
+import io.kodama.platform.telemetry.MessageTracer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,30 +30,30 @@ import org.slf4j.LoggerFactory;
 /**
  * Accepts messages from all entry points of this process. Cheap checks run first; the message is
  * then appended to the log, whose receipt determines the outcome. Callable from any thread,
- * including event loops: blocks only if the {@link Author} does.
+ * including event loops: blocks only if the {@link MessageAuthor} does.
  */
 public final class Intake {
 
   private static final Logger LOG = LoggerFactory.getLogger(Intake.class);
 
   /** The retry delay after an unexpected failure of the log. */
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final IngestLog ingest;
-  private final Congestion congestion;
+  private final AdmissionControl admissionControl;
   private final InstantSource clock;
-  private final Traces traces;
-  private final Inquiries inquiries;
+  private final MessageTracer traces;
+  private final SubmissionValidator validator;
 
   public Intake(
       IngestLog ingest,
-      Congestion congestion,
+      AdmissionControl admissionControl,
       MessageStore messages,
       InstantSource clock,
-      Traces traces) {
-    this.inquiries = new Inquiries(messages, clock);
+      MessageTracer traces) {
+    this.validator = new SubmissionValidator(messages, clock);
     this.ingest = ingest;
-    this.congestion = congestion;
+    this.admissionControl = admissionControl;
     this.clock = clock;
     this.traces = traces;
   }
@@ -63,26 +63,27 @@ public final class Intake {
    * The stage always completes normally: immediately if the message did not reach the log,
    * otherwise on any thread, within the timeouts of the store and the log.
    */
-  public CompletionStage<Outcome> take(Submission submission, Author author) {
-    Duration wait = author.waitBeforeNext();
+  public CompletionStage<SubmissionOutcome> submit(
+      MessageSubmission submission, MessageAuthor author) {
+    Duration wait = author.acquirePermit();
     if (wait != null) {
       return CompletableFuture.completedStage(new RateLimited(wait));
     }
-    Reason flaw = flaw(submission);
-    if (flaw != null) {
-      return CompletableFuture.completedStage(new Refused(flaw));
+    Reason invalid = validate(submission);
+    if (invalid != null) {
+      return CompletableFuture.completedStage(new Rejected(invalid));
     }
     RoomId room = submission.roomId();
     if (room == null || !author.isMemberOf(room)) {
-      return CompletableFuture.completedStage(new Refused(Reason.NOT_MEMBER));
+      return CompletableFuture.completedStage(new Rejected(Reason.NOT_MEMBER));
     }
     MessageKey message = new MessageKey(room, author.userId(), submission.clientId());
-    Reason outdated = author.isArchived(room) ? Reason.ARCHIVED : outdated(submission);
+    Reason outdated = author.isArchived(room) ? Reason.ARCHIVED : checkRetiredForms(submission);
     if (outdated != null) {
-      return inquiries.repeated(message, outdated);
+      return validator.rejectUnlessRetry(message, outdated);
     }
-    if (!congestion.admits(message)) {
-      return CompletableFuture.completedStage(new Busy(Receipt.Busy.at(1).retryAfter()));
+    if (!admissionControl.admits(message)) {
+      return CompletableFuture.completedStage(new Busy(Receipt.Busy.forFillLevel(1).retryAfter()));
     }
     return append(message, submission, author);
   }
@@ -91,36 +92,36 @@ public final class Intake {
    * Appends a message. One that needs a store query, and those behind it, go through the author's
    * queue.
    */
-  private CompletionStage<Outcome> append(
-      MessageKey message, Submission submission, Author author) {
-    Line line = author.line();
-    long newest = submission.placement().isPlain() ? 0 : author.newestIn(message.roomId());
-    boolean mustAsk = Inquiries.areNeeded(submission, newest);
-    if (line.isFree() && !mustAsk) {
+  private CompletionStage<SubmissionOutcome> append(
+      MessageKey message, MessageSubmission submission, MessageAuthor author) {
+    SubmissionQueue queue = author.submissionQueue();
+    long newest = submission.placement().isPlain() ? 0 : author.newestSeq(message.roomId());
+    boolean needsCheck = SubmissionValidator.needsCheck(submission, newest);
+    if (queue.isIdle() && !needsCheck) {
       return append(message.roomId(), submission, author);
     }
-    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    Supplier<CompletionStage<Optional<Outcome>>> check =
-        mustAsk
-            ? () -> inquiries.check(message, submission, newest)
+    CompletableFuture<SubmissionOutcome> outcome = new CompletableFuture<>();
+    Supplier<CompletionStage<Optional<SubmissionOutcome>>> check =
+        needsCheck
+            ? () -> validator.check(message, submission, newest)
             : () -> CompletableFuture.completedStage(Optional.empty());
-    line.add(
+    queue.add(
         () ->
             check
                 .get()
                 .thenAcceptAsync(
-                    refused ->
-                        refused.ifPresentOrElse(
+                    rejection ->
+                        rejection.ifPresentOrElse(
                             outcome::complete,
                             () ->
                                 append(message.roomId(), submission, author)
                                     .thenAccept(outcome::complete)),
-                    line.thread()));
+                    queue.executor()));
     return outcome;
   }
 
   /** Returns the reason to reject a message that was once acceptable, or null. */
-  private static @Nullable Reason outdated(Submission submission) {
+  private static @Nullable Reason checkRetiredForms(MessageSubmission submission) {
     String type = submission.messageType();
     if (type != null && MessageText.isReserved(type)) {
       return Reason.RESERVED_TYPE;
@@ -130,11 +131,11 @@ public final class Intake {
         : null;
   }
 
-  private static @Nullable Reason flaw(Submission submission) {
-    if (submission.messageType() != null && !MessageText.isType(submission.messageType())) {
+  private static @Nullable Reason validate(MessageSubmission submission) {
+    if (submission.messageType() != null && !MessageText.isValidType(submission.messageType())) {
       return Reason.BAD_TYPE;
     }
-    if (submission.fileIds().size() > Attachment.MAX_IN_MESSAGE) {
+    if (submission.fileIds().size() > Attachment.MAX_PER_MESSAGE) {
       return Reason.TOO_MANY_FILES;
     }
     return switch (MessageText.check(submission.messageType(), submission.content())) {
@@ -145,7 +146,8 @@ public final class Intake {
     };
   }
 
-  private CompletionStage<Outcome> append(RoomId room, Submission submission, Author author) {
+  private CompletionStage<SubmissionOutcome> append(
+      RoomId room, MessageSubmission submission, MessageAuthor author) {
     Instant acceptedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     String type = submission.isFilesOnly() ? Message.FILE_TYPE : submission.messageType();
     return ingest
@@ -165,15 +167,15 @@ public final class Intake {
             (receipt, failure) -> {
               if (failure != null) {
                 LOG.atError().setCause(failure).log("the ingest log failed to answer");
-                return new Busy(RETRY);
+                return new Busy(RETRY_AFTER);
               }
               return switch (receipt) {
                 case Receipt.Durable() -> {
-                  traces.acked(submission.clientId(), acceptedAt);
+                  traces.recordAck(submission.clientId(), acceptedAt);
                   yield new Accepted(acceptedAt);
                 }
                 case Receipt.Busy(Duration retryAfter) -> new Busy(retryAfter);
-                case Receipt.Refused(var reason) -> new Refused(Reason.of(reason));
+                case Receipt.Refused(var reason) -> new Rejected(Reason.of(reason));
               };
             });
   }

@@ -15,14 +15,19 @@ import org.jspecify.annotations.Nullable;
 public record LiveEvent(
     RoomId roomId,
     String name,
-    Keep keep,
+    RetainMode keep,
     @Nullable String from,
     int dataBytes,
     byte[] frame,
     long missed) {
 
   public LiveEvent(
-      RoomId roomId, String name, Keep keep, @Nullable String from, int dataBytes, byte[] frame) {
+      RoomId roomId,
+      String name,
+      RetainMode keep,
+      @Nullable String from,
+      int dataBytes,
+      byte[] frame) {
     this(roomId, name, keep, from, dataBytes, frame, 0);
   }
 
@@ -30,16 +35,16 @@ public record LiveEvent(
   public record Key(RoomId roomId, String name, @Nullable String from) {}
 
   /** Returns true if this event removes a retained value. */
-  public boolean isGone() {
+  public boolean isRemoval() {
     return dataBytes == 0;
   }
 
   public Key key() {
-    return new Key(roomId, name, keep == Keep.HERE ? from : null);
+    return new Key(roomId, name, keep == RetainMode.HERE ? from : null);
   }
 
   /** Returns this event with a frame that reports {@code count} dropped events. */
-  public LiveEvent with(byte[] newFrame, long count) {
+  public LiveEvent withMissed(byte[] newFrame, long count) {
     return new LiveEvent(roomId, name, keep, from, dataBytes, newFrame, count);
   }
 }

@@ -25,12 +25,12 @@ public interface Presence extends AutoCloseable {
    * #disconnect}.
    *
    * <p>An outage of the presence store does not prevent chatting: the result is still {@link
-   * Connected.Live}, and the session is registered when the store is back, with the most recently
-   * connected one winning. Until then the user may appear offline, the maximum is not enforced, and
-   * only a replaced session of this same process is detected. Never completes exceptionally before
-   * {@link #close}.
+   * ConnectResult.Live}, and the session is registered when the store is back, with the most
+   * recently connected one winning. Until then the user may appear offline, the maximum is not
+   * enforced, and only a replaced session of this same process is detected. Never completes
+   * exceptionally before {@link #close}.
    */
-  CompletionStage<Connected> connect(Session session);
+  CompletionStage<ConnectResult> connect(Session session);
 
   /**
    * Ends a session, unless it has been replaced. If it was the user's last, the user goes offline
@@ -103,11 +103,11 @@ public interface Presence extends AutoCloseable {
   record Status(UserId userId, boolean online, @Nullable Instant lastSeen) {}
 
   /** The result of {@link #connect}. */
-  sealed interface Connected {
+  sealed interface ConnectResult {
 
     /** The session is live. The session it replaced, if any, must be closed by its gateway. */
-    record Live(@Nullable Session replaced) implements Connected {}
+    record Live(@Nullable Session replaced) implements ConnectResult {}
 
-    record TooManyDevices(int maximum) implements Connected {}
+    record TooManyDevices(int maximum) implements ConnectResult {}
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.core.protocol;
 
-import io.kodama.core.live.Keep;
+import io.kodama.core.live.RetainMode;
 import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.Placement;
@@ -29,7 +29,7 @@ public sealed interface ClientFrame {
       boolean batch,
       boolean changes,
       boolean people,
-      List<Feature> features)
+      List<ProtocolFeature> features)
       implements ClientFrame {}
 
   /**
@@ -95,7 +95,7 @@ public sealed interface ClientFrame {
    *
    * @param roomText the room id as sent, to echo in the response
    */
-  record Event(Optional<RoomId> roomId, String roomText, String name, RawJson data, Keep keep)
+  record Event(Optional<RoomId> roomId, String roomText, String name, RawJson data, RetainMode keep)
       implements Live {}
 
   /**

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import io.kodama.core.live.Keep;
+import io.kodama.core.live.RetainMode;
 import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageText;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientFrameParser {
 
-  private static final int MAX_PAGE = 200;
-  private static final int DEFAULT_PAGE = 50;
+  private static final int MAX_PAGE_SIZE = 200;
+  private static final int DEFAULT_PAGE_SIZE = 50;
   private static final int UUID_LENGTH = 36;
 
   private static final JsonFactory JSON =
@@ -43,10 +43,10 @@ public final class ClientFrameParser {
   private ClientFrameParser() {}
 
   /** Thrown for a field that is missing or has the wrong type. */
-  private static final class BadField extends Exception {
+  private static final class InvalidFieldException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    BadField(String message) {
+    InvalidFieldException(String message) {
       super(message);
     }
   }
@@ -60,14 +60,14 @@ public final class ClientFrameParser {
       return new ClientFrame.Malformed("the frame is not one JSON object", null);
     }
     try {
-      return typed(fields);
-    } catch (BadField e) {
+      return parseByType(fields);
+    } catch (InvalidFieldException e) {
       return new ClientFrame.Malformed(
           String.valueOf(e.getMessage()), clientIdText(fields), event(fields.get("type"), fields));
     }
   }
 
-  private static ClientFrame typed(Map<String, Object> fields) throws BadField {
+  private static ClientFrame parseByType(Map<String, Object> fields) throws InvalidFieldException {
     String type = text(fields, "type");
     return switch (type) {
       case "hello" -> hello(fields);
@@ -89,14 +89,14 @@ public final class ClientFrameParser {
       case "ping" -> new ClientFrame.Ping();
       case "watch" -> watch(fields);
       case "event" -> event(fields);
-      default -> throw new BadField("unknown type");
+      default -> throw new InvalidFieldException("unknown type");
     };
   }
 
-  private static ClientFrame hello(Map<String, Object> fields) throws BadField {
+  private static ClientFrame hello(Map<String, Object> fields) throws InvalidFieldException {
     String device = text(fields, "device_id");
     if (!DeviceId.isValid(device)) {
-      throw new BadField(DeviceId.RULE);
+      throw new InvalidFieldException(DeviceId.RULE);
     }
     return new ClientFrame.Hello(
         text(fields, "token"),
@@ -108,15 +108,18 @@ public final class ClientFrameParser {
   }
 
   /** Earlier releases ignored this field, so a value of another type is not an error. */
-  private static List<Feature> features(Map<String, Object> fields) {
-    return fields.get("features") instanceof List<?> names ? Feature.named(names) : List.of();
+  private static List<ProtocolFeature> features(Map<String, Object> fields) {
+    return fields.get("features") instanceof List<?> names
+        ? ProtocolFeature.named(names)
+        : List.of();
   }
 
-  private static ClientFrame send(Map<String, Object> fields) throws BadField {
+  private static ClientFrame send(Map<String, Object> fields) throws InvalidFieldException {
     String clientId = text(fields, "client_id");
     UUID uuid =
         uuid(clientId)
-            .orElseThrow(() -> new BadField("client_id must be a UUID in its canonical form"));
+            .orElseThrow(
+                () -> new InvalidFieldException("client_id must be a UUID in its canonical form"));
     String type = fields.get("message_type") == null ? null : text(fields, "message_type");
     List<FileId> files = fields.get("file_ids") == null ? List.of() : files(fields);
     String content =
@@ -125,20 +128,21 @@ public final class ClientFrameParser {
         uuid, clientId, room(fields), content, type, placement(fields), files);
   }
 
-  private static List<FileId> files(Map<String, Object> fields) throws BadField {
+  private static List<FileId> files(Map<String, Object> fields) throws InvalidFieldException {
     if (!(fields.get("file_ids") instanceof List<?> texts)) {
-      throw new BadField("file_ids must be a list of strings");
+      throw new InvalidFieldException("file_ids must be a list of strings");
     }
     Set<FileId> files = new LinkedHashSet<>();
     for (Object text : texts) {
       files.add(
           FileId.parse((String) text)
-              .orElseThrow(() -> new BadField("file_ids holds what is no id of a file")));
+              .orElseThrow(
+                  () -> new InvalidFieldException("file_ids holds what is no id of a file")));
     }
     return List.copyOf(files);
   }
 
-  private static Placement placement(Map<String, Object> fields) throws BadField {
+  private static Placement placement(Map<String, Object> fields) throws InvalidFieldException {
     Placement placement =
         new Placement(
             fields.get("quote_seq") == null ? null : seq(fields, "quote_seq"),
@@ -148,58 +152,58 @@ public final class ClientFrameParser {
     return placement.isPlain() ? Placement.PLAIN : placement;
   }
 
-  private static ClientFrame watch(Map<String, Object> fields) throws BadField {
+  private static ClientFrame watch(Map<String, Object> fields) throws InvalidFieldException {
     if (!(fields.get("room_ids") instanceof List<?> texts)) {
-      throw new BadField("room_ids must be a list of strings");
+      throw new InvalidFieldException("room_ids must be a list of strings");
     }
     Set<String> rooms = new LinkedHashSet<>();
     for (Object text : texts) {
-      rooms.add(writable((String) text, "room_ids"));
+      rooms.add(requireEchoable((String) text, "room_ids"));
     }
     return new ClientFrame.Watch(List.copyOf(rooms));
   }
 
-  private static ClientFrame event(Map<String, Object> fields) throws BadField {
-    Keep keep = Keep.NO;
+  private static ClientFrame event(Map<String, Object> fields) throws InvalidFieldException {
+    RetainMode keep = RetainMode.NO;
     if (fields.get("keep") != null) {
       keep =
-          Keep.parse(text(fields, "keep"))
-              .orElseThrow(() -> new BadField("keep must be last or here"));
+          RetainMode.parse(text(fields, "keep"))
+              .orElseThrow(() -> new InvalidFieldException("keep must be last or here"));
     }
     if (!(fields.get("data") instanceof RawJson data)) {
-      throw new BadField("an event needs data");
+      throw new InvalidFieldException("an event needs data");
     }
     return new ClientFrame.Event(
-        room(fields), roomText(fields), writable(text(fields, "name"), "name"), data, keep);
+        room(fields), roomText(fields), requireEchoable(text(fields, "name"), "name"), data, keep);
   }
 
-  private static int limit(Map<String, Object> fields) throws BadField {
-    long limit = fields.get("limit") == null ? DEFAULT_PAGE : seq(fields, "limit");
-    if (limit < 1 || limit > MAX_PAGE) {
-      throw new BadField("limit must be 1 to " + MAX_PAGE);
+  private static int limit(Map<String, Object> fields) throws InvalidFieldException {
+    long limit = fields.get("limit") == null ? DEFAULT_PAGE_SIZE : seq(fields, "limit");
+    if (limit < 1 || limit > MAX_PAGE_SIZE) {
+      throw new InvalidFieldException("limit must be 1 to " + MAX_PAGE_SIZE);
     }
     return (int) limit;
   }
 
-  private static String roomText(Map<String, Object> fields) throws BadField {
-    return writable(text(fields, "room_id"), "room_id");
+  private static String roomText(Map<String, Object> fields) throws InvalidFieldException {
+    return requireEchoable(text(fields, "room_id"), "room_id");
   }
 
   /** Checks that a text can be echoed in a response. */
-  private static String writable(String text, String name) throws BadField {
+  private static String requireEchoable(String text, String name) throws InvalidFieldException {
     if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
-      throw new BadField(name + " holds a NUL or a lone surrogate");
+      throw new InvalidFieldException(name + " holds a NUL or a lone surrogate");
     }
     return text;
   }
 
-  private static Optional<RoomId> room(Map<String, Object> fields) throws BadField {
+  private static Optional<RoomId> room(Map<String, Object> fields) throws InvalidFieldException {
     return RoomId.parse(text(fields, "room_id"));
   }
 
-  private static List<UserId> users(Map<String, Object> fields) throws BadField {
+  private static List<UserId> users(Map<String, Object> fields) throws InvalidFieldException {
     if (!(fields.get("user_ids") instanceof List<?> texts)) {
-      throw new BadField("user_ids must be a list of strings");
+      throw new InvalidFieldException("user_ids must be a list of strings");
     }
     List<UserId> users = new ArrayList<>(texts.size());
     for (Object text : texts) {
@@ -208,36 +212,37 @@ public final class ClientFrameParser {
     return users;
   }
 
-  private static String text(Map<String, Object> fields, String name) throws BadField {
+  private static String text(Map<String, Object> fields, String name) throws InvalidFieldException {
     if (fields.get(name) instanceof String text) {
       return text;
     }
-    throw new BadField(name + " must be a string");
+    throw new InvalidFieldException(name + " must be a string");
   }
 
-  private static long seq(Map<String, Object> fields, String name) throws BadField {
+  private static long seq(Map<String, Object> fields, String name) throws InvalidFieldException {
     if (fields.get(name) instanceof Long number && number >= 0) {
       return number;
     }
-    throw new BadField(name + " must be a whole number from 0 up");
+    throw new InvalidFieldException(name + " must be a whole number from 0 up");
   }
 
-  private static boolean flag(Map<String, Object> fields, String name) throws BadField {
+  private static boolean flag(Map<String, Object> fields, String name)
+      throws InvalidFieldException {
     if (fields.get(name) instanceof Boolean flag) {
       return flag;
     }
-    throw new BadField(name + " must be true or false");
+    throw new InvalidFieldException(name + " must be true or false");
   }
 
   private static ClientFrame.@Nullable Named event(
       @Nullable Object type, Map<String, Object> fields) {
     return "event".equals(type)
         ? new ClientFrame.Named(
-            readable(fields.get("room_id")).orElse(null), readable(fields.get("name")).orElse(null))
+            echoable(fields.get("room_id")).orElse(null), echoable(fields.get("name")).orElse(null))
         : null;
   }
 
-  private static Optional<String> readable(@Nullable Object value) {
+  private static Optional<String> echoable(@Nullable Object value) {
     return value instanceof String text
             && MessageText.check(null, text) != MessageText.Check.NOT_TEXT
         ? Optional.of(text)
@@ -314,7 +319,7 @@ public final class ClientFrameParser {
 
   private static @Nullable List<String> texts(JsonParser parser) throws IOException {
     List<String> texts = new ArrayList<>();
-    boolean only = true;
+    boolean onlyStrings = true;
     for (JsonToken token = parser.nextToken();
         token != JsonToken.END_ARRAY;
         token = parser.nextToken()) {
@@ -324,10 +329,10 @@ public final class ClientFrameParser {
       if (token == JsonToken.VALUE_STRING) {
         texts.add(parser.getText());
       } else {
-        only = false;
+        onlyStrings = false;
         parser.skipChildren();
       }
     }
-    return only ? texts : null;
+    return onlyStrings ? texts : null;
   }
 }

@@ -7,8 +7,8 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import io.kodama.model.Reaction;
-import io.kodama.model.Replies;
 import io.kodama.model.Revision;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.util.List;
@@ -137,7 +137,7 @@ public final class MessageJson {
     }
   }
 
-  private static void write(JsonGenerator json, Replies replies) throws IOException {
+  private static void write(JsonGenerator json, ThreadSummary replies) throws IOException {
     json.writeObjectFieldStart("replies");
     json.writeNumberField("count", replies.count());
     json.writeNumberField("last_seq", replies.lastSeq());

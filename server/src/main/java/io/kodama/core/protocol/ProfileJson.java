@@ -11,7 +11,7 @@ import java.time.DayOfWeek;
 public final class ProfileJson {
 
   /** The URL prefix of avatars, followed by the avatar id. */
-  private static final String PICTURES = "/api/v1/pictures/";
+  private static final String AVATAR_URL_PREFIX = "/api/v1/pictures/";
 
   private ProfileJson() {}
 
@@ -27,7 +27,7 @@ public final class ProfileJson {
       json.writeStringField("reading", profile.reading());
     }
     if (profile.pictureId() != null) {
-      json.writeStringField("picture_url", PICTURES + profile.pictureId());
+      json.writeStringField("picture_url", AVATAR_URL_PREFIX + profile.pictureId());
     }
     if (profile.status() != null) {
       write(json, profile.status());

@@ -21,19 +21,19 @@ public record RawJson(byte[] bytes) {
   static RawJson of(byte[] text, int from, int to) {
     byte[] value = new byte[to - from];
     int length = 0;
-    boolean isText = false;
+    boolean inString = false;
     boolean isEscaped = false;
     for (int i = from; i < to; i++) {
-      byte one = text[i];
-      if (isText || one > ' ' || one < 0) {
-        value[length++] = one;
+      byte current = text[i];
+      if (inString || current > ' ' || current < 0) {
+        value[length++] = current;
       }
       if (isEscaped) {
         isEscaped = false;
-      } else if (one == '"') {
-        isText = !isText;
-      } else if (one == '\\') {
-        isEscaped = isText;
+      } else if (current == '"') {
+        inString = !inString;
+      } else if (current == '\\') {
+        isEscaped = inString;
       }
     }
     return new RawJson(length == value.length ? value : Arrays.copyOf(value, length));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.user.ProfileStore.Person;
+import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Message;
@@ -43,7 +43,7 @@ public final class ServerFrames {
       Duration heartbeat,
       List<WelcomeRoom> rooms,
       boolean moreRooms,
-      List<Feature> features) {}
+      List<ProtocolFeature> features) {}
 
   private interface Body {
     void write(JsonGenerator json) throws IOException;
@@ -75,7 +75,7 @@ public final class ServerFrames {
           }
           if (!welcome.features().isEmpty()) {
             json.writeArrayFieldStart("features");
-            for (Feature feature : welcome.features()) {
+            for (ProtocolFeature feature : welcome.features()) {
               json.writeString(feature.wireName());
             }
             json.writeEndArray();
@@ -93,12 +93,13 @@ public final class ServerFrames {
   }
 
   /** What an error refers to, as far as the rejected frame specified it. */
-  public record Subject(@Nullable String clientId, @Nullable String roomId, @Nullable String name) {
+  public record ErrorSubject(
+      @Nullable String clientId, @Nullable String roomId, @Nullable String name) {
 
-    public static final Subject NONE = new Subject(null, null);
+    public static final ErrorSubject NONE = new ErrorSubject(null, null);
 
     /** Creates a subject without a name, which only events have. */
-    public Subject(@Nullable String clientId, @Nullable String roomId) {
+    public ErrorSubject(@Nullable String clientId, @Nullable String roomId) {
       this(clientId, roomId, null);
     }
   }
@@ -107,7 +108,7 @@ public final class ServerFrames {
    * @param retryAfter when a retry may succeed; null if never or unknown
    */
   public static byte[] error(
-      ErrorCode code, String message, Subject subject, @Nullable Duration retryAfter) {
+      ErrorCode code, String message, ErrorSubject subject, @Nullable Duration retryAfter) {
     return frame(
         "error",
         json -> {
@@ -223,18 +224,18 @@ public final class ServerFrames {
   }
 
   /** Encodes the updated names and profiles of users. */
-  public static byte[] people(List<Person> people) {
+  public static byte[] people(List<UserProfile> people) {
     return frame(
         "people",
         json -> {
           json.writeArrayFieldStart("users");
-          for (Person person : people) {
+          for (UserProfile person : people) {
             User user = person.user();
             json.writeStartObject();
             json.writeStringField("user_id", user.userId().toString());
             json.writeStringField("username", user.username());
             json.writeStringField("display_name", user.displayName());
-            if (user.isFormer()) {
+            if (user.isDeleted()) {
               json.writeBooleanField("former", true);
             }
             ProfileJson.writeFields(json, person.profile());

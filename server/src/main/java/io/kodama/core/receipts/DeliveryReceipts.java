@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 public interface DeliveryReceipts {
 
   /** The minimum retention of a receipt, which exceeds any delay before a notification. */
-  Duration KEPT = Duration.ofMinutes(15);
+  Duration RETENTION = Duration.ofMinutes(15);
 
   /**
    * Records that one of the user's devices has the room's messages up to this one. The position

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.flatMapping;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.ApiException.Code;
 import io.kodama.platform.http.ClientAddress;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -40,8 +40,8 @@ public final class Api {
 
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
-  private final Front front;
-  private final CrossOrigin crossOrigin;
+  private final RequestDispatcher front;
+  private final CorsHandler crossOrigin;
   private final Buffer description = Buffer.buffer(description());
 
   /**
@@ -49,15 +49,15 @@ public final class Api {
    *
    * @param virtualThreads runs the handlers, which block
    */
-  public Api(ApiSettings settings, Authentication authentication, Executor virtualThreads) {
+  public Api(ApiSettings settings, RequestAuthenticator authentication, Executor virtualThreads) {
     this.front =
-        new Front(
+        new RequestDispatcher(
             authentication,
             new ClientAddress(settings.trustedProxy()),
             virtualThreads,
             settings.maxRequests(),
             settings.linger());
-    this.crossOrigin = new CrossOrigin(settings.origins());
+    this.crossOrigin = new CorsHandler(settings.origins());
   }
 
   /**
@@ -89,7 +89,7 @@ public final class Api {
     for (Endpoint endpoint : endpoints) {
       Route route = router.route(BASE + endpoint.path());
       methods(endpoint).forEach(method -> route.method(HttpMethod.valueOf(method)));
-      route.handler(routing -> front.serve(routing, endpoint));
+      route.handler(routing -> front.dispatch(routing, endpoint));
     }
     endpoints.stream()
         .collect(
@@ -110,8 +110,9 @@ public final class Api {
     router
         .route("/" + DESCRIPTION)
         .handler(routing -> answerOtherMethod(routing, String.join(", ", READING)));
-    router.errorHandler(400, routing -> fail(routing, Problem.invalid("the request is malformed")));
-    router.errorHandler(404, routing -> fail(routing, Problem.notFound("call")));
+    router.errorHandler(
+        400, routing -> fail(routing, ApiException.invalid("the request is malformed")));
+    router.errorHandler(404, routing -> fail(routing, ApiException.notFound("call")));
     router.errorHandler(500, Api::failInternally);
     return router;
   }
@@ -121,8 +122,8 @@ public final class Api {
     return List.copyOf(endpoints);
   }
 
-  private static void fail(RoutingContext routing, Problem problem) {
-    EncodedAnswer.write(routing.request(), problem.answer());
+  private static void fail(RoutingContext routing, ApiException problem) {
+    EncodedResponse.write(routing.request(), problem.toResponse());
   }
 
   /** What is read with GET can be asked about with HEAD (RFC 9110, 9.3.2). */
@@ -132,16 +133,16 @@ public final class Api {
 
   /** For a method that a path does not take, and for OPTIONS, which asks which ones it does. */
   private static void answerOtherMethod(RoutingContext routing, String methods) {
-    Answer answer =
+    ApiResponse answer =
         HttpMethod.OPTIONS.equals(routing.request().method())
-            ? Answer.done()
-            : Problem.of(Code.METHOD_NOT_ALLOWED, "this path takes " + methods).answer();
-    EncodedAnswer.write(routing.request(), answer.with("Allow", methods));
+            ? ApiResponse.noContent()
+            : ApiException.of(Code.METHOD_NOT_ALLOWED, "this path takes " + methods).toResponse();
+    EncodedResponse.write(routing.request(), answer.withHeader("Allow", methods));
   }
 
   private static void failInternally(RoutingContext routing) {
     LOG.atError().setCause(routing.failure()).log("a request failed on the event loop");
-    fail(routing, Problem.of(Code.INTERNAL, "the server's log says more"));
+    fail(routing, ApiException.of(Code.INTERNAL, "the server's log says more"));
   }
 
   private static byte[] description() {

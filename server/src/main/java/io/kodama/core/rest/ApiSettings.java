@@ -1,8 +1,8 @@
 package io.kodama.core.rest;
 
+import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.config.Origins;
 import io.kodama.platform.config.Rate;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,12 +23,12 @@ import java.util.function.Predicate;
  * @param messages rate of messages a user may send over HTTP
  * @param eventBytes longest data of a live event
  * @param maxQueueDelay how far the store may lag behind before senders get 503
- * @param linger see {@link EncodedAnswer#LINGER}
+ * @param linger see {@link EncodedResponse#LINGER}
  */
 public record ApiSettings(
     int maxRequests,
     Predicate<String> trustedProxy,
-    Origins origins,
+    AllowedOrigins origins,
     Optional<String> publicUrl,
     String basePath,
     Duration receiptTimeout,
@@ -44,7 +44,7 @@ public record ApiSettings(
     HttpConfig http = config.http();
     return new ApiSettings(
         http.maxRequests(),
-        http::trusts,
+        http::isTrustedProxy,
         http.origins(),
         http.publicUrl(),
         http.basePath(),
@@ -55,6 +55,6 @@ public record ApiSettings(
         config.gateway().messages(),
         config.live().dataBytes(),
         config.gateway().maxQueueDelay(),
-        EncodedAnswer.LINGER);
+        EncodedResponse.LINGER);
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.core.rest;
 
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.ApiException.Code;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers a request body, subject to a size limit and a timeout. Used only on the request's event
- * loop. {@link Front} discards any bytes beyond the limit.
+ * loop. {@link RequestDispatcher} discards any bytes beyond the limit.
  */
 final class BodyReader {
 
-  private static final Duration WAIT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Buffer collected = Buffer.buffer();
   private final Promise<Buffer> result = Promise.promise();
@@ -27,23 +27,23 @@ final class BodyReader {
   }
 
   /**
-   * Reads the body. The future completes on the event loop and fails with the {@link Problem} to
-   * send.
+   * Reads the body. The future completes on the event loop and fails with the {@link ApiException}
+   * to send.
    */
   static Future<Buffer> read(HttpServerRequest request, int maxBytes, Context context) {
     BodyReader reader = new BodyReader(maxBytes);
-    if (declared(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > maxBytes) {
+    if (parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > maxBytes) {
       return Future.failedFuture(tooLarge(maxBytes));
     }
     if (request.isEnded()) {
       return Future.succeededFuture(Buffer.buffer());
     }
     long timer =
-        context.owner().setTimer(WAIT.toMillis(), fired -> reader.result.tryFail(incomplete()));
+        context.owner().setTimer(TIMEOUT.toMillis(), fired -> reader.result.tryFail(incomplete()));
     reader.result.future().onComplete(done -> context.owner().cancelTimer(timer));
-    request.handler(reader::more);
+    request.handler(reader::append);
     request.endHandler(end -> reader.result.tryComplete(reader.collected));
-    request.exceptionHandler(cut -> reader.result.tryFail(incomplete()));
+    request.exceptionHandler(failure -> reader.result.tryFail(incomplete()));
     if (request.getHeader(HttpHeaders.EXPECT) != null) {
       request.response().writeContinue();
     }
@@ -51,26 +51,27 @@ final class BodyReader {
     return reader.result.future();
   }
 
-  private void more(Buffer part) {
+  private void append(Buffer chunk) {
     if (result.future().isComplete()) {
       return;
     }
-    if (collected.length() + part.length() > maxBytes) {
+    if (collected.length() + chunk.length() > maxBytes) {
       result.tryFail(tooLarge(maxBytes));
       return;
     }
-    collected.appendBuffer(part);
+    collected.appendBuffer(chunk);
   }
 
-  private static Problem incomplete() {
-    return Problem.of(Code.REQUEST_TIMEOUT, "the body did not arrive in time");
+  private static ApiException incomplete() {
+    return ApiException.of(Code.REQUEST_TIMEOUT, "the body did not arrive in time");
   }
 
-  private static Problem tooLarge(int maxBytes) {
-    return Problem.of(Code.TOO_LARGE, "a body of this call has at most " + maxBytes + " bytes");
+  private static ApiException tooLarge(int maxBytes) {
+    return ApiException.of(
+        Code.TOO_LARGE, "a body of this call has at most " + maxBytes + " bytes");
   }
 
-  private static long declared(@Nullable String contentLength) {
+  private static long parseContentLength(@Nullable String contentLength) {
     try {
       return contentLength == null ? 0 : Long.parseLong(contentLength.strip());
     } catch (NumberFormatException e) {

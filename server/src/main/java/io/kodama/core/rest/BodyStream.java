@@ -1,8 +1,8 @@
 package io.kodama.core.rest;
 
+import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.BodyPipe.State;
-import io.kodama.core.rest.Problem.Code;
-import io.kodama.platform.http.BodyGate;
+import io.kodama.platform.http.RequestBodyGate;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyStream extends InputStream {
 
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
   /** Allowance for the multipart framing around the file. */
-  private static final long FORM_BYTES = 8 * 1024;
+  private static final long FORM_OVERHEAD_BYTES = 8 * 1024;
 
   private final HttpServerRequest request;
   private final Context context;
@@ -41,23 +41,23 @@ public final class BodyStream extends InputStream {
   /**
    * Has held back the body since the request arrived. Null if the connection was already closed.
    */
-  private final @Nullable BodyGate gate;
+  private final @Nullable RequestBodyGate gate;
 
   // accessed only on the event loop
-  private boolean isWhole;
-  private boolean isTaking;
+  private boolean isComplete;
+  private boolean isReadingFromGate;
   private final FormFileName sentName = new FormFileName();
 
   /** The form part being read. */
   private @Nullable ReadStream<Buffer> file;
 
   /** Chunks from Vert.x that do not fit into the pipe yet. */
-  private final Deque<ByteBuffer> left = new ArrayDeque<>();
+  private final Deque<ByteBuffer> pending = new ArrayDeque<>();
 
   /** Bytes read since more were last requested. Accessed only by the reader thread. */
-  private int read;
+  private int readSinceRefill;
 
-  private BodyStream(HttpServerRequest request, Context context, @Nullable BodyGate gate) {
+  private BodyStream(HttpServerRequest request, Context context, @Nullable RequestBodyGate gate) {
     this.request = request;
     this.context = context;
     this.gate = gate;
@@ -68,7 +68,7 @@ public final class BodyStream extends InputStream {
    *
    * @param gate the gate that has held back the body since the request arrived
    */
-  static BodyStream of(HttpServerRequest request, Context context, @Nullable BodyGate gate) {
+  static BodyStream of(HttpServerRequest request, Context context, @Nullable RequestBodyGate gate) {
     BodyStream stream = new BodyStream(request, context, gate);
     context.runOnContext(
         run -> {
@@ -77,7 +77,7 @@ public final class BodyStream extends InputStream {
           } catch (RuntimeException e) {
             stream.pipe.end(
                 State.CUT); // the request ended while the caller was being authenticated
-            stream.leaveGate();
+            stream.releaseGate();
           }
         });
     return stream;
@@ -97,14 +97,14 @@ public final class BodyStream extends InputStream {
     try {
       return length == null
           ? -1
-          : Math.max(0, Long.parseLong(length.strip()) - (isForm() ? FORM_BYTES : 0));
+          : Math.max(0, Long.parseLong(length.strip()) - (isForm() ? FORM_OVERHEAD_BYTES : 0));
     } catch (NumberFormatException e) {
       return Long.MAX_VALUE;
     }
   }
 
   private void open() {
-    request.exceptionHandler(cut -> breakOff());
+    request.exceptionHandler(failure -> abort());
     if (request.getHeader(HttpHeaders.EXPECT) != null) {
       request.response().writeContinue();
     }
@@ -113,79 +113,79 @@ public final class BodyStream extends InputStream {
     } else if (isForm()) {
       gate.open(Integer.MAX_VALUE); // unlimited until the file part starts
       request.setExpectMultipart(true);
-      request.uploadHandler(this::file);
+      request.uploadHandler(this::onFileUpload);
       request.handler(sentName::append);
       // In case there was no file. Queued behind the task that completes the name.
       request.endHandler(end -> context.runOnContext(run -> name.complete(null)));
       request.resume();
     } else {
-      request.handler(this::arrivedBefore);
-      request.endHandler(end -> arrivedWhole());
+      request.handler(this::onEarlyChunk);
+      request.endHandler(end -> onComplete());
       request.resume();
       context.runOnContext(
-          run -> takeFromGate(gate)); // runs after the chunks that Vert.x has already queued
+          run -> readFromGate(gate)); // runs after the chunks that Vert.x has already queued
     }
   }
 
   /** Buffers the start of a pipelined request, which was read before the gate was installed. */
-  private void arrivedBefore(Buffer bytes) {
-    if (isTaking && bytes.length() > 0) {
+  private void onEarlyChunk(Buffer bytes) {
+    if (isReadingFromGate && bytes.length() > 0) {
       pipe.end(State.CUT); // out of order
     } else {
-      left.add(ByteBuffer.wrap(bytes.getBytes()));
+      pending.add(ByteBuffer.wrap(bytes.getBytes()));
     }
   }
 
-  private void takeFromGate(BodyGate from) {
-    isTaking = true;
-    from.giveTo(
+  private void readFromGate(RequestBodyGate from) {
+    isReadingFromGate = true;
+    from.divertTo(
         bytes -> {
-          if (left.isEmpty()) {
+          if (pending.isEmpty()) {
             pipe.write(bytes);
           }
         });
-    moveOn();
+    pump();
   }
 
-  private void arrivedWhole() {
-    isWhole = true;
-    moveOn();
+  private void onComplete() {
+    isComplete = true;
+    pump();
   }
 
   /** Reads the first file of a form and discards any others. */
-  private void file(HttpServerFileUpload upload) {
+  private void onFileUpload(HttpServerFileUpload upload) {
     if (file != null) {
       upload.handler(dropped -> {});
       return;
     }
     // Vert.x passes a chunk to the form decoder first, and to the request's handler afterwards.
     context.runOnContext(run -> name.complete(sentName.restore(upload.filename())));
-    listen(upload);
+    subscribe(upload);
   }
 
-  private void listen(ReadStream<Buffer> stream) {
+  private void subscribe(ReadStream<Buffer> stream) {
     file = stream;
     stream.handler(
         bytes -> {
-          left.add(ByteBuffer.wrap(bytes.getBytes()));
-          moveOn();
+          pending.add(ByteBuffer.wrap(bytes.getBytes()));
+          pump();
         });
     stream.endHandler(
         end -> {
-          leaveGate(); // more form data may follow the file
-          arrivedWhole();
+          releaseGate(); // more form data may follow the file
+          onComplete();
         });
-    stream.exceptionHandler(cut -> breakOff());
+    stream.exceptionHandler(failure -> abort());
     stream.resume();
-    moveOn();
+    pump();
   }
 
   /**
    * Handles a closed connection, which is harmless once the body is complete. Runs on the event
    * loop.
    */
-  private void breakOff() {
-    if (!isWhole) {
+  private void abort() {
+    if (!isComplete) {
       pipe.end(State.CUT);
     }
   }
@@ -194,20 +194,20 @@ public final class BodyStream extends InputStream {
    * Moves pending chunks into the pipe and requests as many more bytes as will fit. Runs on the
    * event loop.
    */
-  private void moveOn() {
-    while (!left.isEmpty() && pipe.free() > 0) {
-      pipe.write(left.getFirst());
-      if (!left.getFirst().hasRemaining()) {
-        left.removeFirst();
+  private void pump() {
+    while (!pending.isEmpty() && pipe.free() > 0) {
+      pipe.write(pending.getFirst());
+      if (!pending.getFirst().hasRemaining()) {
+        pending.removeFirst();
       }
     }
-    if (isWhole && left.isEmpty()) {
+    if (isComplete && pending.isEmpty()) {
       pipe.end(State.ENDED);
-    } else if (!isWhole && gate != null) {
+    } else if (!isComplete && gate != null) {
       if (file == null) {
-        gate.moveOn();
+        gate.drain();
       } else {
-        gate.open(left.isEmpty() ? pipe.free() : 0);
+        gate.open(pending.isEmpty() ? pipe.free() : 0);
       }
     }
   }
@@ -216,23 +216,23 @@ public final class BodyStream extends InputStream {
    * Returns the file name from the form, or null if the body is not a form. Blocks until the file
    * part starts.
    *
-   * @throws Problem if the wait times out or the form has no file
+   * @throws ApiException if the wait times out or the form has no file
    */
   public @Nullable String fileName() {
     if (!isForm()) {
       return null;
     }
     try {
-      String found = name.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+      String found = name.get(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       if (found == null) {
-        throw Problem.invalid("the form has no part that is a file");
+        throw ApiException.invalid("the form has no part that is a file");
       }
       return found;
     } catch (TimeoutException | ExecutionException e) {
-      throw silent();
+      throw idleTimeout();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw silent();
+      throw idleTimeout();
     }
   }
 
@@ -250,15 +250,15 @@ public final class BodyStream extends InputStream {
     State state = await();
     if (pipe.available() == 0) {
       if (state == State.CUT) {
-        throw Problem.of(Code.REQUEST_TIMEOUT, "the file did not arrive whole");
+        throw ApiException.of(Code.REQUEST_TIMEOUT, "the file did not arrive whole");
       }
       return -1;
     }
     int count = pipe.read(bytes, offset, length);
-    read += count;
-    if (read >= BodyPipe.ROOM / 2) {
-      read = 0;
-      context.runOnContext(run -> moveOn());
+    readSinceRefill += count;
+    if (readSinceRefill >= BodyPipe.CAPACITY / 2) {
+      readSinceRefill = 0;
+      context.runOnContext(run -> pump());
     }
     return count;
   }
@@ -278,35 +278,35 @@ public final class BodyStream extends InputStream {
     pipe.end(State.CUT);
     context.runOnContext(
         run -> {
-          pipe.leave();
-          if (!isWhole) {
+          pipe.release();
+          if (!isComplete) {
             request.pause(); // the code that sends the response handles the rest of the body
           }
-          leaveGate();
+          releaseGate();
         });
   }
 
   /** Runs on the event loop. */
-  private void leaveGate() {
+  private void releaseGate() {
     if (gate != null) {
-      gate.leave();
+      gate.remove();
     }
   }
 
   private State await() {
     try {
-      State state = pipe.await(SILENCE);
+      State state = pipe.await(IDLE_TIMEOUT);
       if (state == null) {
-        throw silent();
+        throw idleTimeout();
       }
       return state;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw silent();
+      throw idleTimeout();
     }
   }
 
-  private static Problem silent() {
-    return Problem.of(Code.REQUEST_TIMEOUT, "nothing more of the file arrived for 30 seconds");
+  private static ApiException idleTimeout() {
+    return ApiException.of(Code.REQUEST_TIMEOUT, "nothing more of the file arrived for 30 seconds");
   }
 }

@@ -42,7 +42,7 @@ public sealed interface Caller {
       implements Caller {
 
     /** The id of the caller's session; 0 for any other credential. */
-    public long signInId() {
+    public long sessionId() {
       return credential.sessionId();
     }
   }

@@ -15,10 +15,10 @@ public record Endpoint(
    * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
    * the body.
    */
-  public static final int ORDINARY_BODY = 256 * 1024;
+  public static final int DEFAULT_MAX_BODY_BYTES = 256 * 1024;
 
   /** Maximum body size for administrative endpoints. */
-  public static final int ADMIN_BODY = 16 * 1024 * 1024;
+  public static final int ADMIN_MAX_BODY_BYTES = 16 * 1024 * 1024;
 
   /** Marks a body that the handler reads as a stream. */
   private static final int STREAMED = Integer.MAX_VALUE;
@@ -29,8 +29,8 @@ public record Endpoint(
   }
 
   /** Returns whether the body is read only after authentication. */
-  boolean takesMuch() {
-    return maxBody > ORDINARY_BODY;
+  boolean acceptsLargeBody() {
+    return maxBody > DEFAULT_MAX_BODY_BYTES;
   }
 
   /** Runs on a virtual thread and may block. */
@@ -38,28 +38,31 @@ public record Endpoint(
   public interface Handler {
 
     /**
-     * @throws Problem if the request is rejected
+     * @throws ApiException if the request is rejected
      */
-    Answer handle(Call call);
+    ApiResponse handle(ApiRequest request);
   }
 
   /** An endpoint that needs no access token. */
-  public static Endpoint open(String method, String path, Handler handler) {
+  public static Endpoint unauthenticated(String method, String path, Handler handler) {
     return of(method, path, Permission.PUBLIC, handler);
   }
 
   public static Endpoint of(String method, String path, Permission permission, Handler handler) {
-    int maxBody = permission.callers() == Callers.ADMINISTRATORS ? ADMIN_BODY : ORDINARY_BODY;
-    return new Endpoint(method, path, permission, maxBody, handler);
+    int maxBodyBytes =
+        permission.callers() == Callers.ADMINISTRATORS
+            ? ADMIN_MAX_BODY_BYTES
+            : DEFAULT_MAX_BODY_BYTES;
+    return new Endpoint(method, path, permission, maxBodyBytes, handler);
   }
 
   /** An endpoint that accepts a small file. The caller is authenticated before it is read. */
   public static Endpoint upload(
-      String method, String path, Permission permission, int maxBody, Handler handler) {
-    return new Endpoint(method, path, permission, maxBody, handler);
+      String method, String path, Permission permission, int maxBodyBytes, Handler handler) {
+    return new Endpoint(method, path, permission, maxBodyBytes, handler);
   }
 
-  /** An endpoint whose handler reads a body of any size from {@link Call#stream}. */
+  /** An endpoint whose handler reads a body of any size from {@link ApiRequest#stream}. */
   public static Endpoint stream(
       String method, String path, Permission permission, Handler handler) {
     return new Endpoint(method, path, permission, STREAMED, handler);

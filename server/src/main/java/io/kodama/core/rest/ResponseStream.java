@@ -19,14 +19,14 @@ import java.util.concurrent.TimeoutException;
  */
 final class ResponseStream extends OutputStream {
 
-  private static final int PART = 64 * 1024;
+  private static final int CHUNK_BYTES = 64 * 1024;
 
   /** How long the client may take to accept one chunk. */
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Context context;
   private final HttpServerResponse response;
-  private final ByteArrayOutputStream part = new ByteArrayOutputStream(PART);
+  private final ByteArrayOutputStream chunk = new ByteArrayOutputStream(CHUNK_BYTES);
 
   ResponseStream(Context context, HttpServerResponse response) {
     this.context = context;
@@ -35,39 +35,39 @@ final class ResponseStream extends OutputStream {
 
   @Override
   public void write(int value) throws IOException {
-    part.write(value);
+    chunk.write(value);
     sendWhenFull();
   }
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    part.write(bytes, offset, length);
+    chunk.write(bytes, offset, length);
     sendWhenFull();
   }
 
   private void sendWhenFull() throws IOException {
-    if (part.size() >= PART) {
+    if (chunk.size() >= CHUNK_BYTES) {
       send();
     }
   }
 
   private void send() throws IOException {
-    Buffer bytes = Buffer.buffer(part.toByteArray());
-    part.reset();
-    CompletableFuture<Void> taken = new CompletableFuture<>();
+    Buffer bytes = Buffer.buffer(chunk.toByteArray());
+    chunk.reset();
+    CompletableFuture<Void> written = new CompletableFuture<>();
     context.runOnContext(
         run -> {
           try {
             response
                 .write(bytes)
-                .onSuccess(taken::complete)
-                .onFailure(taken::completeExceptionally);
+                .onSuccess(written::complete)
+                .onFailure(written::completeExceptionally);
           } catch (IllegalStateException e) {
-            taken.completeExceptionally(e); // the client has disconnected
+            written.completeExceptionally(e); // the client has disconnected
           }
         });
     try {
-      taken.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+      written.get(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while a client was sent something");
@@ -79,7 +79,7 @@ final class ResponseStream extends OutputStream {
   /** Sends the buffered bytes. The caller is responsible for ending the response. */
   @Override
   public void close() throws IOException {
-    if (part.size() > 0) {
+    if (chunk.size() > 0) {
       send();
     }
   }

@@ -1,6 +1,6 @@
 package io.kodama.core.room;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -29,32 +29,35 @@ public final class MemberStateStore {
   /** The maximum number of unread mentions that are returned for one room. */
   public static final int MAX_MENTIONS = 100;
 
-  private static final Sql STATES = Sql.of("member_state", "member_states");
+  private static final Sql FIND_MEMBER_STATES = Sql.of("member_state", "member_states");
   private static final Sql LOCK = Sql.of("member_state", "lock_member");
   private static final Sql UPDATE = Sql.of("member_state", "update_mentions");
 
   private static final long NO_MESSAGE = Long.MAX_VALUE;
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public MemberStateStore(PostgresDatabase database) {
+  public MemberStateStore(ChatDatabase database) {
     this.database = database;
   }
 
   private record Row(
-      RoomId room, RoomWishes notifications, long threads, @Nullable UnreadMention mention) {}
+      RoomId room,
+      RoomNotificationSettings notifications,
+      long threads,
+      @Nullable UnreadMention mention) {}
 
   /** Returns the user's state in each of these rooms of which the user is a member. */
-  public Map<RoomId, MemberState> states(UserId user, Collection<RoomId> rooms) {
+  public Map<RoomId, MemberState> findStates(UserId user, Collection<RoomId> rooms) {
     List<Row> rows =
         database.read(
             "read the unread state of user " + user,
             connection -> {
-              try (Query statement = STATES.on(connection)) {
+              try (Query statement = FIND_MEMBER_STATES.on(connection)) {
                 statement.set("user_id", user.value());
                 statement.setLongs("room_ids", rooms, RoomId::value);
                 statement.set("limit", MAX_MENTIONS);
-                return statement.all(MemberStateStore::row);
+                return statement.all(MemberStateStore::readRow);
               }
             });
     Map<RoomId, MemberState> states = new HashMap<>();
@@ -70,12 +73,12 @@ public final class MemberStateStore {
     return states;
   }
 
-  private static Row row(ResultSet row) throws SQLException {
+  private static Row readRow(ResultSet row) throws SQLException {
     Long seq = row.getObject(5, Long.class);
     Long author = row.getObject(6, Long.class);
     return new Row(
         new RoomId(row.getLong(1)),
-        RoomWishes.read(row, 2),
+        RoomNotificationSettings.read(row, 2),
         row.getLong(4),
         seq == null
             ? null
@@ -84,17 +87,17 @@ public final class MemberStateStore {
   }
 
   /** Marks the mentions in these messages as read. Ignores messages without an unread mention. */
-  public void readMentions(RoomId room, UserId user, Collection<Long> seqs) {
+  public void markMentionsRead(RoomId room, UserId user, Collection<Long> seqs) {
     update(room, user, seqs, false, NO_MESSAGE);
   }
 
   /** Marks all mentions in the room and its threads as read. */
-  public void readAllMentions(RoomId room, UserId user) {
+  public void markAllMentionsRead(RoomId room, UserId user) {
     update(room, user, List.of(), true, NO_MESSAGE);
   }
 
   /** Marks the mentions from this message on as unread, except those that only a thread shows. */
-  public void unreadMentions(RoomId room, UserId user, long fromSeq) {
+  public void markMentionsUnread(RoomId room, UserId user, long fromSeq) {
     update(room, user, List.of(), false, Math.max(1, fromSeq));
   }
 
@@ -129,5 +132,5 @@ public final class MemberStateStore {
    * @param unreadThreads the number of followed threads that have unread replies
    */
   public record MemberState(
-      List<UnreadMention> mentions, long unreadThreads, RoomWishes notifications) {}
+      List<UnreadMention> mentions, long unreadThreads, RoomNotificationSettings notifications) {}
 }

@@ -1,7 +1,7 @@
 package io.kodama.core.room;
 
-import io.kodama.core.store.RoomStore.Added;
-import io.kodama.core.store.RoomStore.Removed;
+import io.kodama.core.store.RoomStore.PutMemberResult;
+import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.model.Role;
@@ -20,13 +20,13 @@ import java.util.Optional;
 public final class MembershipChange {
 
   private static final Sql LOCK_ROOM = Sql.of("rooms", "lock_room");
-  private static final Sql USER_EXISTS = Sql.of("users", "users_by_ids");
-  private static final Sql MEMBER_ROLE = Sql.of("rooms", "member_role");
-  private static final Sql PUT_MEMBER = Sql.of("rooms", "put_member");
+  private static final Sql FIND_USERS_BY_IDS = Sql.of("users", "users_by_ids");
+  private static final Sql LOCK_MEMBERSHIP = Sql.of("rooms", "member_role");
+  private static final Sql UPSERT_MEMBER = Sql.of("rooms", "put_member");
   private static final Sql SET_ROLE = Sql.of("rooms", "set_role");
   private static final Sql REMOVE_MEMBER = Sql.of("rooms", "remove_member");
-  private static final Sql COUNT_MEMBERS = Sql.of("rooms", "count_members");
-  private static final Sql PASS_OWNERSHIP = Sql.of("rooms", "pass_ownership");
+  private static final Sql ADJUST_MEMBER_COUNT = Sql.of("rooms", "count_members");
+  private static final Sql PROMOTE_SUCCESSOR = Sql.of("rooms", "pass_ownership");
 
   private final Connection connection;
   private final RoomId room;
@@ -44,41 +44,43 @@ public final class MembershipChange {
     }
   }
 
-  private record Place(Role role, boolean left) {}
+  private record MembershipRow(Role role, boolean left) {}
 
   /** Adds the user as a member. An existing member keeps the current role. */
-  public Added join(UserId by, Instant now) throws SQLException {
-    Optional<Place> place = place();
-    return place.isPresent() && !place.get().left() ? Added.UNCHANGED : add(Role.MEMBER, by, now);
+  public PutMemberResult join(UserId by, Instant now) throws SQLException {
+    Optional<MembershipRow> membership = findMembership();
+    return membership.isPresent() && !membership.get().left()
+        ? PutMemberResult.UNCHANGED
+        : add(Role.MEMBER, by, now);
   }
 
-  Added put(Role role, UserId by, Instant now) throws SQLException {
-    Optional<Place> place = place();
-    return place.isPresent() && !place.get().left()
-        ? change(place.get().role(), role)
+  PutMemberResult put(Role role, UserId by, Instant now) throws SQLException {
+    Optional<MembershipRow> membership = findMembership();
+    return membership.isPresent() && !membership.get().left()
+        ? changeRole(membership.get().role(), role)
         : add(role, by, now);
   }
 
-  private Added add(Role role, UserId by, Instant now) throws SQLException {
+  private PutMemberResult add(Role role, UserId by, Instant now) throws SQLException {
     if (!roomExists || !userExists()) {
-      return Added.UNKNOWN_USER;
+      return PutMemberResult.UNKNOWN_USER;
     }
-    try (Query statement = PUT_MEMBER.on(connection)) {
+    try (Query statement = UPSERT_MEMBER.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
-      statement.set("role", SqlValues.word(role));
+      statement.set("role", SqlValues.toColumnValue(role));
       statement.set("now", now);
       statement.update();
     }
-    count(1);
-    new RoomEvents(connection, room).joined(user, by, now);
-    return Added.ADDED;
+    adjustMemberCount(1);
+    new RoomEventLog(connection, room).recordJoin(user, by, now);
+    return PutMemberResult.ADDED;
   }
 
-  public Removed remove(UserId by, Instant now) throws SQLException {
-    Optional<Place> place = place();
-    if (place.isEmpty() || place.get().left()) {
-      return new Removed.NotMember();
+  public RemoveMemberResult remove(UserId by, Instant now) throws SQLException {
+    Optional<MembershipRow> membership = findMembership();
+    if (membership.isEmpty() || membership.get().left()) {
+      return new RemoveMemberResult.NotMember();
     }
     try (Query statement = REMOVE_MEMBER.on(connection)) {
       statement.set("now", now);
@@ -86,53 +88,56 @@ public final class MembershipChange {
       statement.set("user_id", user.value());
       statement.update();
     }
-    count(-1);
-    new RoomEvents(connection, room).left(user, by, now);
-    return new Removed.Left(place.get().role() == Role.OWNER ? passOwnership() : Optional.empty());
+    adjustMemberCount(-1);
+    new RoomEventLog(connection, room).recordLeave(user, by, now);
+    return new RemoveMemberResult.Left(
+        membership.get().role() == Role.OWNER ? passOwnership() : Optional.empty());
   }
 
   private Optional<UserId> passOwnership() throws SQLException {
-    try (Query statement = PASS_OWNERSHIP.on(connection)) {
+    try (Query statement = PROMOTE_SUCCESSOR.on(connection)) {
       statement.set("room_id", room.value());
       return statement.one(row -> new UserId(row.getLong(1)));
     }
   }
 
-  private Added change(Role present, Role role) throws SQLException {
-    if (present == role) {
-      return Added.UNCHANGED;
+  private PutMemberResult changeRole(Role current, Role role) throws SQLException {
+    if (current == role) {
+      return PutMemberResult.UNCHANGED;
     }
-    if (present == Role.OWNER) {
-      return Added.OWNS_IT;
+    if (current == Role.OWNER) {
+      return PutMemberResult.OWNS_IT;
     }
     try (Query statement = SET_ROLE.on(connection)) {
-      statement.set("role", SqlValues.word(role));
+      statement.set("role", SqlValues.toColumnValue(role));
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
       statement.update();
     }
-    return Added.ROLE_CHANGED;
+    return PutMemberResult.ROLE_CHANGED;
   }
 
-  private Optional<Place> place() throws SQLException {
-    try (Query statement = MEMBER_ROLE.on(connection)) {
+  private Optional<MembershipRow> findMembership() throws SQLException {
+    try (Query statement = LOCK_MEMBERSHIP.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
       return statement.one(
-          row -> new Place(Rows.role(row.getString(1)), SqlValues.instantOrNull(row, 2) != null));
+          row ->
+              new MembershipRow(
+                  Rows.role(row.getString(1)), SqlValues.instantOrNull(row, 2) != null));
     }
   }
 
   private boolean userExists() throws SQLException {
-    try (Query statement = USER_EXISTS.on(connection)) {
+    try (Query statement = FIND_USERS_BY_IDS.on(connection)) {
       statement.setLongs("user_ids", List.of(user), UserId::value);
-      return statement.one(UserStore::readUser).filter(found -> !found.isFormer()).isPresent();
+      return statement.one(UserStore::readUser).filter(found -> !found.isDeleted()).isPresent();
     }
   }
 
-  private void count(int change) throws SQLException {
-    try (Query statement = COUNT_MEMBERS.on(connection)) {
-      statement.set("change", change);
+  private void adjustMemberCount(int delta) throws SQLException {
+    try (Query statement = ADJUST_MEMBER_COUNT.on(connection)) {
+      statement.set("change", delta);
       statement.set("room_id", room.value());
       statement.update();
     }

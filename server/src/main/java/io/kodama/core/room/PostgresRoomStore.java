@@ -1,24 +1,24 @@
 package io.kodama.core.room;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Remote;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.model.EventsFrom;
+import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Query;
-import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -48,55 +48,56 @@ public final class PostgresRoomStore implements RoomStore {
 
   private static final Sql FIND_ROOM = Sql.of("rooms", "find_room");
   private static final Sql FIND_MEMBERSHIP = Sql.of("rooms", "find_membership");
-  private static final Sql ROOMS_OF_USER = Sql.of("rooms", "rooms_of_user");
-  private static final Sql POSITIONS = Sql.of("rooms", "positions_of_users");
-  private static final Sql POSITIONS_AMONG = Sql.of("rooms", "positions_among");
-  private static final Sql ALL_CHANNELS = Sql.of("rooms", "all_channels");
-  private static final Sql CHANNELS = Sql.of("rooms", "channels_by_name");
-  private static final Sql MEMBERS = Sql.of("rooms", "members_of_room");
-  private static final Sql MEMBERS_AMONG = Sql.of("rooms", "members_among");
-  private static final int MOST_DEPARTURES = 10_000;
-  private static final Sql DEPARTED_SINCE = Sql.of("rooms", "departed_since");
+  private static final Sql LIST_USER_ROOMS = Sql.of("rooms", "rooms_of_user");
+  private static final Sql LIST_USER_POSITIONS = Sql.of("rooms", "positions_of_users");
+  private static final Sql FIND_POSITIONS_IN_ROOMS = Sql.of("rooms", "positions_among");
+  private static final Sql LIST_CHANNELS = Sql.of("rooms", "all_channels");
+  private static final Sql SEARCH_CHANNELS = Sql.of("rooms", "channels_by_name");
+  private static final Sql LIST_MEMBERS = Sql.of("rooms", "members_of_room");
+  private static final Sql FILTER_MEMBERS = Sql.of("rooms", "members_among");
+  private static final int MAX_DEPARTURES = 10_000;
+  private static final Sql LIST_DEPARTURES = Sql.of("rooms", "departed_since");
   private static final Sql RENAME = Sql.of("rooms", "rename_room");
   private static final Sql DELETE = Sql.of("rooms", "delete_room");
   private static final Sql DELETE_MEMBERS = Sql.of("rooms", "delete_members");
   private static final Sql DELETE_CURSORS = Sql.of("rooms", "delete_cursors");
-  private static final Sql PUBLISHERS = Sql.of("rooms", "publishers_chosen");
-  private static final Sql LIVE_TERMS = Sql.of("rooms", "live_terms");
-  private static final Sql CHOOSE_PUBLISHERS = Sql.of("rooms", "choose_publishers");
-  private static final Sql ARCHIVED = Sql.of("rooms", "archived_rooms");
-  private static final Sql ADVANCE_READS = Sql.of("rooms", "advance_reads");
+  private static final Sql FIND_PUBLISHERS = Sql.of("rooms", "publishers_chosen");
+  private static final Sql FIND_LIVE_EVENT_ACCESS = Sql.of("rooms", "live_terms");
+  private static final Sql UPDATE_PUBLISHERS = Sql.of("rooms", "choose_publishers");
+  private static final Sql LIST_ARCHIVED_ROOMS = Sql.of("rooms", "archived_rooms");
+  private static final Sql ADVANCE_READ_MARKERS = Sql.of("rooms", "advance_reads");
   private static final Sql MARK_UNREAD = Sql.of("rooms", "mark_unread");
-  private static final Sql TOTALS = Sql.of("rooms", "totals");
+  private static final Sql GET_TOTALS = Sql.of("rooms", "totals");
 
   /**
-   * The column of the direct peer in {@link #ROOMS_OF_USER}, after the room, the membership and the
-   * newest message.
+   * The column of the direct peer in {@link #LIST_USER_ROOMS}, after the room, the membership and
+   * the newest message.
    */
-  private static final int PEER = 10 + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
+  private static final int PEER_COLUMN = 10 + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public PostgresRoomStore(PostgresDatabase database) {
+  public PostgresRoomStore(ChatDatabase database) {
     this.database = database;
   }
 
   @Override
-  public Created create(NewRoom room) {
+  public CreateResult create(NewRoom room) {
     return createAll(List.of(room)).getFirst();
   }
 
   @Override
-  public List<Created> createAll(List<NewRoom> rooms) {
+  public List<CreateResult> createAll(List<NewRoom> rooms) {
     return database.transact(
-        "create " + rooms.size() + " rooms", connection -> new RoomCreation(connection).run(rooms));
+        "create " + rooms.size() + " rooms",
+        connection -> new RoomCreationBatch(connection).run(rooms));
   }
 
   @Override
-  public Created direct(RoomId idIfNew, UserId one, UserId other, Instant now) {
+  public CreateResult getOrCreateDirect(RoomId idIfNew, UserId one, UserId other, Instant now) {
     // The room usually exists already, in which case nothing is written.
     return findDirect(one, other)
-        .<Created>map(Created.Existing::new)
+        .<CreateResult>map(CreateResult.Existing::new)
         .orElseGet(
             () -> create(new NewRoom(idIfNew, RoomType.DIRECT, null, one, List.of(other), now)));
   }
@@ -105,7 +106,9 @@ public final class PostgresRoomStore implements RoomStore {
   public Optional<Room> findDirect(UserId one, UserId other) {
     return database.autocommit(
         "find direct room",
-        connection -> new RoomCreation(connection).findDirect(RoomCreation.Pair.of(one, other)));
+        connection ->
+            new RoomCreationBatch(connection)
+                .findDirect(RoomCreationBatch.UserPair.of(one, other)));
   }
 
   @Override
@@ -121,7 +124,7 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public Optional<Membership> membership(RoomId room, UserId user) {
+  public Optional<Membership> findMembership(RoomId room, UserId user) {
     return database.autocommit(
         "find membership",
         connection -> {
@@ -135,7 +138,7 @@ public final class PostgresRoomStore implements RoomStore {
                         user,
                         Rows.role(row.getString(9)),
                         row.getLong(10),
-                        unread(row, 10, 11)));
+                        readUnreadCount(row, 10, 11)));
           }
         });
   }
@@ -147,50 +150,55 @@ public final class PostgresRoomStore implements RoomStore {
    */
   private record ActiveRoom(RoomSummary summary, Instant activity, long shownSeq) {
 
-    MessagePlace shown() {
-      return new MessagePlace(summary.room().roomId(), shownSeq);
+    MessagePosition lastMessagePosition() {
+      return new MessagePosition(summary.room().roomId(), shownSeq);
     }
 
     boolean lacksMessage() {
       return summary.lastMessage() == null && shownSeq > 0;
     }
 
-    ActiveRoom with(Map<MessagePlace, Message> messages) {
+    ActiveRoom withLastMessage(Map<MessagePosition, Message> messages) {
       return lacksMessage()
-          ? new ActiveRoom(summary.with(messages.get(shown())), activity, shownSeq)
+          ? new ActiveRoom(
+              summary.withLastMessage(messages.get(lastMessagePosition())), activity, shownSeq)
           : this;
     }
   }
 
   /** Adds the newest messages that are in the external store. */
   private List<ActiveRoom> withRemote(List<ActiveRoom> rooms) {
-    Remote remote = database.remote();
-    List<MessagePlace> places =
+    RemoteTier remote = database.remote();
+    List<MessagePosition> positions =
         remote == null
             ? List.of()
-            : rooms.stream().filter(ActiveRoom::lacksMessage).map(ActiveRoom::shown).toList();
-    if (remote == null || places.isEmpty()) {
+            : rooms.stream()
+                .filter(ActiveRoom::lacksMessage)
+                .map(ActiveRoom::lastMessagePosition)
+                .toList();
+    if (remote == null || positions.isEmpty()) {
       return rooms;
     }
-    Map<MessagePlace, Message> messages = remote.rows().at(places);
-    return rooms.stream().map(room -> room.with(messages)).toList();
+    Map<MessagePosition, Message> messages = remote.reader().readAt(positions);
+    return rooms.stream().map(room -> room.withLastMessage(messages)).toList();
   }
 
   @Override
-  public Slice<RoomSummary> roomsOf(UserId user, String text, @Nullable String cursor, int limit) {
-    String part = SearchKey.part(text);
-    RoomCursor from = cursor == null ? RoomCursor.START : RoomCursor.parse(cursor);
+  public Slice<RoomSummary> listRooms(
+      UserId user, String text, @Nullable String cursor, int limit) {
+    String searchKey = NameSearchKey.normalizeQuery(text);
+    RoomListCursor from = cursor == null ? RoomListCursor.START : RoomListCursor.parse(cursor);
     List<ActiveRoom> rows =
         database.read(
             "list rooms of user " + user,
             connection -> {
-              try (Query statement = ROOMS_OF_USER.on(connection)) {
+              try (Query statement = LIST_USER_ROOMS.on(connection)) {
                 statement.set("user_id", user.value());
-                statement.set("part", part.isEmpty() ? null : part);
+                statement.set("part", searchKey.isEmpty() ? null : searchKey);
                 statement.set("before_activity", from.activity());
                 statement.set("before_room", from.roomId());
                 statement.set("limit", limit + 1);
-                return statement.all(PostgresRoomStore::activeRoom);
+                return statement.all(PostgresRoomStore::readActiveRoom);
               }
             });
     boolean hasMore = rows.size() > limit;
@@ -200,67 +208,68 @@ public final class PostgresRoomStore implements RoomStore {
         page.stream().map(ActiveRoom::summary).toList(),
         last == null
             ? null
-            : new RoomCursor(last.activity().toString(), last.summary().room().roomId().value())
+            : new RoomListCursor(last.activity().toString(), last.summary().room().roomId().value())
                 .toString());
   }
 
-  private static ActiveRoom activeRoom(java.sql.ResultSet row) throws SQLException {
+  private static ActiveRoom readActiveRoom(java.sql.ResultSet row) throws SQLException {
     row.getLong(12);
     boolean empty = row.wasNull();
-    long peer = row.getLong(PEER);
+    long peer = row.getLong(PEER_COLUMN);
     UserId directPeer = row.wasNull() ? null : new UserId(peer);
     return new ActiveRoom(
         new RoomSummary(
             Rows.room(row),
             Rows.role(row.getString(9)),
             row.getLong(10),
-            unread(row, 10, PEER + 1),
-            empty ? null : Rows.changedMessage(row, 10),
+            readUnreadCount(row, 10, PEER_COLUMN + 1),
+            empty ? null : Rows.messageWithDetails(row, 10),
             directPeer),
         SqlValues.instant(row, 11),
-        row.getLong(PEER + 2));
+        row.getLong(PEER_COLUMN + 2));
   }
 
   /**
    * Returns the number of messages after the read marker, excluding those that do not count as
    * unread. The room's columns must come first.
    */
-  private static long unread(java.sql.ResultSet row, int readSeq, int skipped) throws SQLException {
+  private static long readUnreadCount(java.sql.ResultSet row, int readSeq, int skipped)
+      throws SQLException {
     return Math.max(0, row.getLong(5) - row.getLong(readSeq) - row.getLong(skipped));
   }
 
   @Override
-  public List<List<RoomPosition>> positionsOf(List<UserId> users) {
+  public List<List<RoomPosition>> listPositions(List<UserId> users) {
     return database.autocommit(
         "read positions of " + users.size() + " users",
         connection -> {
-          try (Query statement = POSITIONS.on(connection)) {
+          try (Query statement = LIST_USER_POSITIONS.on(connection)) {
             statement.setLongs("user_ids", users, UserId::value);
             Map<UserId, List<RoomPosition>> positions = new HashMap<>();
             statement.all(
                 row ->
                     positions
                         .computeIfAbsent(new UserId(row.getLong(6)), _ -> new ArrayList<>())
-                        .add(position(row)));
+                        .add(readPosition(row)));
             return users.stream().map(user -> positions.getOrDefault(user, List.of())).toList();
           }
         });
   }
 
   @Override
-  public List<RoomPosition> positionsOf(UserId user, Collection<RoomId> rooms) {
+  public List<RoomPosition> listPositions(UserId user, Collection<RoomId> rooms) {
     return database.autocommit(
         "read positions of user " + user,
         connection -> {
-          try (Query statement = POSITIONS_AMONG.on(connection)) {
+          try (Query statement = FIND_POSITIONS_IN_ROOMS.on(connection)) {
             statement.set("user_id", user.value());
             statement.setLongs("room_ids", rooms, RoomId::value);
-            return statement.all(PostgresRoomStore::position);
+            return statement.all(PostgresRoomStore::readPosition);
           }
         });
   }
 
-  private static RoomPosition position(java.sql.ResultSet row) throws SQLException {
+  private static RoomPosition readPosition(java.sql.ResultSet row) throws SQLException {
     return new RoomPosition(
         new RoomId(row.getLong(1)),
         new RoomHead(row.getLong(2), row.getLong(3)),
@@ -269,14 +278,15 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public List<Room> channels(String text, int limit) {
-    String part = SearchKey.part(text);
+  public List<Room> searchChannels(String text, int limit) {
+    String searchKey = NameSearchKey.normalizeQuery(text);
     return database.read(
         "list channels",
         connection -> {
-          try (Query statement = (part.isEmpty() ? ALL_CHANNELS : CHANNELS).on(connection)) {
-            if (!part.isEmpty()) {
-              statement.set("part", part);
+          try (Query statement =
+              (searchKey.isEmpty() ? LIST_CHANNELS : SEARCH_CHANNELS).on(connection)) {
+            if (!searchKey.isEmpty()) {
+              statement.set("part", searchKey);
             }
             statement.set("limit", limit);
             return statement.all(Rows::room);
@@ -285,14 +295,14 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public Slice<Member> members(RoomId room, @Nullable String cursor, int limit) {
+  public Slice<Member> listMembers(RoomId room, @Nullable String cursor, int limit) {
     long after =
         cursor == null ? 0 : UserId.parse(cursor).orElseThrow(UnknownCursorException::new).value();
     List<Member> rows =
         database.read(
             "list members of room " + room,
             connection -> {
-              try (Query statement = MEMBERS.on(connection)) {
+              try (Query statement = LIST_MEMBERS.on(connection)) {
                 statement.set("room_id", room.value());
                 statement.set("after_user", after);
                 statement.set("limit", limit + 1);
@@ -313,11 +323,11 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public List<UserId> membersAmong(RoomId room, Collection<UserId> users) {
+  public List<UserId> filterMembers(RoomId room, Collection<UserId> users) {
     return database.autocommit(
         "find members",
         connection -> {
-          try (Query statement = MEMBERS_AMONG.on(connection)) {
+          try (Query statement = FILTER_MEMBERS.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("user_ids", users, UserId::value);
             return statement.all(row -> new UserId(row.getLong(1)));
@@ -326,13 +336,13 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public List<Departure> departedSince(Instant time) {
+  public List<Departure> listDeparturesSince(Instant time) {
     return database.autocommit(
         "find departures",
         connection -> {
-          try (Query statement = DEPARTED_SINCE.on(connection)) {
+          try (Query statement = LIST_DEPARTURES.on(connection)) {
             statement.set("time", time);
-            statement.set("limit", MOST_DEPARTURES);
+            statement.set("limit", MAX_DEPARTURES);
             return statement.all(
                 row ->
                     new Departure(
@@ -350,11 +360,11 @@ public final class PostgresRoomStore implements RoomStore {
         connection -> {
           try (Query statement = RENAME.on(connection)) {
             statement.set("name", name);
-            statement.set("name_key", SqlValues.key(name));
-            statement.set("search_key", SearchKey.of(name));
+            statement.set("name_key", SqlValues.nameKey(name));
+            statement.set("search_key", NameSearchKey.of(name));
             statement.set("room_id", room.value());
             if (statement.update() > 0) {
-              new RoomEvents(connection, room).renamed(by, name, now);
+              new RoomEventLog(connection, room).recordRename(by, name, now);
             }
             return true;
           }
@@ -376,7 +386,7 @@ public final class PostgresRoomStore implements RoomStore {
       if (name.isEmpty()) {
         return List.of();
       }
-      new AuditLog(connection, by, now).add(Action.ROOM_DELETED, room.toString(), name.get());
+      new AuditLogWriter(connection, by, now).add(Action.ROOM_DELETED, room.toString(), name.get());
     }
     try (Query statement = DELETE_CURSORS.on(connection)) {
       statement.set("room_id", room.value());
@@ -393,70 +403,71 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public Added putMember(RoomId room, UserId user, Role role, UserId by, Instant now) {
+  public PutMemberResult putMember(RoomId room, UserId user, Role role, UserId by, Instant now) {
     return database.transact(
         "put member into room " + room,
         connection -> new MembershipChange(connection, room, user).put(role, by, now));
   }
 
   @Override
-  public Removed removeMember(RoomId room, UserId user, UserId by, Instant now) {
+  public RemoveMemberResult removeMember(RoomId room, UserId user, UserId by, Instant now) {
     return database.transact(
         "remove member of room " + room,
         connection -> new MembershipChange(connection, room, user).remove(by, now));
   }
 
   @Override
-  public List<RoomEvent> events(RoomId room, long fromSeq, long toSeq, int limit) {
+  public List<RoomEvent> listEvents(RoomId room, long fromSeq, long toSeq, int limit) {
     return database.read(
         "list events of room " + room,
-        connection -> new RoomEvents(connection, room).between(fromSeq, toSeq, limit));
+        connection -> new RoomEventLog(connection, room).list(fromSeq, toSeq, limit));
   }
 
   @Override
-  public Set<RoomId> archived() {
+  public Set<RoomId> listArchived() {
     return database.autocommit(
         "list archived rooms",
         connection -> {
-          try (Query statement = ARCHIVED.on(connection)) {
+          try (Query statement = LIST_ARCHIVED_ROOMS.on(connection)) {
             return Set.copyOf(statement.all(row -> new RoomId(row.getLong(1))));
           }
         });
   }
 
   @Override
-  public Map<RoomId, EventsFrom> publishers(Collection<RoomId> rooms) {
+  public Map<RoomId, EventPublishers> findPublishers(Collection<RoomId> rooms) {
     return database.autocommit(
         "list who publishes events",
         connection -> {
-          try (Query statement = PUBLISHERS.on(connection)) {
+          try (Query statement = FIND_PUBLISHERS.on(connection)) {
             statement.setLongs("room_ids", rooms, RoomId::value);
             return statement
-                .all(row -> Map.entry(new RoomId(row.getLong(1)), eventsFrom(row.getString(2))))
+                .all(
+                    row -> Map.entry(new RoomId(row.getLong(1)), parsePublishers(row.getString(2))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
           }
         });
   }
 
-  private static EventsFrom eventsFrom(String word) {
-    return EventsFrom.valueOf(word.toUpperCase(Locale.ROOT));
+  private static EventPublishers parsePublishers(String word) {
+    return EventPublishers.valueOf(word.toUpperCase(Locale.ROOT));
   }
 
   @Override
-  public List<Optional<LiveTerms>> liveTerms(List<Visit> visits) {
+  public List<Optional<LiveEventAccess>> findLiveEventAccess(List<RoomUser> roomUsers) {
     return database.autocommit(
-        "read what " + visits.size() + " people may do with live events",
+        "read what " + roomUsers.size() + " people may do with live events",
         connection -> {
-          try (Query statement = LIVE_TERMS.on(connection)) {
-            statement.setLongs("room_ids", visits, visit -> visit.roomId().value());
-            statement.setLongs("user_ids", visits, visit -> visit.userId().value());
-            return statement.all(PostgresRoomStore::terms);
+          try (Query statement = FIND_LIVE_EVENT_ACCESS.on(connection)) {
+            statement.setLongs("room_ids", roomUsers, roomUser -> roomUser.roomId().value());
+            statement.setLongs("user_ids", roomUsers, roomUser -> roomUser.userId().value());
+            return statement.all(PostgresRoomStore::readLiveEventAccess);
           }
         });
   }
 
-  private static Optional<LiveTerms> terms(ResultSet row) throws SQLException {
+  private static Optional<LiveEventAccess> readLiveEventAccess(ResultSet row) throws SQLException {
     String kind = row.getString(1);
     if (kind == null) {
       return Optional.empty();
@@ -465,19 +476,19 @@ public final class PostgresRoomStore implements RoomStore {
     String from = row.getString(3);
     String role = row.getString(4);
     return Optional.of(
-        new LiveTerms(
+        new LiveEventAccess(
             type,
             row.getBoolean(2),
-            from == null ? EventsFrom.usual(type) : eventsFrom(from),
+            from == null ? EventPublishers.defaultFor(type) : parsePublishers(from),
             role == null ? null : Rows.role(role)));
   }
 
   @Override
-  public boolean choosePublishers(RoomId room, EventsFrom from) {
+  public boolean setPublishers(RoomId room, EventPublishers from) {
     return database.autocommit(
         "choose who publishes events in room " + room,
         connection -> {
-          try (Query statement = CHOOSE_PUBLISHERS.on(connection)) {
+          try (Query statement = UPDATE_PUBLISHERS.on(connection)) {
             statement.set("room_id", room.value());
             statement.set("events_from", from.name().toLowerCase(Locale.ROOT));
             return statement.update() > 0;
@@ -486,27 +497,27 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public List<MovedMark> advanceReads(Collection<ReadMark> marks) {
+  public List<AdvancedMarker> advanceReadMarkers(Collection<ReadMarker> marks) {
     if (marks.isEmpty()) {
       return List.of();
     }
     // Keep the furthest marker per member, in primary key order, so that two batches cannot
     // deadlock.
-    Map<String, ReadMark> furthest = new TreeMap<>();
-    for (ReadMark mark : marks) {
-      String place = "%020d/%020d".formatted(mark.roomId().value(), mark.userId().value());
-      furthest.merge(place, mark, (a, b) -> a.seq() >= b.seq() ? a : b);
+    Map<String, ReadMarker> furthest = new TreeMap<>();
+    for (ReadMarker mark : marks) {
+      String key = "%020d/%020d".formatted(mark.roomId().value(), mark.userId().value());
+      furthest.merge(key, mark, (a, b) -> a.seq() >= b.seq() ? a : b);
     }
     return database.autocommit(
         "advance reads",
         connection -> {
-          try (Query statement = ADVANCE_READS.on(connection)) {
+          try (Query statement = ADVANCE_READ_MARKERS.on(connection)) {
             statement.setLongs("room_ids", furthest.values(), m -> m.roomId().value());
             statement.setLongs("user_ids", furthest.values(), m -> m.userId().value());
-            statement.setLongs("seqs", furthest.values(), ReadMark::seq);
+            statement.setLongs("seqs", furthest.values(), ReadMarker::seq);
             return statement.all(
                 row ->
-                    new MovedMark(
+                    new AdvancedMarker(
                         new RoomId(row.getLong(1)),
                         new UserId(row.getLong(2)),
                         row.getLong(3),
@@ -516,7 +527,7 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public boolean markUnread(ReadMark mark) {
+  public boolean markUnread(ReadMarker mark) {
     return database.autocommit(
         "mark messages unread",
         connection -> {
@@ -534,7 +545,7 @@ public final class PostgresRoomStore implements RoomStore {
     return database.read(
         "count",
         connection -> {
-          try (Query statement = TOTALS.on(connection)) {
+          try (Query statement = GET_TOTALS.on(connection)) {
             return statement.one(row -> new Totals(row.getLong(1), row.getLong(2))).orElseThrow();
           }
         });

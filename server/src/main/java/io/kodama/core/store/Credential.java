@@ -33,7 +33,7 @@ public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiK
   /**
    * The owner or an issuer of a credential.
    *
-   * @param epoch the user's {@link Standing#epoch} at the time of issue, or {@link #SESSION}
+   * @param epoch the user's {@link AccountStatus#epoch} at the time of issue, or {@link #SESSION}
    * @param id the ID of the user's session or token; 0 for none
    */
   public record Holder(UserId userId, long epoch, long id) {
@@ -99,20 +99,20 @@ public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiK
   /**
    * Returns whether this credential is still valid for its owner and all issuers.
    *
-   * @param standings returns null for a user whose status never changed
+   * @param statuses returns null for a user whose status never changed
    */
-  public boolean isAcceptedBy(Function<UserId, @Nullable Standing> standings) {
+  public boolean isAcceptedBy(Function<UserId, @Nullable AccountStatus> statuses) {
     for (Holder issuer : issuers) {
-      Standing standing = standings.apply(issuer.userId());
-      if (standing != null && !standing.acceptsIssuer(issuer)) {
+      AccountStatus status = statuses.apply(issuer.userId());
+      if (status != null && !status.acceptsIssuer(issuer)) {
         return false;
       }
     }
     if (owner == null) {
       return true;
     }
-    Standing standing = standings.apply(owner.userId());
-    return standing == null || standing.acceptsOwner(owner);
+    AccountStatus status = statuses.apply(owner.userId());
+    return status == null || status.acceptsOwner(owner);
   }
 
   /** The owner and the issuers. */

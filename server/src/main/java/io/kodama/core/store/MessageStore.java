@@ -37,7 +37,7 @@ public interface MessageStore {
    *
    * @throws StoreUnavailableException also if a room was locked for longer; nothing was stored
    */
-  List<AppendOutcome> appendUnlessHeld(List<Draft> drafts);
+  List<AppendOutcome> appendUnlessLocked(List<Draft> drafts);
 
   /**
    * Returns a page of a room's history, ascending by {@code seq}. The caller must check membership.
@@ -45,35 +45,36 @@ public interface MessageStore {
    * @param known the newest message and change that the caller knows of. The page is complete up to
    *     them. It may come from a standby, so the end of anything newer may be missing.
    */
-  MessagePage page(RoomId room, PageRange range, int limit, RoomHead known);
+  MessagePage readPage(RoomId room, PageRange range, int limit, RoomHead known);
 
   /**
    * Returns a page of the selected messages of a room. {@code hasMore} and the limit count only
    * selected messages.
    */
-  MessagePage page(RoomId room, Selection selection, PageRange range, int limit, RoomHead known);
+  MessagePage readPage(
+      RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known);
 
   /** Returns the latest position of each of these rooms that exists. */
-  Map<RoomId, RoomHead> heads(Collection<RoomId> rooms);
+  Map<RoomId, RoomHead> findHeads(Collection<RoomId> rooms);
 
   /** Returns the given keys whose messages are stored. */
-  Set<MessageKey> stored(Collection<MessageKey> keys);
+  Set<MessageKey> findStoredKeys(Collection<MessageKey> keys);
 
   /**
    * Returns whether a text mentions all members of a room that has more than {@link
-   * ChangeRules#MAX_NAMED} other members and of which the author is not an admin.
+   * MessageChangeRules#MAX_MENTIONED_USERS} other members and of which the author is not an admin.
    */
-  boolean namesTooMany(RoomId room, UserId writer, String content);
+  boolean exceedsMentionLimit(RoomId room, UserId author, String content);
 
   /**
    * Returns whether all of these files were uploaded to the room by the member, no earlier than the
    * given time, and are still unattached.
    */
-  boolean haveFiles(RoomId room, UserId sender, List<FileId> files, Instant since);
+  boolean areFilesAttachable(RoomId room, UserId sender, List<FileId> files, Instant since);
 
   /**
    * Reads up to {@code limit} messages of the inclusive range {@code fromSeq..toSeq}, in ascending
    * order.
    */
-  List<Message> run(RoomId room, long fromSeq, long toSeq, int limit);
+  List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit);
 }

@@ -33,33 +33,36 @@ public interface RemoteMessageStore extends AutoCloseable {
    * Writes messages at their positions and returns when they are durable. Of two writes to one
    * position, the one with the greater number wins entirely, regardless of arrival order.
    *
-   * @param number greater than that of any earlier write to these rooms
+   * @param writeNumber greater than that of any earlier write to these rooms
    * @param reactions the reactions of the messages that have any
    */
-  void put(long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions);
+  void put(
+      long writeNumber,
+      List<Message> messages,
+      Map<MessagePosition, List<MemberReaction>> reactions);
 
   /** Writes messages that have no reactions. */
-  default void put(long number, List<Message> messages) {
-    put(number, messages, Map.of());
+  default void put(long writeNumber, List<Message> messages) {
+    put(writeNumber, messages, Map.of());
   }
 
   /** Reads the entries in an inclusive range of a room, in ascending order. */
-  List<Message> run(RoomId room, long fromSeq, long toSeq);
+  List<Message> readRange(RoomId room, long fromSeq, long toSeq);
 
   /** Reads the entries at these positions, in any order. */
-  List<Message> at(Collection<MessagePlace> places);
+  List<Message> readAt(Collection<MessagePosition> positions);
 
   /** Returns the reactions as they were written, for each position that holds a message. */
-  Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places);
+  Map<MessagePosition, List<MemberReaction>> readReactions(Collection<MessagePosition> positions);
 
   /** The {@code rev} that a message had when it was written. It may have a greater one by now. */
-  record Changed(long rev, long seq) {}
+  record ChangeEntry(long rev, long seq) {}
 
   /**
    * Returns all writes with a {@code rev} after one revision, up to and including another, in
    * ascending order.
    */
-  List<Changed> changes(RoomId room, long afterRev, long toRev);
+  List<ChangeEntry> readChanges(RoomId room, long afterRev, long toRev);
 
   /**
    * Finds the messages with these keys, in any order.
@@ -72,17 +75,17 @@ public interface RemoteMessageStore extends AutoCloseable {
    * Erases the content at positions for which the database has a row. The sender and the client ID
    * remain.
    *
-   * @param number as in {@link #put}
+   * @param writeNumber as in {@link #put}
    */
-  void erase(long number, Collection<MessagePlace> places);
+  void erase(long writeNumber, Collection<MessagePosition> positions);
 
   /**
    * Deletes all data of a deleted room.
    *
-   * @param number as in {@link #put}
+   * @param writeNumber as in {@link #put}
    * @param end the room's last position
    */
-  void forget(long number, RoomId room, RoomHead end);
+  void deleteRoom(long writeNumber, RoomId room, RoomHead end);
 
   @Override
   void close();

@@ -23,7 +23,7 @@ public record RoomEvent(
     Instant timestamp) {
 
   /** The number of most recent events that are retained per room. */
-  public static final int KEPT = 500;
+  public static final int MAX_RETAINED = 500;
 
   public enum Kind {
     JOINED,

@@ -1,6 +1,6 @@
 package io.kodama.core.store;
 
-import io.kodama.model.EventsFrom;
+import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -24,22 +24,22 @@ public interface RoomStore {
    * Creates a group or a channel. The owner is always a member, whether listed or not. Unknown user
    * IDs are rejected.
    */
-  Created create(NewRoom room);
+  CreateResult create(NewRoom room);
 
   /**
    * Returns the direct room of two users, creating it if necessary. A pair always gets the same
    * room.
    */
-  Created direct(RoomId idIfNew, UserId one, UserId other, Instant now);
+  CreateResult getOrCreateDirect(RoomId idIfNew, UserId one, UserId other, Instant now);
 
   /**
    * Creates several rooms in one transaction. The first listed member owns a room unless an owner
-   * is given. Direct rooms have no owner and are unique per pair, as in {@link #direct}. Rooms with
-   * unknown users are skipped; the others are created.
+   * is given. Direct rooms have no owner and are unique per pair, as in {@link #getOrCreateDirect}.
+   * Rooms with unknown users are skipped; the others are created.
    *
    * @return one result per room, in order
    */
-  List<Created> createAll(List<NewRoom> rooms);
+  List<CreateResult> createAll(List<NewRoom> rooms);
 
   /** Returns the direct room of two users, if it exists. */
   Optional<Room> findDirect(UserId one, UserId other);
@@ -49,7 +49,7 @@ public interface RoomStore {
   /**
    * Returns a user's membership, or empty if the user is not a member or the room does not exist.
    */
-  Optional<Membership> membership(RoomId room, UserId user);
+  Optional<Membership> findMembership(RoomId room, UserId user);
 
   /**
    * Lists a user's rooms for the room list, most recently active first. Matches rooms whose
@@ -58,52 +58,52 @@ public interface RoomStore {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  Slice<RoomSummary> roomsOf(UserId user, String text, @Nullable String cursor, int limit);
+  Slice<RoomSummary> listRooms(UserId user, String text, @Nullable String cursor, int limit);
 
   /** Lists all rooms of a user, most recently active first. */
-  default Slice<RoomSummary> roomsOf(UserId user, @Nullable String cursor, int limit) {
-    return roomsOf(user, "", cursor, limit);
+  default Slice<RoomSummary> listRooms(UserId user, @Nullable String cursor, int limit) {
+    return listRooms(user, "", cursor, limit);
   }
 
   /**
    * Returns each user's positions in all rooms, most recently active first. A new connection starts
    * from these.
    */
-  List<List<RoomPosition>> positionsOf(List<UserId> users);
+  List<List<RoomPosition>> listPositions(List<UserId> users);
 
   /** Returns a user's positions in all rooms, most recently active first. */
-  default List<RoomPosition> positionsOf(UserId user) {
-    return positionsOf(List.of(user)).getFirst();
+  default List<RoomPosition> listPositions(UserId user) {
+    return listPositions(List.of(user)).getFirst();
   }
 
   /**
    * Returns the user's position in each of these rooms that exists and of which the user is a
    * member.
    */
-  List<RoomPosition> positionsOf(UserId user, Collection<RoomId> rooms);
+  List<RoomPosition> listPositions(UserId user, Collection<RoomId> rooms);
 
   /**
    * Returns channels whose normalized name contains a text. Names that start with the text come
    * first, then names with a word that starts with it. Ties are sorted alphabetically, and archived
    * channels come last. An empty text matches all channels that are not archived.
    */
-  List<Room> channels(String text, int limit);
+  List<Room> searchChannels(String text, int limit);
 
   /**
    * Lists a room's members, ordered by user ID.
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  Slice<Member> members(RoomId room, @Nullable String cursor, int limit);
+  Slice<Member> listMembers(RoomId room, @Nullable String cursor, int limit);
 
   /** Returns the given users that are members of the room. */
-  List<UserId> membersAmong(RoomId room, Collection<UserId> users);
+  List<UserId> filterMembers(RoomId room, Collection<UserId> users);
 
   /**
    * Returns up to 10,000 departures at or after a time, latest first, excluding users who have
    * rejoined.
    */
-  List<Departure> departedSince(Instant time);
+  List<Departure> listDeparturesSince(Instant time);
 
   /** Renames a room and, if the name differs, records a room event. */
   void rename(RoomId room, String name, UserId by, Instant now);
@@ -117,25 +117,25 @@ public interface RoomStore {
   List<UserId> delete(RoomId room, Actor by, Instant now);
 
   /** Returns the archived, read-only rooms. */
-  Set<RoomId> archived();
+  Set<RoomId> listArchived();
 
   /** Returns who may publish live events in each of these rooms that has an explicit setting. */
-  Map<RoomId, EventsFrom> publishers(Collection<RoomId> rooms);
+  Map<RoomId, EventPublishers> findPublishers(Collection<RoomId> rooms);
 
   /**
    * Returns the live event permissions for each pair of room and user, in order. An entry is empty
    * if the room does not exist.
    */
-  List<Optional<LiveTerms>> liveTerms(List<Visit> visits);
+  List<Optional<LiveEventAccess>> findLiveEventAccess(List<RoomUser> roomUsers);
 
   /** Returns who may publish live events in a room, falling back to the default for its type. */
-  default EventsFrom publishers(Room room) {
-    return publishers(List.of(room.roomId()))
-        .getOrDefault(room.roomId(), EventsFrom.usual(room.type()));
+  default EventPublishers findPublishers(Room room) {
+    return findPublishers(List.of(room.roomId()))
+        .getOrDefault(room.roomId(), EventPublishers.defaultFor(room.type()));
   }
 
   /** Sets who may publish live events in a room. Returns whether the setting changed. */
-  boolean choosePublishers(RoomId room, EventsFrom from);
+  boolean setPublishers(RoomId room, EventPublishers from);
 
   /**
    * Adds a member or changes a member's role. The owner's role is never changed, so concurrent
@@ -144,10 +144,10 @@ public interface RoomStore {
    *
    * @param by the acting user
    */
-  Added putMember(RoomId room, UserId user, Role role, UserId by, Instant now);
+  PutMemberResult putMember(RoomId room, UserId user, Role role, UserId by, Instant now);
 
   /** Adds a member or changes a role, with that user as the actor. */
-  default Added putMember(RoomId room, UserId user, Role role, Instant now) {
+  default PutMemberResult putMember(RoomId room, UserId user, Role role, Instant now) {
     return putMember(room, user, role, user, now);
   }
 
@@ -158,24 +158,24 @@ public interface RoomStore {
    *
    * @param by the acting user
    */
-  Removed removeMember(RoomId room, UserId user, UserId by, Instant now);
+  RemoveMemberResult removeMember(RoomId room, UserId user, UserId by, Instant now);
 
   /** Removes a member, with that user as the actor. */
-  default Removed removeMember(RoomId room, UserId user, Instant now) {
+  default RemoveMemberResult removeMember(RoomId room, UserId user, Instant now) {
     return removeMember(room, user, user, now);
   }
 
   /**
    * Returns the room events that follow the messages in an inclusive range, newest first. Position
-   * 0 precedes the first message. Each room retains {@link RoomEvent#KEPT} events.
+   * 0 precedes the first message. Each room retains {@link RoomEvent#MAX_RETAINED} events.
    */
-  List<RoomEvent> events(RoomId room, long fromSeq, long toSeq, int limit);
+  List<RoomEvent> listEvents(RoomId room, long fromSeq, long toSeq, int limit);
 
   /**
    * Advances read markers, never backward or past the room's newest message. Returns the markers
    * that moved.
    */
-  List<MovedMark> advanceReads(Collection<ReadMark> marks);
+  List<AdvancedMarker> advanceReadMarkers(Collection<ReadMarker> marks);
 
   /**
    * Moves a read marker back to just before a message. Other members still see the previous read
@@ -183,7 +183,7 @@ public interface RoomStore {
    *
    * @return false if the message was unread or the user is not a member
    */
-  boolean markUnread(ReadMark mark);
+  boolean markUnread(ReadMarker mark);
 
   /** Returns the total number of messages and the number of rooms that have any. */
   Totals totals();
@@ -202,16 +202,16 @@ public interface RoomStore {
       Instant now) {}
 
   /** The result of creating a room. */
-  sealed interface Created {
-    record New(Room room, List<UserId> members) implements Created {}
+  sealed interface CreateResult {
+    record New(Room room, List<UserId> members) implements CreateResult {}
 
-    record Existing(Room room) implements Created {}
+    record Existing(Room room) implements CreateResult {}
 
-    record UnknownUsers(List<UserId> users) implements Created {}
+    record UnknownUsers(List<UserId> users) implements CreateResult {}
   }
 
   /** The result of {@link #putMember}. */
-  enum Added {
+  enum PutMemberResult {
     ADDED,
     ROLE_CHANGED,
     UNCHANGED,
@@ -222,16 +222,16 @@ public interface RoomStore {
   }
 
   /** The result of {@link #removeMember}. */
-  sealed interface Removed {
+  sealed interface RemoveMemberResult {
 
     /**
      * The user was removed.
      *
      * @param newOwner the new owner, if the user was the owner and members remain
      */
-    record Left(Optional<UserId> newOwner) implements Removed {}
+    record Left(Optional<UserId> newOwner) implements RemoveMemberResult {}
 
-    record NotMember() implements Removed {}
+    record NotMember() implements RemoveMemberResult {}
   }
 
   /**
@@ -271,29 +271,30 @@ public interface RoomStore {
       @Nullable Message lastMessage,
       @Nullable UserId directPeer) {
 
-    public RoomSummary with(@Nullable Message newLastMessage) {
+    public RoomSummary withLastMessage(@Nullable Message newLastMessage) {
       return new RoomSummary(room, role, readSeq, unread, newLastMessage, directPeer);
     }
   }
 
   /** A room and a user who may or may not be a member. */
-  record Visit(RoomId roomId, UserId userId) {}
+  record RoomUser(RoomId roomId, UserId userId) {}
 
   /**
    * The data that determines a user's access to a room's live events.
    *
    * @param role null if the user is not a member
    */
-  record LiveTerms(RoomType type, boolean archived, EventsFrom from, @Nullable Role role) {}
+  record LiveEventAccess(
+      RoomType type, boolean archived, EventPublishers from, @Nullable Role role) {}
 
-  record ReadMark(RoomId roomId, UserId userId, long seq) {}
+  record ReadMarker(RoomId roomId, UserId userId, long seq) {}
 
   /**
    * A read marker that advanced.
    *
-   * @param isNews whether the position is new to the other members
+   * @param shouldPublish whether the position is new to the other members
    */
-  record MovedMark(RoomId roomId, UserId userId, long seq, boolean isNews) {}
+  record AdvancedMarker(RoomId roomId, UserId userId, long seq, boolean shouldPublish) {}
 
   record Totals(long messages, long activeRooms) {}
 

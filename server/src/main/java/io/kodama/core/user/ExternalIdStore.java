@@ -1,6 +1,6 @@
 package io.kodama.core.user;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -21,9 +21,9 @@ public final class ExternalIdStore {
   private static final Sql CLAIM = Sql.of("external_ids", "claim_external_ids");
   private static final Sql FIND = Sql.of("external_ids", "find_external_ids");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public ExternalIdStore(PostgresDatabase database) {
+  public ExternalIdStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -39,7 +39,7 @@ public final class ExternalIdStore {
       throws SQLException {
     Map<String, Long> found = new HashMap<>();
     try (Query statement = FIND.on(connection)) {
-      statement.set("kind", word(kind));
+      statement.set("kind", toColumnValue(kind));
       statement.setTexts("external_ids", externalIds, id -> id);
       statement.all(row -> found.put(row.getString(1), row.getLong(2)));
     }
@@ -67,14 +67,14 @@ public final class ExternalIdStore {
   static void insert(Connection connection, Kind kind, Map<String, Long> ids) throws SQLException {
     List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
     try (Query statement = CLAIM.on(connection)) {
-      statement.set("kind", word(kind));
+      statement.set("kind", toColumnValue(kind));
       statement.setTexts("external_ids", pairs, Entry::getKey);
       statement.setLongs("ids", pairs, Entry::getValue);
       statement.update();
     }
   }
 
-  private static String word(Kind kind) {
+  private static String toColumnValue(Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 

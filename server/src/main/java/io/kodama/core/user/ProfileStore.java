@@ -3,7 +3,7 @@ package io.kodama.core.user;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
@@ -29,49 +29,49 @@ import org.jspecify.annotations.Nullable;
 /** User profiles and avatars. Each write is one transaction. */
 public final class ProfileStore {
 
-  private static final Sql PROFILES = Sql.of("profiles", "profiles_of_users");
+  private static final Sql FIND_PROFILES = Sql.of("profiles", "profiles_of_users");
   private static final Sql LOCK = Sql.of("profiles", "lock_profile");
-  private static final Sql WRITE = Sql.of("profiles", "write_profile");
-  private static final Sql DELETE_PICTURE = Sql.of("profiles", "delete_picture");
-  private static final Sql WRITE_PICTURE = Sql.of("profiles", "write_picture");
-  private static final Sql PICTURE = Sql.of("profiles", "find_picture");
-  private static final Sql SHOWN = Sql.of("profiles", "shown_lately");
-  private static final int MOST_SHOWN = 10_000;
+  private static final Sql UPSERT_PROFILE = Sql.of("profiles", "write_profile");
+  private static final Sql DELETE_AVATAR = Sql.of("profiles", "delete_picture");
+  private static final Sql INSERT_AVATAR = Sql.of("profiles", "write_picture");
+  private static final Sql FIND_AVATAR = Sql.of("profiles", "find_picture");
+  private static final Sql LIST_RECENT_PROFILE_CHANGES = Sql.of("profiles", "shown_lately");
+  private static final int MAX_RECENT_CHANGES = 10_000;
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public ProfileStore(PostgresDatabase database) {
+  public ProfileStore(ChatDatabase database) {
     this.database = database;
   }
 
   /** Returns the profiles of bots, deactivated users and users who have filled one in. */
-  public Map<UserId, Profile> profiles(Collection<UserId> users) {
+  public Map<UserId, Profile> findProfiles(Collection<UserId> users) {
     return users.isEmpty()
         ? Map.of()
-        : database.autocommit("read profiles", connection -> profiles(connection, users));
+        : database.autocommit("read profiles", connection -> findProfiles(connection, users));
   }
 
-  private static Map<UserId, Profile> profiles(Connection connection, Collection<UserId> users)
+  private static Map<UserId, Profile> findProfiles(Connection connection, Collection<UserId> users)
       throws SQLException {
-    try (Query statement = PROFILES.on(connection)) {
+    try (Query statement = FIND_PROFILES.on(connection)) {
       statement.setLongs("user_ids", users, UserId::value);
       Map<UserId, Profile> profiles = new HashMap<>();
-      statement.all(row -> profiles.put(new UserId(row.getLong(1)), profile(row)));
+      statement.all(row -> profiles.put(new UserId(row.getLong(1)), getProfile(row)));
       return profiles;
     }
   }
 
-  private static Profile profile(ResultSet row) throws SQLException {
+  private static Profile getProfile(ResultSet row) throws SQLException {
     return new Profile(
         row.getString(2),
-        status(row),
-        hours(row),
+        readStatus(row),
+        readWorkingHours(row),
         row.getString(7),
         row.getBoolean(11),
         row.getBoolean(12));
   }
 
-  private static @Nullable Status status(ResultSet row) throws SQLException {
+  private static @Nullable Status readStatus(ResultSet row) throws SQLException {
     String emoji = row.getString(8);
     String text = row.getString(9);
     return emoji == null && text == null
@@ -79,54 +79,54 @@ public final class ProfileStore {
         : new Status(emoji, text, SqlValues.instantOrNull(row, 10));
   }
 
-  private static @Nullable WorkingHours hours(ResultSet row) throws SQLException {
+  private static @Nullable WorkingHours readWorkingHours(ResultSet row) throws SQLException {
     String days = row.getString(3);
     return days == null
         ? null
         : new WorkingHours(
-            Rows.days(days),
+            Rows.decodeDays(days),
             row.getObject(4, LocalTime.class),
             row.getObject(5, LocalTime.class),
             ZoneId.of(row.getString(6)));
   }
 
   /** Returns users with their public profiles. Omits users that do not exist. */
-  public List<Person> people(Collection<UserId> users) {
+  public List<UserProfile> findUserProfiles(Collection<UserId> users) {
     return database.transact(
         "read how users look",
         connection -> {
-          Map<UserId, Profile> known = profiles(connection, users);
+          Map<UserId, Profile> known = findProfiles(connection, users);
           return UserStore.findAll(connection, users).stream()
-              .map(user -> new Person(user, known.getOrDefault(user.userId(), Profile.EMPTY)))
+              .map(user -> new UserProfile(user, known.getOrDefault(user.userId(), Profile.EMPTY)))
               .toList();
         });
   }
 
   /** Updates the non-null fields. Returns empty if the user does not exist. */
-  public Optional<Person> change(UserId user, Change change) {
+  public Optional<UserProfile> update(UserId user, Update change) {
     return database.transact(
         "change profile of user " + user,
         connection -> {
           if (!lock(connection, user)) {
             return Optional.empty();
           }
-          Profile before = profile(connection, user);
-          Profile after = changed(before, change);
+          Profile before = getProfile(connection, user);
+          Profile after = applyUpdate(before, change);
           if (!after.equals(before)) {
             write(connection, user, after);
           }
           if (change.displayName() != null || !Objects.equals(before.reading(), after.reading())) {
             String name =
                 change.displayName() == null
-                    ? user(connection, user).displayName()
+                    ? getUser(connection, user).displayName()
                     : change.displayName();
             UserStore.rename(connection, user, name);
           }
-          return Optional.of(new Person(user(connection, user), after));
+          return Optional.of(new UserProfile(getUser(connection, user), after));
         });
   }
 
-  private static Profile changed(Profile before, Change change) {
+  private static Profile applyUpdate(Profile before, Update change) {
     String reading = change.reading();
     Status status = change.status();
     WorkingHours hours = change.workingHours();
@@ -142,15 +142,15 @@ public final class ProfileStore {
   }
 
   /** Replaces a user's avatar, or removes it if the argument is null. */
-  public Optional<Person> setPicture(UserId user, @Nullable Picture picture) {
+  public Optional<UserProfile> setAvatar(UserId user, @Nullable Avatar avatar) {
     return database.transact(
         "change picture of user " + user,
         connection -> {
           if (!lock(connection, user)) {
             return Optional.empty();
           }
-          Profile before = profile(connection, user);
-          String id = picture == null ? null : picture.id();
+          Profile before = getProfile(connection, user);
+          String id = avatar == null ? null : avatar.id();
           Profile after =
               new Profile(
                   before.reading(),
@@ -160,25 +160,25 @@ public final class ProfileStore {
                   before.bot(),
                   before.deactivated());
           if (!after.equals(before)) {
-            replacePicture(connection, user, picture);
+            replaceAvatar(connection, user, avatar);
             write(connection, user, after);
           }
-          return Optional.of(new Person(user(connection, user), after));
+          return Optional.of(new UserProfile(getUser(connection, user), after));
         });
   }
 
-  private static void replacePicture(Connection connection, UserId user, @Nullable Picture picture)
+  private static void replaceAvatar(Connection connection, UserId user, @Nullable Avatar avatar)
       throws SQLException {
-    try (Query statement = DELETE_PICTURE.on(connection)) {
+    try (Query statement = DELETE_AVATAR.on(connection)) {
       statement.set("user_id", user.value());
       statement.update();
     }
-    if (picture != null) {
-      try (Query statement = WRITE_PICTURE.on(connection)) {
-        statement.set("picture_id", picture.id());
+    if (avatar != null) {
+      try (Query statement = INSERT_AVATAR.on(connection)) {
+        statement.set("picture_id", avatar.id());
         statement.set("user_id", user.value());
-        statement.set("small", picture.small());
-        statement.set("large", picture.large());
+        statement.set("small", avatar.small());
+        statement.set("large", avatar.large());
         statement.update();
       }
     }
@@ -191,11 +191,11 @@ public final class ProfileStore {
     }
   }
 
-  private static Profile profile(Connection connection, UserId user) throws SQLException {
-    return profiles(connection, List.of(user)).getOrDefault(user, Profile.EMPTY);
+  private static Profile getProfile(Connection connection, UserId user) throws SQLException {
+    return findProfiles(connection, List.of(user)).getOrDefault(user, Profile.EMPTY);
   }
 
-  private static User user(Connection connection, UserId user) throws SQLException {
+  private static User getUser(Connection connection, UserId user) throws SQLException {
     return UserStore.findAll(connection, List.of(user)).getFirst();
   }
 
@@ -203,10 +203,10 @@ public final class ProfileStore {
       throws SQLException {
     Status status = profile.status();
     WorkingHours hours = profile.workingHours();
-    try (Query statement = WRITE.on(connection)) {
+    try (Query statement = UPSERT_PROFILE.on(connection)) {
       statement.set("user_id", user.value());
       statement.set("reading", profile.reading());
-      statement.set("work_days", hours == null ? null : Rows.digits(hours.days()));
+      statement.set("work_days", hours == null ? null : Rows.encodeDays(hours.days()));
       statement.set("work_from", hours == null ? null : hours.from());
       statement.set("work_to", hours == null ? null : hours.to());
       statement.set("time_zone", hours == null ? null : hours.zone().getId());
@@ -219,11 +219,11 @@ public final class ProfileStore {
   }
 
   /** Returns the bytes of an avatar that is currently in use. */
-  public Optional<byte[]> picture(String pictureId, boolean large) {
+  public Optional<byte[]> findAvatar(String pictureId, boolean large) {
     return database.autocommit(
         "read a picture",
         connection -> {
-          try (Query statement = PICTURE.on(connection)) {
+          try (Query statement = FIND_AVATAR.on(connection)) {
             statement.set("picture_id", pictureId);
             statement.set("large", large);
             return statement.one(row -> row.getBytes(1));
@@ -235,25 +235,25 @@ public final class ProfileStore {
    * Returns up to 10,000 users whose name or profile changed within the given duration, oldest
    * change first. Uses the database's clock.
    */
-  public List<Shown> shownLately(Duration time) {
+  public List<ProfileChange> listRecentChanges(Duration time) {
     return database.autocommit(
         "list whose profile changed",
         connection -> {
-          try (Query statement = SHOWN.on(connection)) {
+          try (Query statement = LIST_RECENT_PROFILE_CHANGES.on(connection)) {
             statement.set("millis", time.toMillis());
-            statement.set("limit", MOST_SHOWN);
+            statement.set("limit", MAX_RECENT_CHANGES);
             return statement.all(
-                row -> new Shown(new UserId(row.getLong(1)), SqlValues.instant(row, 2)));
+                row -> new ProfileChange(new UserId(row.getLong(1)), SqlValues.instant(row, 2)));
           }
         });
   }
 
-  public Profile profile(UserId user) {
-    return profiles(List.of(user)).getOrDefault(user, Profile.EMPTY);
+  public Profile getProfile(UserId user) {
+    return findProfiles(List.of(user)).getOrDefault(user, Profile.EMPTY);
   }
 
   /** A user and the user's public profile. */
-  public record Person(User user, Profile profile) {}
+  public record UserProfile(User user, Profile profile) {}
 
   /**
    * The fields to update.
@@ -262,15 +262,15 @@ public final class ProfileStore {
    * @param status a status without emoji and text removes it
    * @param workingHours a value without days removes them
    */
-  public record Change(
+  public record Update(
       @Nullable String displayName,
       @Nullable String reading,
       @Nullable Status status,
       @Nullable WorkingHours workingHours) {}
 
   /** A JPEG avatar in two sizes. The ID is unique to these bytes. */
-  public record Picture(String id, ByteBuffer small, ByteBuffer large) {}
+  public record Avatar(String id, ByteBuffer small, ByteBuffer large) {}
 
   /** The time at which a user's name or profile changed. */
-  public record Shown(UserId userId, Instant at) {}
+  public record ProfileChange(UserId userId, Instant at) {}
 }

@@ -1,11 +1,11 @@
 package io.kodama.core.user;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
@@ -26,23 +26,23 @@ import org.jspecify.annotations.Nullable;
 /** Refresh tokens and API keys. Only their hashes are stored. */
 public final class TokenStore {
 
-  private static final Sql INSERT_FAMILY = Sql.of("sign_ins", "insert_family");
-  private static final Sql REVOKE_BY_TOKEN = Sql.of("sign_ins", "revoke_family_of_token");
-  private static final Sql SIGN_INS = Sql.of("sign_ins", "sign_ins_of_user");
-  private static final Sql REVOKE_SIGN_IN = Sql.of("sign_ins", "revoke_sign_in");
-  private static final Sql EPOCH = Sql.of("credentials", "epoch_of_user");
+  private static final Sql INSERT_SESSION = Sql.of("sign_ins", "insert_family");
+  private static final Sql REVOKE_FAMILY_BY_TOKEN = Sql.of("sign_ins", "revoke_family_of_token");
+  private static final Sql LIST_SESSIONS = Sql.of("sign_ins", "sign_ins_of_user");
+  private static final Sql REVOKE_SESSION = Sql.of("sign_ins", "revoke_sign_in");
+  private static final Sql GET_USER_EPOCH = Sql.of("credentials", "epoch_of_user");
   private static final Sql SIGNED_IN_FROM = Sql.of("sign_ins", "has_signed_in_from");
   private static final Sql SIGNED_IN_ON = Sql.of("sign_ins", "has_signed_in_on");
-  private static final Sql REVOKED_SINCE = Sql.of("sign_ins", "revoked_since");
-  private static final Sql SPEND = Sql.of("sign_ins", "spend_ticket");
+  private static final Sql LIST_REVOKED_SINCE = Sql.of("sign_ins", "revoked_since");
+  private static final Sql CONSUME_TICKET = Sql.of("sign_ins", "spend_ticket");
   private static final Sql INSERT_KEY = Sql.of("api_keys", "insert_api_key");
   private static final Sql FIND_KEY = Sql.of("api_keys", "find_api_key");
   private static final Sql LIST_KEYS = Sql.of("api_keys", "list_api_keys");
   private static final Sql REVOKE_KEY = Sql.of("api_keys", "revoke_api_key");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public TokenStore(PostgresDatabase database) {
+  public TokenStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -50,23 +50,24 @@ public final class TokenStore {
    * Starts a refresh token family, which is one session on one device. Returns false if the user is
    * deactivated, a bot or unknown, or if the user's credentials were revoked concurrently.
    */
-  public boolean startFamily(NewSignIn signIn, Instant now) {
+  public boolean createSession(NewSession session, Instant now) {
     return database.transact(
         "start token family",
         connection -> {
-          try (Query statement = INSERT_FAMILY.on(connection)) {
-            statement.set("family_id", signIn.id());
-            statement.set("user_id", signIn.userId().value());
-            statement.set("device_id", signIn.deviceId().value());
-            statement.set("client", signIn.client());
-            statement.set("network", signIn.network());
-            statement.set("epoch", signIn.epoch());
+          try (Query statement = INSERT_SESSION.on(connection)) {
+            statement.set("family_id", session.id());
+            statement.set("user_id", session.userId().value());
+            statement.set("device_id", session.deviceId().value());
+            statement.set("client", session.client());
+            statement.set("network", session.network());
+            statement.set("epoch", session.epoch());
             statement.set("now", now);
             if (statement.update() == 0) {
               return false;
             }
           }
-          RefreshRotation.insert(connection, signIn.hash(), signIn.id(), signIn.expiresAt());
+          RefreshTokenRotation.insert(
+              connection, session.hash(), session.id(), session.expiresAt());
           return true;
         });
   }
@@ -76,29 +77,29 @@ public final class TokenStore {
    * be repeated during a grace period, each time for a new successor, until one of them is used.
    * Any other reuse revokes the whole family.
    */
-  public Rotation rotate(Exchange exchange) {
+  public RotationResult rotate(RotationRequest exchange) {
     return database.transact(
-        "rotate token", connection -> RefreshRotation.rotate(connection, exchange));
+        "rotate token", connection -> RefreshTokenRotation.rotate(connection, exchange));
   }
 
   /** Revokes the family of a token. Returns false if the token is unknown. */
   public boolean revokeFamily(TokenHash hash, Instant now) {
     return database.autocommit(
         "revoke token family",
-        connection -> revoke(connection, REVOKE_BY_TOKEN, now, "hash", hash.value()));
+        connection -> revoke(connection, REVOKE_FAMILY_BY_TOKEN, now, "hash", hash.value()));
   }
 
   /** Returns up to 200 active sessions of a user, most recently used first. */
-  public List<SignIn> signIns(UserId user, Instant now) {
+  public List<Session> listSessions(UserId user, Instant now) {
     return database.autocommit(
         "list sign-ins",
         connection -> {
-          try (Query statement = SIGN_INS.on(connection)) {
+          try (Query statement = LIST_SESSIONS.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("now", now);
             return statement.all(
                 row ->
-                    new SignIn(
+                    new Session(
                         row.getLong(1),
                         new DeviceId(row.getString(2)),
                         row.getString(3),
@@ -110,30 +111,30 @@ public final class TokenStore {
   }
 
   /** Revokes a session. Returns false if the user has no such active session. */
-  public boolean revokeSignIn(UserId user, long signInId, Instant now) {
+  public boolean revokeSession(UserId user, long sessionId, Instant now) {
     return database.autocommit(
         "revoke sign-in",
         connection -> {
-          try (Query statement = REVOKE_SIGN_IN.on(connection)) {
+          try (Query statement = REVOKE_SESSION.on(connection)) {
             statement.set("now", now);
             statement.set("user_id", user.value());
-            statement.set("family_id", signInId);
+            statement.set("family_id", sessionId);
             return statement.update() > 0;
           }
         });
   }
 
   /** Returns the user's current {@link Standing#epoch}, or 0 if the user does not exist. */
-  public long epochOf(UserId user) {
-    return database.autocommit("read a credential epoch", connection -> epochOf(connection, user));
+  public long getEpoch(UserId user) {
+    return database.autocommit("read a credential epoch", connection -> getEpoch(connection, user));
   }
 
   /** Returns the user's epoch, or 0 if the user is null or does not exist. */
-  public static long epochOf(Connection connection, @Nullable UserId user) throws SQLException {
+  public static long getEpoch(Connection connection, @Nullable UserId user) throws SQLException {
     if (user == null) {
       return 0;
     }
-    try (Query statement = EPOCH.on(connection)) {
+    try (Query statement = GET_USER_EPOCH.on(connection)) {
       statement.set("user_id", user.value());
       return statement.one(row -> row.getLong(1)).orElse(0L);
     }
@@ -149,13 +150,13 @@ public final class TokenStore {
     return hasSignedIn("look for a device", SIGNED_IN_ON, username, device.value());
   }
 
-  private boolean hasSignedIn(String what, Sql sql, String username, String where) {
+  private boolean hasSignedIn(String operation, Sql sql, String username, String origin) {
     return database.autocommit(
-        what,
+        operation,
         connection -> {
           try (Query statement = sql.on(connection)) {
-            statement.set("username", SqlValues.key(username));
-            statement.set("place", where);
+            statement.set("username", SqlValues.nameKey(username));
+            statement.set("place", origin);
             return statement.one(row -> row.getBoolean(1)).orElseThrow();
           }
         });
@@ -165,14 +166,14 @@ public final class TokenStore {
    * Returns the sessions, bot tokens and recorded access tokens that were revoked at or after a
    * time.
    */
-  public List<RevokedSignIn> revokedSince(Instant time) {
+  public List<RevokedSession> listRevokedSince(Instant time) {
     return database.autocommit(
         "list revoked sign-ins",
         connection -> {
-          try (Query statement = REVOKED_SINCE.on(connection)) {
+          try (Query statement = LIST_REVOKED_SINCE.on(connection)) {
             statement.set("time", time);
             return statement.all(
-                row -> new RevokedSignIn(row.getLong(1), SqlValues.instant(row, 2)));
+                row -> new RevokedSession(row.getLong(1), SqlValues.instant(row, 2)));
           }
         });
   }
@@ -182,11 +183,11 @@ public final class TokenStore {
    *
    * @param until when the ticket expires and its record can be deleted
    */
-  public boolean spend(TokenHash ticket, Instant until) {
+  public boolean consumeTicket(TokenHash ticket, Instant until) {
     return database.autocommit(
         "use a ticket",
         connection -> {
-          try (Query statement = SPEND.on(connection)) {
+          try (Query statement = CONSUME_TICKET.on(connection)) {
             statement.set("hash", ticket.value());
             statement.set("until", until);
             return statement.update() > 0;
@@ -202,46 +203,46 @@ public final class TokenStore {
           try (Query statement = INSERT_KEY.on(connection)) {
             statement.set("hash", hash.value());
             statement.set("name", name);
-            statement.setTexts("rights", rights, TokenStore::word);
+            statement.setTexts("rights", rights, TokenStore::toColumnValue);
             statement.set("now", now);
             statement.update();
           }
-          new AuditLog(connection, Actor.OPERATOR, now).add(Action.API_KEY_MADE, name);
+          new AuditLogWriter(connection, Actor.OPERATOR, now).add(Action.API_KEY_MADE, name);
           return true;
         });
   }
 
   /** Returns the active API key with this hash. */
-  public Optional<ApiKey> apiKey(TokenHash hash) {
+  public Optional<ApiKey> findApiKey(TokenHash hash) {
     return database.autocommit(
         "find API key",
         connection -> {
           try (Query statement = FIND_KEY.on(connection)) {
             statement.set("hash", hash.value());
-            return statement.one(TokenStore::apiKey);
+            return statement.one(TokenStore::findApiKey);
           }
         });
   }
 
-  private static ApiKey apiKey(ResultSet row) throws SQLException {
+  private static ApiKey findApiKey(ResultSet row) throws SQLException {
     return new ApiKey(
         row.getLong(5),
         row.getString(1),
-        Rows.rights(row.getArray(2)),
+        Rows.parsePermissions(row.getArray(2)),
         SqlValues.instant(row, 3),
         Optional.ofNullable(SqlValues.instantOrNull(row, 4)));
   }
 
-  private static String word(Right right) {
+  private static String toColumnValue(Right right) {
     return right.name().toLowerCase(Locale.ROOT);
   }
 
-  public List<ApiKey> apiKeys() {
+  public List<ApiKey> listApiKeys() {
     return database.autocommit(
         "list API keys",
         connection -> {
           try (Query statement = LIST_KEYS.on(connection)) {
-            return statement.all(TokenStore::apiKey);
+            return statement.all(TokenStore::findApiKey);
           }
         });
   }
@@ -253,7 +254,7 @@ public final class TokenStore {
         connection -> {
           boolean revoked = revoke(connection, REVOKE_KEY, now, "name", name);
           if (revoked) {
-            new AuditLog(connection, Actor.OPERATOR, now).add(Action.API_KEY_REVOKED, name);
+            new AuditLogWriter(connection, Actor.OPERATOR, now).add(Action.API_KEY_REVOKED, name);
           }
           return revoked;
         });
@@ -276,7 +277,7 @@ public final class TokenStore {
    * @param network the client's address, grouped in the same way as for rate limits
    * @param epoch the user's {@link Standing#epoch} when the password was checked
    */
-  public record NewSignIn(
+  public record NewSession(
       long id,
       UserId userId,
       DeviceId deviceId,
@@ -292,10 +293,10 @@ public final class TokenStore {
    * @param next the successor
    * @param grace how long after an exchange the exchange can be repeated
    */
-  public record Exchange(
+  public record RotationRequest(
       TokenHash hash, TokenHash next, Instant nextExpiresAt, Instant now, Duration grace) {}
 
-  public record SignIn(
+  public record Session(
       long id,
       DeviceId deviceId,
       String client,
@@ -303,19 +304,19 @@ public final class TokenStore {
       Instant createdAt,
       Instant lastUsedAt) {}
 
-  public record RevokedSignIn(long id, Instant revokedAt) {}
+  public record RevokedSession(long id, Instant revokedAt) {}
 
   public record ApiKey(
       long id, String name, Set<Right> rights, Instant createdAt, Optional<Instant> revokedAt) {}
 
   /** The result of {@link #rotate}. */
-  public sealed interface Rotation {
-    record Rotated(long signInId, UserId userId, DeviceId deviceId) implements Rotation {}
+  public sealed interface RotationResult {
+    record Rotated(long sessionId, UserId userId, DeviceId deviceId) implements RotationResult {}
 
     /** The token is unknown or expired, or its session has ended. */
-    record Unknown() implements Rotation {}
+    record Unknown() implements RotationResult {}
 
     /** The token was reused outside the grace period, so its family is now revoked. */
-    record Reused(UserId userId) implements Rotation {}
+    record Reused(UserId userId) implements RotationResult {}
   }
 }

@@ -1,10 +1,10 @@
 package io.kodama.core.user;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.user.ExternalIdStore.Kind;
-import io.kodama.core.user.Provisioning.Reason;
-import io.kodama.core.user.Provisioning.Request;
+import io.kodama.core.user.ProvisioningResult.Reason;
+import io.kodama.core.user.ProvisioningResult.Request;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class UserProvisioning {
 
   private static final Sql LOCK = Sql.of("external_ids", "lock_user_ids");
-  private static final Sql CLAIMS = Sql.of("external_ids", "claims_on_users");
+  private static final Sql FIND_UNASSIGNABLE_USERS = Sql.of("external_ids", "claims_on_users");
 
   private final Connection connection;
   private final boolean rejectExisting;
@@ -50,7 +50,7 @@ final class UserProvisioning {
     this.rejectExisting = rejectExisting;
   }
 
-  Provisioning run(List<Request> requests, AuditLog audit) throws SQLException {
+  ProvisioningResult run(List<Request> requests, AuditLogWriter audit) throws SQLException {
     Savepoint start = connection.setSavepoint();
     loadKnown(requests);
     Map<String, User> byName = insertUnknown(requests);
@@ -58,30 +58,30 @@ final class UserProvisioning {
     for (Request request : requests) {
       User user = byExternalId.get(request.externalId());
       if (user == null) {
-        user = Objects.requireNonNull(byName.get(SqlValues.key(request.user().username())));
+        user = Objects.requireNonNull(byName.get(SqlValues.nameKey(request.user().username())));
         Reason conflict = claim(request, user);
         if (conflict != null) {
           connection.rollback(start);
-          return new Provisioning.Conflict(request.user().username(), conflict);
+          return new ProvisioningResult.Conflict(request.user().username(), conflict);
         }
       }
       users.add(user);
     }
     ExternalIdStore.insert(connection, Kind.USER, assigned);
     audit.addAll(Action.USER_CREATED, List.copyOf(created), null);
-    return new Provisioning.Done(users, created.size());
+    return new ProvisioningResult.Done(users, created.size());
   }
 
   private void loadKnown(List<Request> requests) throws SQLException {
-    List<String> wanted =
+    List<String> externalIds =
         requests.stream().map(Request::externalId).filter(Objects::nonNull).toList();
-    if (wanted.isEmpty()) {
+    if (externalIds.isEmpty()) {
       return;
     }
     try (Query statement = LOCK.on(connection)) {
       statement.run();
     }
-    Map<String, Long> known = ExternalIdStore.find(connection, Kind.USER, wanted);
+    Map<String, Long> known = ExternalIdStore.find(connection, Kind.USER, externalIds);
     Map<Long, User> users =
         UserStore.findAll(connection, known.values().stream().map(UserId::new).toList()).stream()
             .collect(Collectors.toMap(user -> user.userId().value(), user -> user));
@@ -95,14 +95,14 @@ final class UserProvisioning {
     Map<String, NewUser> byKey = new TreeMap<>(); // one order, so two calls cannot deadlock
     for (Request request : requests) {
       if (request.externalId() == null || seen.add(request.externalId())) {
-        byKey.putIfAbsent(SqlValues.key(request.user().username()), request.user());
+        byKey.putIfAbsent(SqlValues.nameKey(request.user().username()), request.user());
       }
     }
     if (byKey.isEmpty()) {
       return Map.of();
     }
     Map<String, User> byName = UserStore.insertAll(connection, byKey);
-    try (Query statement = CLAIMS.on(connection)) {
+    try (Query statement = FIND_UNASSIGNABLE_USERS.on(connection)) {
       statement.setLongs("user_ids", byName.values(), user -> user.userId().value());
       statement.all(
           row ->

@@ -1,17 +1,17 @@
 package io.kodama.core.user;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
-import io.kodama.core.store.Standing;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
-import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.signin.session.CredentialStore;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Query;
-import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -38,24 +38,24 @@ public final class UserStore {
   private static final Sql INSERT = Sql.of("users", "insert_user");
 
   private static final Sql INSERT_ALL = Sql.of("users", "insert_users");
-  private static final Sql BY_NAMES = Sql.of("users", "users_by_names");
-  private static final Sql BY_IDS = Sql.of("users", "users_by_ids");
+  private static final Sql FIND_USERS_BY_NAMES = Sql.of("users", "users_by_names");
+  private static final Sql FIND_USERS_BY_IDS = Sql.of("users", "users_by_ids");
   private static final Sql CREDENTIALS = Sql.of("users", "find_credentials");
-  private static final Sql BEGINNING = Sql.of("users", "users_beginning");
-  private static final Sql CONTAINING = Sql.of("users", "users_containing");
-  private static final Sql READING = Sql.of("profiles", "reading_of_user");
+  private static final Sql SEARCH_USERS_BY_PREFIX = Sql.of("users", "users_beginning");
+  private static final Sql SEARCH_USERS_BY_SUBSTRING = Sql.of("users", "users_containing");
+  private static final Sql FIND_NAME_READING = Sql.of("profiles", "reading_of_user");
   private static final Sql RENAME = Sql.of("users", "rename_user");
   private static final Sql SET_PASSWORD = Sql.of("users", "set_password");
   private static final Sql REPLACE_HASH = Sql.of("users", "replace_password_hash");
-  private static final Sql SWITCH_OFF = Sql.of("users", "switch_off_user");
-  private static final Sql SWITCHED_OFF = Sql.of("users", "switched_off_users");
-  private static final Sql STANDINGS = Sql.of("people", "standings_since");
-  private static final Sql STANDINGS_OF = Sql.of("credentials", "read_standings");
-  private static final Sql MAKE_ADMINS = Sql.of("users", "make_admins");
+  private static final Sql DISABLE_USER = Sql.of("users", "switch_off_user");
+  private static final Sql FIND_DISABLED_USERS = Sql.of("users", "switched_off_users");
+  private static final Sql LIST_STATUS_CHANGES = Sql.of("people", "standings_since");
+  private static final Sql FIND_ACCOUNT_STATUSES = Sql.of("credentials", "read_standings");
+  private static final Sql PROMOTE_TO_ADMIN = Sql.of("users", "make_admins");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public UserStore(PostgresDatabase database) {
+  public UserStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -64,10 +64,10 @@ public final class UserStore {
     try (Query statement = INSERT.on(connection)) {
       statement.set("user_id", user.userId().value());
       statement.set("username", user.username());
-      statement.set("username_key", SqlValues.key(user.username()));
+      statement.set("username_key", SqlValues.nameKey(user.username()));
       statement.set("display_name", user.displayName());
-      statement.set("display_key", SqlValues.key(user.displayName()));
-      statement.set("search_key", SearchKey.of(user.displayName(), user.username()));
+      statement.set("display_key", SqlValues.nameKey(user.displayName()));
+      statement.set("search_key", NameSearchKey.of(user.displayName(), user.username()));
       statement.set("password_hash", user.passwordHash());
       statement.set("may_be_admin", user.passwordHash() != null || hasOtherSignInMethod);
       statement.set("now", user.now());
@@ -84,29 +84,29 @@ public final class UserStore {
     }
     // Insert in name order, so that two calls that create the same users cannot deadlock.
     Map<String, NewUser> byKey = new TreeMap<>();
-    users.forEach(user -> byKey.putIfAbsent(SqlValues.key(user.username()), user));
+    users.forEach(user -> byKey.putIfAbsent(SqlValues.nameKey(user.username()), user));
     Map<String, User> created =
         database.transact(
             "create " + users.size() + " users", connection -> insertAll(connection, byKey));
     return users.stream()
-        .map(user -> Objects.requireNonNull(created.get(SqlValues.key(user.username()))))
+        .map(user -> Objects.requireNonNull(created.get(SqlValues.nameKey(user.username()))))
         .toList();
   }
 
   /**
    * Creates users for an application and audits each. A known external id returns its user.
    * Otherwise an existing username returns that account, unless that is a {@link
-   * Provisioning.Conflict}.
+   * ProvisioningResult.Conflict}.
    *
    * @param rejectExisting whether every existing username is a conflict
    */
-  public Provisioning provision(
-      List<Provisioning.Request> requests, boolean rejectExisting, Actor by, Instant now) {
+  public ProvisioningResult provision(
+      List<ProvisioningResult.Request> requests, boolean rejectExisting, Actor by, Instant now) {
     return database.transact(
         "provision " + requests.size() + " users",
         connection ->
             new UserProvisioning(connection, rejectExisting)
-                .run(requests, new AuditLog(connection, by, now)));
+                .run(requests, new AuditLogWriter(connection, by, now)));
   }
 
   static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
@@ -116,13 +116,14 @@ public final class UserStore {
       statement.set("now", users.iterator().next().now());
       statement.setLongs("user_ids", users, u -> u.userId().value());
       statement.setTexts("usernames", users, NewUser::username);
-      statement.setTexts("username_keys", users, u -> SqlValues.key(u.username()));
+      statement.setTexts("username_keys", users, u -> SqlValues.nameKey(u.username()));
       statement.setTexts("display_names", users, NewUser::displayName);
-      statement.setTexts("display_keys", users, u -> SqlValues.key(u.displayName()));
-      statement.setTexts("search_keys", users, u -> SearchKey.of(u.displayName(), u.username()));
+      statement.setTexts("display_keys", users, u -> SqlValues.nameKey(u.displayName()));
+      statement.setTexts(
+          "search_keys", users, u -> NameSearchKey.of(u.displayName(), u.username()));
       statement.update();
     }
-    try (Query statement = BY_NAMES.on(connection)) {
+    try (Query statement = FIND_USERS_BY_NAMES.on(connection)) {
       statement.setTexts("username_keys", byKey.keySet(), name -> name);
       Map<String, User> found = new HashMap<>();
       statement.all(row -> found.put(row.getString(6), UserStore.readUser(row)));
@@ -139,18 +140,18 @@ public final class UserStore {
   }
 
   static List<User> findAll(Connection connection, Collection<UserId> ids) throws SQLException {
-    try (Query statement = BY_IDS.on(connection)) {
+    try (Query statement = FIND_USERS_BY_IDS.on(connection)) {
       statement.setLongs("user_ids", ids, UserId::value);
       return statement.all(UserStore::readUser);
     }
   }
 
-  public Optional<Credentials> credentials(String username) {
+  public Optional<Credentials> findCredentials(String username) {
     return database.autocommit(
         "find credentials",
         connection -> {
           try (Query statement = CREDENTIALS.on(connection)) {
-            statement.set("username", SqlValues.key(username));
+            statement.set("username", SqlValues.nameKey(username));
             return statement.one(
                 row -> new Credentials(UserStore.readUser(row), row.getString(6), row.getLong(7)));
           }
@@ -163,32 +164,35 @@ public final class UserStore {
    * alphabetically. An empty text excludes bots.
    */
   public List<User> search(String text, int limit) {
-    String part = SearchKey.part(text);
-    List<User> beginning =
+    String searchKey = NameSearchKey.normalizeQuery(text);
+    List<User> prefixMatches =
         database.read(
             "search users",
             connection -> {
-              try (Query statement = BEGINNING.on(connection)) {
-                statement.set("prefix", part.isEmpty() ? "" : SqlValues.key(text));
-                statement.set("beginning", part.isEmpty() ? null : "\n" + part);
+              try (Query statement = SEARCH_USERS_BY_PREFIX.on(connection)) {
+                statement.set("prefix", searchKey.isEmpty() ? "" : SqlValues.nameKey(text));
+                statement.set("beginning", searchKey.isEmpty() ? null : "\n" + searchKey);
                 statement.set("limit", limit);
                 return statement.all(UserStore::readUser);
               }
             });
-    if (beginning.size() == limit || part.isEmpty()) {
-      return beginning;
+    if (prefixMatches.size() == limit || searchKey.isEmpty()) {
+      return prefixMatches;
     }
-    List<User> containing =
+    List<User> substringMatches =
         database.read(
             "search users",
             connection -> {
-              try (Query statement = CONTAINING.on(connection)) {
-                statement.set("part", part);
+              try (Query statement = SEARCH_USERS_BY_SUBSTRING.on(connection)) {
+                statement.set("part", searchKey);
                 statement.set("limit", limit);
                 return statement.all(UserStore::readUser);
               }
             });
-    return Stream.concat(beginning.stream(), containing.stream()).distinct().limit(limit).toList();
+    return Stream.concat(prefixMatches.stream(), substringMatches.stream())
+        .distinct()
+        .limit(limit)
+        .toList();
   }
 
   public Optional<User> rename(UserId id, String displayName) {
@@ -202,15 +206,15 @@ public final class UserStore {
       return user;
     }
     Optional<String> reading;
-    try (Query statement = READING.on(connection)) {
+    try (Query statement = FIND_NAME_READING.on(connection)) {
       statement.set("user_id", id.value());
       reading = statement.one(row -> row.getString(1));
     }
     try (Query statement = RENAME.on(connection)) {
       statement.set("display_name", displayName);
-      statement.set("display_key", SqlValues.key(displayName));
+      statement.set("display_key", SqlValues.nameKey(displayName));
       statement.set(
-          "search_key", SearchKey.of(displayName, user.get().username(), reading.orElse("")));
+          "search_key", NameSearchKey.of(displayName, user.get().username(), reading.orElse("")));
       statement.set("user_id", id.value());
       return statement.one(UserStore::readUser);
     }
@@ -220,13 +224,13 @@ public final class UserStore {
    * Returns the current status of the accounts whose status changed at or after a time, by the
    * database's clock. All tokens of a deactivated user are invalid, regardless of their claims.
    */
-  public List<Standing> standingsSince(Instant time) {
+  public List<AccountStatus> listStatusChangesSince(Instant time) {
     return database.autocommit(
         "list whose standing changed",
         connection -> {
-          try (Query statement = STANDINGS.on(connection)) {
+          try (Query statement = LIST_STATUS_CHANGES.on(connection)) {
             statement.set("time", time);
-            return statement.all(Rows::standing);
+            return statement.all(Rows::accountStatus);
           }
         });
   }
@@ -235,16 +239,16 @@ public final class UserStore {
    * Returns the current status of those of these users who exist. A deleted user counts as
    * deactivated.
    */
-  public List<Standing> standings(Collection<UserId> ids) {
+  public List<AccountStatus> findStatuses(Collection<UserId> ids) {
     return database.autocommit(
-        "find the status of users", connection -> standings(connection, ids));
+        "find the status of users", connection -> findStatuses(connection, ids));
   }
 
-  public static List<Standing> standings(Connection connection, Collection<UserId> ids)
+  public static List<AccountStatus> findStatuses(Connection connection, Collection<UserId> ids)
       throws SQLException {
-    try (Query statement = STANDINGS_OF.on(connection)) {
+    try (Query statement = FIND_ACCOUNT_STATUSES.on(connection)) {
       statement.setLongs("user_ids", ids, UserId::value);
-      return statement.all(Rows::standing);
+      return statement.all(Rows::accountStatus);
     }
   }
 
@@ -288,12 +292,12 @@ public final class UserStore {
    * Atomically removes a user's password, administrator role and sessions. The user's messages
    * remain. Setting a new password enables the account again.
    */
-  public void switchOff(UserId id, Instant now) {
+  public void disable(UserId id, Instant now) {
     database.transact(
         "switch off user",
         connection -> {
           CredentialRevocation.revokeAll(connection, id, Credential.NONE, now);
-          try (Query statement = SWITCH_OFF.on(connection)) {
+          try (Query statement = DISABLE_USER.on(connection)) {
             statement.set("user_id", id.value());
             statement.run();
             return true;
@@ -302,50 +306,50 @@ public final class UserStore {
   }
 
   /** Returns the users with these usernames whose accounts are disabled. */
-  public List<User> switchedOff(Collection<String> usernames) {
+  public List<User> findDisabled(Collection<String> usernames) {
     return database.autocommit(
         "find users switched off",
         connection -> {
-          try (Query statement = SWITCHED_OFF.on(connection)) {
-            statement.setTexts("username_keys", usernames, SqlValues::key);
+          try (Query statement = FIND_DISABLED_USERS.on(connection)) {
+            statement.setTexts("username_keys", usernames, SqlValues::nameKey);
             return statement.all(UserStore::readUser);
           }
         });
   }
 
-  private record Named(UserId id, String key, String username, boolean before) {}
+  private record PromotedUser(UserId id, String key, String username, boolean wasAdmin) {}
 
   /** Makes users administrators by username. Unknown usernames are ignored and returned. */
-  public NewAdmins makeAdmins(Collection<String> usernames, Actor by, Instant now) {
+  public PromotionResult promoteToAdmin(Collection<String> usernames, Actor by, Instant now) {
     if (usernames.isEmpty()) {
-      return new NewAdmins(List.of(), List.of());
+      return new PromotionResult(List.of(), List.of());
     }
-    List<Named> found =
+    List<PromotedUser> found =
         database.transact(
             "make admins",
             connection -> {
-              List<Named> named = makeAdmins(connection, usernames);
-              AuditLog log = new AuditLog(connection, by, now);
-              for (Named one : named) {
-                if (!one.before()) {
+              List<PromotedUser> promoted = promoteToAdmin(connection, usernames);
+              AuditLogWriter log = new AuditLogWriter(connection, by, now);
+              for (PromotedUser one : promoted) {
+                if (!one.wasAdmin()) {
                   log.add(Action.ADMIN_NAMED, one.id().toString());
                 }
               }
-              return named;
+              return promoted;
             });
-    Set<String> keys = found.stream().map(Named::key).collect(Collectors.toSet());
-    return new NewAdmins(
-        found.stream().filter(one -> !one.before()).map(Named::username).toList(),
-        usernames.stream().filter(name -> !keys.contains(SqlValues.key(name))).toList());
+    Set<String> keys = found.stream().map(PromotedUser::key).collect(Collectors.toSet());
+    return new PromotionResult(
+        found.stream().filter(one -> !one.wasAdmin()).map(PromotedUser::username).toList(),
+        usernames.stream().filter(name -> !keys.contains(SqlValues.nameKey(name))).toList());
   }
 
-  private static List<Named> makeAdmins(Connection connection, Collection<String> usernames)
-      throws SQLException {
-    try (Query statement = MAKE_ADMINS.on(connection)) {
-      statement.setTexts("username_keys", usernames, SqlValues::key);
+  private static List<PromotedUser> promoteToAdmin(
+      Connection connection, Collection<String> usernames) throws SQLException {
+    try (Query statement = PROMOTE_TO_ADMIN.on(connection)) {
+      statement.setTexts("username_keys", usernames, SqlValues::nameKey);
       return statement.all(
           row ->
-              new Named(
+              new PromotedUser(
                   new UserId(row.getLong(4)),
                   row.getString(1),
                   row.getString(2),
@@ -354,12 +358,12 @@ public final class UserStore {
   }
 
   /**
-   * The result of {@link #makeAdmins}.
+   * The result of {@link #promoteToAdmin}.
    *
    * @param named the usernames of the users who were not administrators before
    * @param unknown the usernames that do not exist
    */
-  public record NewAdmins(List<String> named, List<String> unknown) {}
+  public record PromotionResult(List<String> named, List<String> unknown) {}
 
   /**
    * A user.
@@ -369,7 +373,7 @@ public final class UserStore {
   public record User(
       UserId userId, String username, String displayName, boolean admin, Instant createdAt) {
 
-    public boolean isFormer() {
+    public boolean isDeleted() {
       return username.isEmpty();
     }
   }
@@ -388,7 +392,7 @@ public final class UserStore {
   /**
    * A user and the user's password hash.
    *
-   * @param epoch the {@link Standing#epoch} that belongs to this password hash
+   * @param epoch the {@link AccountStatus#epoch} that belongs to this password hash
    */
   public record Credentials(User user, @Nullable String passwordHash, long epoch) {}
 

@@ -1,13 +1,13 @@
 package io.kodama.core.worker;
 
-import io.kodama.core.ingest.IngestBatch.Refused;
-import io.kodama.core.worker.Commit.Done;
+import io.kodama.core.ingest.IngestBatch.RejectedDraft;
+import io.kodama.core.worker.BatchCommitter.Result;
 import io.kodama.model.Draft;
-import io.kodama.model.Refusal;
+import io.kodama.model.DraftRejection;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnstorableException;
 import io.kodama.platform.runtime.Backoff;
-import io.kodama.platform.runtime.Reminder;
+import io.kodama.platform.runtime.LogThrottle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +32,18 @@ final class BatchWriter {
   /**
    * The result of a batch.
    *
-   * @param refused the drafts that could not be stored, with the reason
-   * @param told completes when the delivery hint is published, or exceptionally if it was lost
+   * @param rejected the drafts that could not be stored, with the reason
+   * @param published completes when the delivery hint is published, or exceptionally if it was lost
    */
-  record Outcome(List<Refused> refused, CompletableFuture<Void> told) {}
+  record Outcome(List<RejectedDraft> rejected, CompletableFuture<Void> published) {}
 
   private final GroupCommit group;
-  private final Commit commit;
-  private final Reminder reminder = new Reminder();
+  private final BatchCommitter committer;
+  private final LogThrottle logThrottle = new LogThrottle();
 
-  BatchWriter(GroupCommit group, Commit commit) {
+  BatchWriter(GroupCommit group, BatchCommitter committer) {
     this.group = group;
-    this.commit = commit;
+    this.committer = committer;
   }
 
   /**
@@ -54,51 +54,53 @@ final class BatchWriter {
    *     must not be settled
    */
   Outcome write(List<Draft> drafts, BooleanSupplier stopping) throws InterruptedException {
-    List<Done> parts = new ArrayList<>(1);
-    Optional<Done> done = group.commit(drafts);
-    if (done.isPresent()) {
-      parts.add(done.get());
+    List<Result> results = new ArrayList<>(1);
+    Optional<Result> result = group.commit(drafts);
+    if (result.isPresent()) {
+      results.add(result.get());
     } else {
-      writeAlone(drafts, parts, stopping);
+      writeAlone(drafts, results, stopping);
     }
     return new Outcome(
-        parts.stream().flatMap(part -> part.refused().stream()).toList(),
+        results.stream().flatMap(part -> part.rejected().stream()).toList(),
         CompletableFuture.allOf(
-            parts.stream()
-                .map(part -> part.told().toCompletableFuture())
+            results.stream()
+                .map(part -> part.published().toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new)));
   }
 
-  private void writeAlone(List<Draft> drafts, List<Done> parts, BooleanSupplier stopping)
+  private void writeAlone(List<Draft> drafts, List<Result> results, BooleanSupplier stopping)
       throws InterruptedException {
     try {
-      parts.add(commitPatiently(drafts, stopping));
+      results.add(commitWithRetry(drafts, stopping));
     } catch (UnstorableException e) {
       if (drafts.size() == 1) {
-        String why = String.valueOf(e.getMessage());
-        parts.add(Done.refused(new Refused(drafts.getFirst(), Refusal.UNSTORABLE, why)));
+        String reason = String.valueOf(e.getMessage());
+        results.add(
+            Result.ofRejected(
+                new RejectedDraft(drafts.getFirst(), DraftRejection.UNSTORABLE, reason)));
         return;
       }
       int middle = drafts.size() / 2;
-      writeAlone(drafts.subList(0, middle), parts, stopping);
-      writeAlone(drafts.subList(middle, drafts.size()), parts, stopping);
+      writeAlone(drafts.subList(0, middle), results, stopping);
+      writeAlone(drafts.subList(middle, drafts.size()), results, stopping);
     }
   }
 
-  private Done commitPatiently(List<Draft> drafts, BooleanSupplier stopping)
+  private Result commitWithRetry(List<Draft> drafts, BooleanSupplier stopping)
       throws InterruptedException {
     Backoff backoff =
         new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
     while (true) {
       try {
-        Done done = commit.alone(drafts);
-        reminder.reset();
-        return done;
+        Result result = committer.commitAlone(drafts);
+        logThrottle.reset();
+        return result;
       } catch (StoreUnavailableException e) {
         if (stopping.getAsBoolean()) {
           throw e;
         }
-        if (reminder.isDue()) {
+        if (logThrottle.isDue()) {
           LOG.warn("{} drafts wait for the store: {}", drafts.size(), e.getMessage());
         }
         Thread.sleep(backoff.next());

@@ -1,8 +1,8 @@
 package io.kodama.core.worker;
 
-import io.kodama.core.worker.Commit.Done;
+import io.kodama.core.worker.BatchCommitter.Result;
 import io.kodama.model.Draft;
-import io.kodama.platform.runtime.Combiner;
+import io.kodama.platform.runtime.RequestBatcher;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +21,8 @@ public final class GroupCommit {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
 
-  private final Commit commit;
-  private final Combiner<List<Draft>, Optional<Done>> combiner;
+  private final BatchCommitter committer;
+  private final RequestBatcher<List<Draft>, Optional<Result>> combiner;
 
   /**
    * Creates a group commit.
@@ -30,9 +30,9 @@ public final class GroupCommit {
    * @param maxDrafts the maximum number of drafts per transaction; a larger batch gets its own
    *     transaction
    */
-  GroupCommit(Commit commit, int maxDrafts) {
-    this.commit = commit;
-    this.combiner = new Combiner<>(maxDrafts, List::size, this::together);
+  GroupCommit(BatchCommitter committer, int maxDrafts) {
+    this.committer = committer;
+    this.combiner = new RequestBatcher<>(maxDrafts, List::size, this::tryCommit);
   }
 
   /**
@@ -42,8 +42,8 @@ public final class GroupCommit {
    * @throws InterruptedException if interrupted while waiting; another thread may still commit the
    *     batch
    */
-  Optional<Done> commit(List<Draft> drafts) throws InterruptedException {
-    return combiner.ask(drafts);
+  Optional<Result> commit(List<Draft> drafts) throws InterruptedException {
+    return combiner.submit(drafts);
   }
 
   boolean isCommitting() {
@@ -51,13 +51,13 @@ public final class GroupCommit {
   }
 
   /** Returns the number of batches waiting for the next transaction. */
-  int waiting() {
-    return combiner.waiting();
+  int waitingCount() {
+    return combiner.pendingCount();
   }
 
-  private List<Optional<Done>> together(List<List<Draft>> parts) {
+  private List<Optional<Result>> tryCommit(List<List<Draft>> parts) {
     try {
-      return commit.together(parts).stream().map(Optional::of).toList();
+      return committer.commitTogether(parts).stream().map(Optional::of).toList();
     } catch (RuntimeException | Error e) {
       LOG.debug("{} partitions commit alone: {}", parts.size(), e.toString());
       return Collections.nCopies(parts.size(), Optional.empty());

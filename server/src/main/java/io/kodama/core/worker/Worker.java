@@ -1,7 +1,7 @@
 package io.kodama.core.worker;
 
-import io.kodama.core.balance.Rendezvous;
-import io.kodama.core.balance.WorkerRoster;
+import io.kodama.core.balance.RendezvousHashing;
+import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.store.MessageStore;
@@ -39,24 +39,24 @@ public final class Worker implements AutoCloseable {
    * The number of concurrent transactions per worker: the next one is assembled while the database
    * runs the current one. Each is shared by the partitions that are ready.
    */
-  private static final int TRANSACTIONS = 2;
+  private static final int CONCURRENT_TRANSACTIONS = 2;
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   /** The time needed to open a reader, with a margin. */
-  private static final Duration TO_OPEN = Duration.ofMillis(250);
+  private static final Duration READER_OPEN_TIME = Duration.ofMillis(250);
 
   private final BackgroundJob job = new BackgroundJob("balancer");
   private final IngestSource source;
-  private final WorkerRoster roster;
+  private final WorkerRegistry roster;
   private final WorkerConfig config;
   private final LongSupplier nanoTime;
   private final Sleeper sleeper;
   private final List<BatchWriter> writers;
-  private final Map<Integer, PartitionLoop> loops = new ConcurrentHashMap<>();
+  private final Map<Integer, PartitionConsumer> loops = new ConcurrentHashMap<>();
 
   /** The partitions that have been reassigned, and since when. Confined to the balancer thread. */
-  private final Map<Integer, Long> leaving = new HashMap<>();
+  private final Map<Integer, Long> reassignedSince = new HashMap<>();
 
   private final ScheduledExecutorService balancer =
       Executors.newSingleThreadScheduledExecutor(
@@ -71,7 +71,7 @@ public final class Worker implements AutoCloseable {
       IngestSource source,
       MessageStore store,
       Delivery delivery,
-      WorkerRoster roster,
+      WorkerRegistry roster,
       WorkerConfig config,
       Metrics metrics) {
     this(source, store, delivery, roster, config, metrics, System::nanoTime, Thread::sleep);
@@ -82,7 +82,7 @@ public final class Worker implements AutoCloseable {
       IngestSource source,
       MessageStore store,
       Delivery delivery,
-      WorkerRoster roster,
+      WorkerRegistry roster,
       WorkerConfig config,
       Metrics metrics,
       LongSupplier nanoTime,
@@ -92,13 +92,13 @@ public final class Worker implements AutoCloseable {
     this.source = source;
     this.roster = roster;
     this.config = config;
-    Commit commit = new Commit(store, delivery, InstantSource.system(), metrics);
+    BatchCommitter committer = new BatchCommitter(store, delivery, InstantSource.system(), metrics);
     this.writers =
         Stream.generate(
-                () -> new BatchWriter(new GroupCommit(commit, config.batchDrafts()), commit))
-            .limit(TRANSACTIONS)
+                () -> new BatchWriter(new GroupCommit(committer, config.batchDrafts()), committer))
+            .limit(CONCURRENT_TRANSACTIONS)
             .toList();
-    metrics.partitions(loops, Map::size);
+    metrics.registerPartitions(loops, Map::size);
   }
 
   /**
@@ -116,16 +116,16 @@ public final class Worker implements AutoCloseable {
    */
   @Override
   public void close() {
-    boolean hasOthers = !loops.isEmpty() && roster.live().orElse(List.of()).size() > 1;
+    boolean hasOthers = !loops.isEmpty() && roster.liveWorkers().orElse(List.of()).size() > 1;
     stopBalancing();
     roster.close();
     if (hasOthers) {
-      awaitOthers();
+      awaitHandover();
     }
-    List<PartitionLoop> running = List.copyOf(loops.values());
-    running.forEach(PartitionLoop::stop);
+    List<PartitionConsumer> running = List.copyOf(loops.values());
+    running.forEach(PartitionConsumer::stop);
     long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
-    running.forEach(loop -> loop.await(deadline));
+    running.forEach(loop -> loop.awaitTermination(deadline));
     loops.clear();
   }
 
@@ -133,16 +133,16 @@ public final class Worker implements AutoCloseable {
    * The other workers notice the departure at their next heartbeat and reassign the partitions
    * within another. Each partition then has a waiting reader that takes over immediately.
    */
-  private void awaitOthers() {
+  private void awaitHandover() {
     try {
-      sleeper.sleep(handOver());
+      sleeper.sleep(handoverDelay());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private Duration handOver() {
-    return config.heartbeat().multipliedBy(2).plus(TO_OPEN);
+  private Duration handoverDelay() {
+    return config.heartbeat().multipliedBy(2).plus(READER_OPEN_TIME);
   }
 
   /** Stops the balancer. No consumer is started afterwards. */
@@ -159,26 +159,27 @@ public final class Worker implements AutoCloseable {
 
   /** If this fails, the previous assignment stays. */
   private void balance() {
-    Set<Integer> share = share();
-    Set<Integer> lost = handedOver(share);
+    Set<Integer> assigned = assignedPartitions();
+    Set<Integer> lost = findReleasable(assigned);
     for (int partition : lost) {
-      PartitionLoop loop = loops.remove(partition);
+      PartitionConsumer loop = loops.remove(partition);
       if (loop != null) {
         loop.stop();
       }
     }
-    Set<Integer> gained = new HashSet<>(share);
+    Set<Integer> gained = new HashSet<>(assigned);
     gained.removeAll(loops.keySet());
     for (int partition : gained) {
-      BatchWriter writer = writers.get(loops.size() % TRANSACTIONS);
-      loops.put(partition, PartitionLoop.start(partition, source, writer, config.batchDrafts()));
+      BatchWriter writer = writers.get(loops.size() % CONCURRENT_TRANSACTIONS);
+      loops.put(
+          partition, PartitionConsumer.start(partition, source, writer, config.batchDrafts()));
     }
-    boolean sharesWithOthers = share.size() < source.partitions();
+    boolean sharesWithOthers = assigned.size() < source.partitions();
     if (!lost.isEmpty() || (!gained.isEmpty() && sharesWithOthers)) {
       LOG.atInfo()
           .addKeyValue("gained", gained)
           .addKeyValue("lost", lost)
-          .log("partitions of this worker: {}", share);
+          .log("partitions of this worker: {}", assigned);
     }
   }
 
@@ -186,25 +187,25 @@ public final class Worker implements AutoCloseable {
    * Returns the reassigned partitions whose new reader has had time to get ready. Releasing them
    * earlier would stall them until a newly started worker is ready.
    */
-  private Set<Integer> handedOver(Set<Integer> share) {
+  private Set<Integer> findReleasable(Set<Integer> assigned) {
     long now = nanoTime.getAsLong();
-    leaving.keySet().removeAll(share);
+    reassignedSince.keySet().removeAll(assigned);
     loops.keySet().stream()
-        .filter(partition -> !share.contains(partition))
-        .forEach(partition -> leaving.putIfAbsent(partition, now));
-    Set<Integer> handedOver =
-        leaving.entrySet().stream()
-            .filter(entry -> now - entry.getValue() >= handOver().toNanos())
+        .filter(partition -> !assigned.contains(partition))
+        .forEach(partition -> reassignedSince.putIfAbsent(partition, now));
+    Set<Integer> releasable =
+        reassignedSince.entrySet().stream()
+            .filter(entry -> now - entry.getValue() >= handoverDelay().toNanos())
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
-    leaving.keySet().removeAll(handedOver);
-    return handedOver;
+    reassignedSince.keySet().removeAll(releasable);
+    return releasable;
   }
 
-  private Set<Integer> share() {
+  private Set<Integer> assignedPartitions() {
     return roster
-        .live()
-        .map(live -> Rendezvous.share(roster.workerId(), live, source.partitions()))
+        .liveWorkers()
+        .map(live -> RendezvousHashing.partitionsOf(roster.workerId(), live, source.partitions()))
         .orElseGet(
             () -> IntStream.range(0, source.partitions()).boxed().collect(Collectors.toSet()));
   }

@@ -8,7 +8,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.ExternalIdStore;
-import io.kodama.core.user.UserStore.NewAdmins;
+import io.kodama.core.user.UserStore.PromotionResult;
 import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
@@ -16,7 +16,7 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.config.AuthConfig;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,19 +58,19 @@ public final class AdminFeature implements Feature {
   @Override
   public void start() {
     if (core.hasRole(ServerRole.API)) {
-      nameAdmins(core.config().auth());
+      appointAdmins(core.config().auth());
     }
   }
 
   @Override
-  public void registerRoutes(ApiContext api) throws StartFailure {
+  public void registerRoutes(ApiContext api) throws StartupException {
     CoreStores stores = core.stores();
     InstantSource clock = core.clock();
     Presence presence = core.adapters().presence();
-    ExternalIds externalIds = new ExternalIds(new ExternalIdStore(core.database()));
-    api.add(new StatsRoutes(stores.rooms(), presence, api.facts(), clock));
-    api.add(new OperationsRoutes(api.facts().samples(), clock));
-    api.add(new SettingsRoutes(core.rules(), email.outbox().isPresent()));
+    ExternalIdMapper externalIds = new ExternalIdMapper(new ExternalIdStore(core.database()));
+    api.add(new StatsRoutes(stores.rooms(), presence, api.status(), clock));
+    api.add(new OperationsRoutes(api.status().samples(), clock));
+    api.add(new ServerSettingsRoutes(core.teamSettings(), email.outbox().isPresent()));
     api.add(new AuditRoutes(stores.audit()));
     api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
     api.add(
@@ -81,17 +81,17 @@ public final class AdminFeature implements Feature {
             stores.rooms(),
             rooms.administration(api),
             externalIds,
-            api.announcements(),
+            api.roomChanges(),
             core.ids(),
             clock));
     api.add(
-        new PeopleRoutes(
-            users.people(),
+        new AdminUserRoutes(
+            users.administration(),
             signIn.resetCodes(),
             email.outbox(),
             presence,
-            api.arrivals(),
-            api.links(),
+            api.membershipPublisher(),
+            api.urls(),
             clock));
     api.add(
         new CredentialRoutes(
@@ -105,19 +105,19 @@ public final class AdminFeature implements Feature {
    * Promotes the users in {@code auth.admins}. A listed user who has not registered yet is not
    * promoted until the next start, so that claiming the username grants nothing.
    */
-  private void nameAdmins(AuthConfig auth) {
+  private void appointAdmins(AuthConfig auth) {
     if (auth.admins().isEmpty()) {
       return;
     }
-    NewAdmins made =
-        core.stores().users().makeAdmins(auth.admins(), Actor.OPERATOR, core.clock().instant());
-    if (!made.named().isEmpty()) {
-      LOG.info("new administrators {}, named by auth.admins", made.named());
+    PromotionResult result =
+        core.stores().users().promoteToAdmin(auth.admins(), Actor.OPERATOR, core.clock().instant());
+    if (!result.named().isEmpty()) {
+      LOG.info("new administrators {}, named by auth.admins", result.named());
     }
-    if (!made.unknown().isEmpty()) {
+    if (!result.unknown().isEmpty()) {
       LOG.warn(
           "auth.admins names users that do not exist: {}; once they have registered, start again",
-          made.unknown());
+          result.unknown());
     }
   }
 }

@@ -2,20 +2,20 @@ package io.kodama.feature.admin;
 
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
-import io.kodama.core.api.Announcements;
+import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.RoomChange;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.RoomStore.Created;
+import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.UserStore;
-import io.kodama.feature.rooms.RoomCare;
+import io.kodama.feature.rooms.RoomAdminService;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -43,25 +43,25 @@ public final class AdminRoomRoutes implements Routes {
 
   private final UserStore users;
   private final RoomStore rooms;
-  private final RoomCare care;
-  private final ExternalIds externalIds;
-  private final Announcements announcements;
+  private final RoomAdminService roomAdmin;
+  private final ExternalIdMapper externalIds;
+  private final RoomChangePublisher publisher;
   private final LongSupplier ids;
   private final InstantSource clock;
 
   public AdminRoomRoutes(
       UserStore users,
       RoomStore rooms,
-      RoomCare care,
-      ExternalIds externalIds,
-      Announcements announcements,
+      RoomAdminService roomAdmin,
+      ExternalIdMapper externalIds,
+      RoomChangePublisher publisher,
       LongSupplier ids,
       InstantSource clock) {
     this.users = users;
     this.rooms = rooms;
-    this.care = care;
+    this.roomAdmin = roomAdmin;
     this.externalIds = externalIds;
-    this.announcements = announcements;
+    this.publisher = publisher;
     this.ids = ids;
     this.clock = clock;
   }
@@ -71,9 +71,9 @@ public final class AdminRoomRoutes implements Routes {
     return List.of(Endpoint.of("POST", "/admin/rooms", ADMIN_MANAGE, this::create));
   }
 
-  public record NewRooms(@Nullable List<@Nullable Wanted> rooms) {}
+  public record CreateRoomsRequest(@Nullable List<@Nullable RoomSpec> rooms) {}
 
-  record Wanted(
+  record RoomSpec(
       @Nullable String roomType,
       @Nullable String name,
       @Nullable List<@Nullable String> memberIds,
@@ -84,64 +84,66 @@ public final class AdminRoomRoutes implements Routes {
    *
    * @param externalId null if the application supplied none
    */
-  private record Plan(@Nullable String externalId, NewRoom room) {}
+  private record PlannedRoom(@Nullable String externalId, NewRoom room) {}
 
-  record CreatedRooms(List<CreatedRoom> rooms) {}
+  record CreateRoomsResponse(List<CreatedRoom> rooms) {}
 
   record CreatedRoom(RoomId roomId) {}
 
-  private Answer create(Call call) {
-    List<@Nullable Wanted> wanted = Fields.required(call.body(NewRooms.class).rooms(), "rooms");
-    if (wanted.size() > MAX_ROOMS) {
-      throw Problem.invalid("rooms holds at most " + MAX_ROOMS);
+  private ApiResponse create(ApiRequest call) {
+    List<@Nullable RoomSpec> specs =
+        RequestFields.required(call.body(CreateRoomsRequest.class).rooms(), "rooms");
+    if (specs.size() > MAX_ROOMS) {
+      throw ApiException.invalid("rooms holds at most " + MAX_ROOMS);
     }
     Map<String, Long> known =
-        externalIds.known(
-            Kind.ROOM, wanted.stream().map(room -> Fields.required(room, "rooms").externalId()));
+        externalIds.findExisting(
+            Kind.ROOM,
+            specs.stream().map(room -> RequestFields.required(room, "rooms").externalId()));
     Instant now = clock.instant();
-    List<Plan> plans = new ArrayList<>(wanted.size());
-    Set<UserId> everybody = new HashSet<>();
+    List<PlannedRoom> plans = new ArrayList<>(specs.size());
+    Set<UserId> allMembers = new HashSet<>();
     int members = 0;
-    for (Wanted room : wanted) {
-      NewRoom made = newRoom(Fields.required(room, "rooms"), now);
+    for (RoomSpec room : specs) {
+      NewRoom made = newRoom(RequestFields.required(room, "rooms"), now);
       members += made.members().size();
       if (members > MAX_MEMBERS) {
-        throw Problem.invalid("member_ids hold at most " + MAX_MEMBERS + " in all");
+        throw ApiException.invalid("member_ids hold at most " + MAX_MEMBERS + " in all");
       }
-      everybody.addAll(made.members());
-      plans.add(new Plan(room.externalId(), made));
+      allMembers.addAll(made.members());
+      plans.add(new PlannedRoom(room.externalId(), made));
     }
-    requireExisting(everybody);
+    requireExisting(allMembers);
     return plans.isEmpty()
-        ? Answer.created(new CreatedRooms(List.of()))
-        : Answer.created(new CreatedRooms(make(plans, known)));
+        ? ApiResponse.created(new CreateRoomsResponse(List.of()))
+        : ApiResponse.created(new CreateRoomsResponse(createRooms(plans, known)));
   }
 
   /**
    * Creates the rooms. Each external id is first bound to the id that its room will have, so that
    * an interrupted or concurrent duplicate request creates the same room.
    */
-  private List<CreatedRoom> make(List<Plan> plans, Map<String, Long> known) {
+  private List<CreatedRoom> createRooms(List<PlannedRoom> plans, Map<String, Long> known) {
     Map<String, Long> claimed =
         externalIds.claim(
             Kind.ROOM,
             plans.stream().filter(plan -> !known.containsKey(plan.externalId())).toList(),
-            Plan::externalId,
+            PlannedRoom::externalId,
             plan -> plan.room().roomId().value());
     Map<RoomId, NewRoom> missing = new LinkedHashMap<>();
-    List<CreatedRoom> answers = new ArrayList<>(plans.size());
-    for (Plan plan : plans) {
-      Long kept = known.getOrDefault(plan.externalId(), claimed.get(plan.externalId()));
-      NewRoom room = kept == null ? plan.room() : withId(plan.room(), new RoomId(kept));
-      Optional<Room> present = kept == null ? Optional.empty() : rooms.find(room.roomId());
-      present.ifPresent(standing -> takeOverName(standing, room));
+    List<CreatedRoom> results = new ArrayList<>(plans.size());
+    for (PlannedRoom plan : plans) {
+      Long boundId = known.getOrDefault(plan.externalId(), claimed.get(plan.externalId()));
+      NewRoom room = boundId == null ? plan.room() : withId(plan.room(), new RoomId(boundId));
+      Optional<Room> present = boundId == null ? Optional.empty() : rooms.find(room.roomId());
+      present.ifPresent(existing -> renameIfChanged(existing, room));
       if (present.isEmpty()) {
         missing.putIfAbsent(room.roomId(), room);
       }
-      answers.add(new CreatedRoom(room.roomId()));
+      results.add(new CreatedRoom(room.roomId()));
     }
     Map<RoomId, RoomId> made = storeOnce(missing.values());
-    return answers.stream()
+    return results.stream()
         .map(room -> new CreatedRoom(made.getOrDefault(room.roomId(), room.roomId())))
         .toList();
   }
@@ -151,31 +153,33 @@ public final class AdminRoomRoutes implements Routes {
   }
 
   /** Renames an existing room to the requested name, on behalf of its owner. */
-  private void takeOverName(Room room, NewRoom asked) {
-    if (asked.name() != null && asked.owner() != null && !asked.name().equals(room.name())) {
-      care.rename(room.roomId(), asked.name(), asked.owner());
+  private void renameIfChanged(Room room, NewRoom requested) {
+    if (requested.name() != null
+        && requested.owner() != null
+        && !requested.name().equals(room.name())) {
+      roomAdmin.rename(room.roomId(), requested.name(), requested.owner());
     }
   }
 
-  private NewRoom newRoom(Wanted room, Instant now) {
-    RoomType type = Fields.roomType(room.roomType());
-    List<UserId> members = List.copyOf(Fields.users(room.memberIds(), "member_ids"));
+  private NewRoom newRoom(RoomSpec room, Instant now) {
+    RoomType type = RequestFields.roomType(room.roomType());
+    List<UserId> members = List.copyOf(RequestFields.users(room.memberIds(), "member_ids"));
     if (members.isEmpty() && type != RoomType.CHANNEL) {
-      throw Problem.invalid("member_ids needs at least one user, who is the owner");
+      throw ApiException.invalid("member_ids needs at least one user, who is the owner");
     }
     if (type == RoomType.DIRECT && members.size() != 2) {
-      throw Problem.invalid("a direct room takes exactly two members");
+      throw ApiException.invalid("a direct room takes exactly two members");
     }
-    String name = Fields.roomName(room.name(), type);
+    String name = RequestFields.roomName(room.name(), type);
     UserId owner = members.isEmpty() ? null : members.getFirst();
     return new NewRoom(new RoomId(ids.getAsLong()), type, name, owner, members, now);
   }
 
-  private void requireExisting(Set<UserId> everybody) {
-    Set<UserId> unknown = new HashSet<>(everybody);
-    users.findAll(everybody).forEach(user -> unknown.remove(user.userId()));
+  private void requireExisting(Set<UserId> allMembers) {
+    Set<UserId> unknown = new HashSet<>(allMembers);
+    users.findAll(allMembers).forEach(user -> unknown.remove(user.userId()));
     if (!unknown.isEmpty()) {
-      throw Problem.invalid(
+      throw ApiException.invalid(
           "member_ids holds users that do not exist: " + unknown.stream().limit(10).toList());
     }
   }
@@ -185,12 +189,12 @@ public final class AdminRoomRoutes implements Routes {
     try {
       return store(List.copyOf(missing));
     } catch (UnstorableException e) {
-      List<NewRoom> still =
+      List<NewRoom> remaining =
           missing.stream().filter(room -> rooms.find(room.roomId()).isEmpty()).toList();
-      if (still.size() == missing.size()) {
+      if (remaining.size() == missing.size()) {
         throw e;
       }
-      return store(still);
+      return store(remaining);
     }
   }
 
@@ -198,28 +202,28 @@ public final class AdminRoomRoutes implements Routes {
    * Stores the rooms and returns their actual ids by planned id. The two can differ because a pair
    * of users only ever has one direct room.
    */
-  private Map<RoomId, RoomId> store(List<NewRoom> news) {
-    if (news.isEmpty()) {
+  private Map<RoomId, RoomId> store(List<NewRoom> newRooms) {
+    if (newRooms.isEmpty()) {
       return Map.of();
     }
     Map<RoomId, RoomId> created = new HashMap<>();
     int next = 0;
     List<RoomChange> changes = new ArrayList<>();
-    for (Created outcome : rooms.createAll(news)) {
+    for (CreateResult outcome : rooms.createAll(newRooms)) {
       Room room =
           switch (outcome) {
-            case Created.New(Room made, List<UserId> members) -> {
-              changes.addAll(Announcements.added(made, members));
+            case CreateResult.New(Room made, List<UserId> members) -> {
+              changes.addAll(RoomChangePublisher.membersAdded(made, members));
               yield made;
             }
-            case Created.Existing(Room existing) -> existing;
-            case Created.UnknownUsers(List<UserId> unknown) ->
-                throw Problem.invalid("member_ids holds users that do not exist: " + unknown);
+            case CreateResult.Existing(Room existing) -> existing;
+            case CreateResult.UnknownUsers(List<UserId> unknown) ->
+                throw ApiException.invalid("member_ids holds users that do not exist: " + unknown);
           };
-      created.put(news.get(next).roomId(), room.roomId());
+      created.put(newRooms.get(next).roomId(), room.roomId());
       next++;
     }
-    announcements.changed(changes);
+    publisher.publish(changes);
     return created;
   }
 }

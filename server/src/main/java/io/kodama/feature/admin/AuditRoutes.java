@@ -6,11 +6,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Entry;
 import io.kodama.core.audit.AuditStore.Filter;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.model.Times;
 import io.kodama.model.UserId;
@@ -30,7 +30,7 @@ public final class AuditRoutes implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("GET", "/admin/audit", ADMIN_READ, this::page));
+    return List.of(Endpoint.of("GET", "/admin/audit", ADMIN_READ, this::list));
   }
 
   /**
@@ -61,31 +61,32 @@ public final class AuditRoutes implements Routes {
       List<EntryView> entries,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private static Filter filter(Call call) {
-    String person = call.text("user_id");
+  private static Filter parseFilter(ApiRequest call) {
+    String userId = call.queryText("user_id");
     return new Filter(
-        person == null ? null : Fields.user(person, "user_id"),
-        call.text("action"),
-        time(call, "since"),
-        time(call, "until"));
+        userId == null ? null : RequestFields.user(userId, "user_id"),
+        call.queryText("action"),
+        parseTime(call, "since"),
+        parseTime(call, "until"));
   }
 
-  private static @Nullable Instant time(Call call, String name) {
-    String text = call.text(name);
+  private static @Nullable Instant parseTime(ApiRequest call, String name) {
+    String text = call.queryText(name);
     if (text == null) {
       return null;
     }
     return Times.parse(text)
         .orElseThrow(
             () ->
-                Problem.invalid(
+                ApiException.invalid(
                     name
                         + " must be a time in the years 0000 to 9999, such as 2026-05-01T00:00:00Z"));
   }
 
-  private Answer page(Call call) {
-    Slice<Entry> slice = audit.page(filter(call), call.text("cursor"), call.limit(200, 50));
-    return Answer.ok(
+  private ApiResponse list(ApiRequest call) {
+    Slice<Entry> slice =
+        audit.list(parseFilter(call), call.queryText("cursor"), call.limit(200, 50));
+    return ApiResponse.ok(
         new Page(slice.items().stream().map(EntryView::of).toList(), slice.nextCursor()));
   }
 }

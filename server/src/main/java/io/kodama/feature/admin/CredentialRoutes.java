@@ -4,13 +4,13 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Routes;
-import io.kodama.feature.integrations.incoming.WebhookWriters;
-import io.kodama.feature.integrations.outgoing.ListenerStore;
+import io.kodama.feature.integrations.incoming.WebhookSenderResolver;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.signin.session.CredentialStore.Entry;
 import io.kodama.feature.signin.session.CredentialStore.Kind;
@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 /** Lets administrators list and revoke the long-lived credentials of a user. */
 public final class CredentialRoutes implements Routes {
 
-  private static final String ALL = "/admin/users/:user_id/credentials";
+  private static final String COLLECTION_PATH = "/admin/users/:user_id/credentials";
 
   private final CredentialRegistry credentials;
-  private final WebhookWriters incomingWebhooks;
-  private final ListenerStore outgoingWebhooks;
+  private final WebhookSenderResolver incomingWebhooks;
+  private final OutgoingWebhookStore outgoingWebhooks;
   private final InstantSource clock;
 
   public CredentialRoutes(
       CredentialRegistry credentials,
-      WebhookWriters incomingWebhooks,
-      ListenerStore outgoingWebhooks,
+      WebhookSenderResolver incomingWebhooks,
+      OutgoingWebhookStore outgoingWebhooks,
       InstantSource clock) {
     this.credentials = credentials;
     this.incomingWebhooks = incomingWebhooks;
@@ -48,8 +48,8 @@ public final class CredentialRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", ALL, ADMIN_READ, this::list),
-        Endpoint.of("DELETE", ALL + "/:credential_id", ADMIN_MANAGE, this::revoke));
+        Endpoint.of("GET", COLLECTION_PATH, ADMIN_READ, this::list),
+        Endpoint.of("DELETE", COLLECTION_PATH + "/:credential_id", ADMIN_MANAGE, this::revoke));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -79,27 +79,27 @@ public final class CredentialRoutes implements Routes {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Page(List<CredentialView> credentials, @Nullable String nextCursor) {}
 
-  private Answer list(Call call) {
+  private ApiResponse list(ApiRequest call) {
     Slice<Entry> page =
-        credentials.list(call.userInPath(), call.text("cursor"), call.limit(200, 50));
-    return Answer.ok(
+        credentials.list(call.userInPath(), call.queryText("cursor"), call.limit(200, 50));
+    return ApiResponse.ok(
         new Page(page.items().stream().map(CredentialView::of).toList(), page.nextCursor()));
   }
 
-  private Answer revoke(Call call) {
+  private ApiResponse revoke(ApiRequest call) {
     UserId user = call.userInPath();
     Entry entry =
         credentials
             .find(user, call.idInPath("credential_id"))
-            .orElseThrow(() -> Problem.notFound("credential"));
+            .orElseThrow(() -> ApiException.notFound("credential"));
     if (entry.kind() == Kind.INCOMING_WEBHOOK) {
       incomingWebhooks.revoke(entry.id(), Objects.requireNonNull(entry.roomId()), call.actor());
     } else if (entry.kind() == Kind.OUTGOING_WEBHOOK) {
-      outgoingWebhooks.remove(
+      outgoingWebhooks.delete(
           entry.id(), Objects.requireNonNull(entry.roomId()), call.actor(), clock.instant());
     } else {
       credentials.revoke(user, entry.id(), call.actor());
     }
-    return Answer.done();
+    return ApiResponse.noContent();
   }
 }

@@ -3,18 +3,18 @@ package io.kodama.feature.admin;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Routes;
+import io.kodama.platform.operations.MaintenanceStatus;
 import io.kodama.platform.operations.ProcessSample;
-import io.kodama.platform.operations.Samples;
 import io.kodama.platform.operations.SystemSample;
-import io.kodama.platform.operations.Upkeep;
-import io.kodama.platform.telemetry.Latency;
-import io.kodama.platform.telemetry.Levels;
-import io.kodama.platform.telemetry.Reading;
+import io.kodama.platform.operations.SystemSampler;
+import io.kodama.platform.telemetry.GaugeSnapshot;
+import io.kodama.platform.telemetry.LatencyHistogram;
+import io.kodama.platform.telemetry.MetricsSnapshot;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 /** Reports the status of every process and the metrics of the last 15 minutes to administrators. */
 public final class OperationsRoutes implements Routes {
 
-  private final Samples samples;
+  private final SystemSampler samples;
   private final InstantSource clock;
 
-  public OperationsRoutes(Samples samples, InstantSource clock) {
+  public OperationsRoutes(SystemSampler samples, InstantSource clock) {
     this.samples = samples;
     this.clock = clock;
   }
@@ -38,8 +38,8 @@ public final class OperationsRoutes implements Routes {
     return List.of(Endpoint.of("GET", "/admin/metrics", ADMIN_READ, this::metrics));
   }
 
-  record Answered(
-      Instant timestamp, long intervalMs, List<ProcessView> processes, List<Sample> samples) {}
+  record MetricsResponse(
+      Instant timestamp, long intervalMs, List<ProcessView> processes, List<SampleView> samples) {}
 
   record ProcessView(
       String processId,
@@ -67,9 +67,10 @@ public final class OperationsRoutes implements Routes {
     static ProcessView of(ProcessSample sample) {
       ProcessSample.Identity identity = sample.identity();
       ProcessSample.Condition condition = sample.condition();
-      Levels levels = sample.levels();
-      Upkeep upkeep = sample.upkeep() == null ? Upkeep.NONE : sample.upkeep();
-      Upkeep.Disk disk = upkeep.disk();
+      GaugeSnapshot levels = sample.levels();
+      MaintenanceStatus maintenance =
+          sample.upkeep() == null ? MaintenanceStatus.NONE : sample.upkeep();
+      MaintenanceStatus.Disk disk = maintenance.disk();
       return new ProcessView(
           identity.processId(),
           identity.host(),
@@ -88,19 +89,19 @@ public final class OperationsRoutes implements Routes {
           condition.heapMaxBytes(),
           disk == null ? null : disk.free(),
           disk == null ? null : disk.total(),
-          upkeep.certificateEndsAt(),
-          upkeep.certificateOverdueAt(),
-          upkeep.backupAt(),
-          upkeep.oldestBackupAt());
+          maintenance.certificateEndsAt(),
+          maintenance.certificateOverdueAt(),
+          maintenance.backupAt(),
+          maintenance.oldestBackupAt());
     }
   }
 
-  record Hop(long count, double p50Ms, double p95Ms, double p99Ms) {
+  record LatencyView(long count, double p50Ms, double p95Ms, double p99Ms) {
 
-    static @Nullable Hop of(Latency latency) {
+    static @Nullable LatencyView of(LatencyHistogram latency) {
       return latency.count() == 0
           ? null
-          : new Hop(
+          : new LatencyView(
               latency.count(),
               latency.percentileMillis(0.50),
               latency.percentileMillis(0.95),
@@ -108,7 +109,7 @@ public final class OperationsRoutes implements Routes {
     }
   }
 
-  record Sample(
+  record SampleView(
       Instant timestamp,
       long intervalMs,
       long accepted,
@@ -124,60 +125,60 @@ public final class OperationsRoutes implements Routes {
       long windowDepth,
       long queueDepth,
       long queueOldestMs,
-      @Nullable Hop ingestToAck,
-      @Nullable Hop ackToCommit,
-      @Nullable Hop commitToDelivery,
-      @Nullable Hop commit,
+      @Nullable LatencyView ingestToAck,
+      @Nullable LatencyView ackToCommit,
+      @Nullable LatencyView commitToDelivery,
+      @Nullable LatencyView commit,
       double batchMean,
       double frameMean) {
 
-    static Sample of(SystemSample sample) {
-      Reading counted = sample.counted();
-      Levels levels = sample.levels();
-      return new Sample(
+    static SampleView of(SystemSample sample) {
+      MetricsSnapshot counters = sample.counted();
+      GaugeSnapshot levels = sample.levels();
+      return new SampleView(
           sample.slot(),
-          Samples.INTERVAL.toMillis(),
-          counted.accepted(),
-          counted.stored(),
-          counted.duplicate(),
-          counted.delivered(),
-          counted.parked(),
-          counted.slowCloses(),
-          counted.reconciled(),
-          counted.refused(),
+          SystemSampler.INTERVAL.toMillis(),
+          counters.accepted(),
+          counters.stored(),
+          counters.duplicate(),
+          counters.delivered(),
+          counters.parked(),
+          counters.slowCloses(),
+          counters.reconciled(),
+          counters.refused(),
           levels.connections(),
           levels.outboxBytes(),
           levels.windowDrafts(),
           levels.queueDrafts(),
           levels.queueOldestMillis(),
-          Hop.of(counted.ingestToAck()),
-          Hop.of(counted.ackToCommit()),
-          Hop.of(counted.commitToDelivery()),
-          Hop.of(counted.commit()),
-          counted.batches().mean(),
-          counted.frames().mean());
+          LatencyView.of(counters.ingestToAck()),
+          LatencyView.of(counters.ackToCommit()),
+          LatencyView.of(counters.commitToDelivery()),
+          LatencyView.of(counters.commit()),
+          counters.batches().mean(),
+          counters.frames().mean());
     }
   }
 
-  private Answer metrics(Call call) {
+  private ApiResponse metrics(ApiRequest call) {
     Instant now = clock.instant();
-    Instant after = after(call.query().get("after"), now.minus(Samples.KEPT));
-    return Answer.ok(
-        new Answered(
+    Instant after = parseAfter(call.query().get("after"), now.minus(SystemSampler.RETENTION));
+    return ApiResponse.ok(
+        new MetricsResponse(
             now,
-            Samples.INTERVAL.toMillis(),
+            SystemSampler.INTERVAL.toMillis(),
             samples.processes().stream().map(ProcessView::of).toList(),
-            samples.after(after).stream().map(Sample::of).toList()));
+            samples.after(after).stream().map(SampleView::of).toList()));
   }
 
-  private static Instant after(@Nullable String text, Instant otherwise) {
+  private static Instant parseAfter(@Nullable String text, Instant defaultValue) {
     if (text == null) {
-      return otherwise;
+      return defaultValue;
     }
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
-      throw Problem.invalid("after must be a time as RFC 3339 has it");
+      throw ApiException.invalid("after must be a time as RFC 3339 has it");
     }
   }
 }

@@ -2,14 +2,14 @@ package io.kodama.feature.admin;
 
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
-import io.kodama.core.api.ServerFacts;
+import io.kodama.core.api.ServerStatus;
 import io.kodama.core.presence.Presence;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.rest.Waits;
+import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Totals;
 import java.time.Duration;
@@ -20,17 +20,17 @@ import java.util.List;
 /** Reports server statistics. */
 public final class StatsRoutes implements Routes {
 
-  private static final Duration WAIT = Duration.ofSeconds(2);
+  private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
   private final RoomStore rooms;
   private final Presence presence;
-  private final ServerFacts facts;
+  private final ServerStatus status;
   private final InstantSource clock;
 
-  public StatsRoutes(RoomStore rooms, Presence presence, ServerFacts facts, InstantSource clock) {
+  public StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, InstantSource clock) {
     this.rooms = rooms;
     this.presence = presence;
-    this.facts = facts;
+    this.status = status;
     this.clock = clock;
   }
 
@@ -39,7 +39,7 @@ public final class StatsRoutes implements Routes {
     return List.of(Endpoint.of("GET", "/stats", ADMIN_READ, this::stats));
   }
 
-  record Stats(
+  record StatsResponse(
       String service,
       String version,
       long totalMessages,
@@ -48,19 +48,20 @@ public final class StatsRoutes implements Routes {
       long connections,
       Instant timestamp) {}
 
-  private Answer stats(Call call) {
+  private ApiResponse stats(ApiRequest call) {
     long online =
-        Waits.result(presence.onlineUsers(), WAIT, "counting who is online")
-            .orElseThrow(() -> Problem.busy("presence does not answer", Duration.ofSeconds(1)));
+        TimedWaits.await(presence.onlineUsers(), PRESENCE_TIMEOUT, "counting who is online")
+            .orElseThrow(
+                () -> ApiException.busy("presence does not answer", Duration.ofSeconds(1)));
     Totals totals = rooms.totals();
-    return Answer.ok(
-        new Stats(
-            facts.service(),
-            facts.version(),
+    return ApiResponse.ok(
+        new StatsResponse(
+            status.service(),
+            status.version(),
             totals.messages(),
             totals.activeRooms(),
             online,
-            facts.connections(),
+            status.connections(),
             clock.instant()));
   }
 }

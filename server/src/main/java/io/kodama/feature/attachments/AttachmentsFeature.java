@@ -3,12 +3,12 @@ package io.kodama.feature.attachments;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
-import io.kodama.feature.attachments.FilePorts.Kept;
-import io.kodama.platform.blob.FileVault;
-import io.kodama.platform.image.Previews;
+import io.kodama.feature.attachments.AttachmentServices.Storage;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.OnDemand;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -18,58 +18,65 @@ public final class AttachmentsFeature implements Feature {
   private static final String LINK_KEY = "files.link-key";
 
   private final CoreServices core;
-  private final OnDemand<FilePorts> files;
+  private final LazyResource<AttachmentServices> files;
 
   public AttachmentsFeature(CoreServices core) {
     this(core, () -> open(core));
   }
 
-  public AttachmentsFeature(CoreServices core, OnDemand.Opening<FilePorts> files) {
+  public AttachmentsFeature(CoreServices core, LazyResource.Opener<AttachmentServices> files) {
     this.core = core;
-    this.files = new OnDemand<>(files);
+    this.files = new LazyResource<>(files);
   }
 
   /** Opens the blob store and starts its background jobs on the first call. */
-  public FilePorts files() throws StartFailure {
+  public AttachmentServices files() throws StartupException {
     return files.get();
   }
 
   @Override
-  public void registerRoutes(ApiContext api) throws StartFailure {
-    api.api().addFilter(UploadRoutes.BEGUN, UploadRoutes::introduce);
-    api.api().addFilter(UploadRoutes.ONE, UploadRoutes::introduce);
-    api.add(new FileRoutes(files(), api.access(), core.rules()));
-    api.add(new UploadRoutes(files(), api.access(), core.rules(), api.links()));
-    api.add(new FileDownloads(files(), api.authentication()));
-    api.add(new FigureRoutes(files().figures(), core.rules()));
+  public void registerRoutes(ApiContext api) throws StartupException {
+    api.api()
+        .addFilter(ResumableUploadRoutes.COLLECTION_PATH, ResumableUploadRoutes::addTusHeaders);
+    api.api().addFilter(ResumableUploadRoutes.ITEM_PATH, ResumableUploadRoutes::addTusHeaders);
+    api.add(new FileRoutes(files(), api.access(), core.teamSettings()));
+    api.add(new ResumableUploadRoutes(files(), api.access(), core.teamSettings(), api.urls()));
+    api.add(new FileDownloadRoutes(files(), api.authentication()));
+    api.add(new StorageUsageRoutes(files().usage(), core.teamSettings()));
   }
 
-  private static FilePorts open(CoreServices core) throws StartFailure {
+  private static AttachmentServices open(CoreServices core) throws StartupException {
     InstantSource clock = core.clock();
     Lifecycle lifecycle = core.lifecycle();
     FileStore store = new FileStore(core.database());
-    FileFigureStore usage = new FileFigureStore(core.database());
-    FileLinks links =
-        new FileLinks(core.database().installationFact(LINK_KEY, FileLinks.newKey()), clock);
-    FileVaults.Place place =
-        FileVaults.open(core.config(), core.metrics(), clock, lifecycle).orElse(null);
+    StorageUsageStore usage = new StorageUsageStore(core.database());
+    FileLinkSigner links =
+        new FileLinkSigner(
+            core.database().getOrSetInstallationValue(LINK_KEY, FileLinkSigner.newKey()), clock);
+    BlobStores.Backend place =
+        BlobStores.open(core.config(), core.metrics(), clock, lifecycle).orElse(null);
     if (place == null) {
-      return new FilePorts(store, usage, links, Optional.empty());
+      return new AttachmentServices(store, usage, links, Optional.empty());
     }
-    FileVault vault = place.files();
-    Remover remover = new Remover(vault, store, clock, core.config().filesRemovedTtl());
+    BlobStore vault = place.files();
+    FileCleaner remover = new FileCleaner(vault, store, clock, core.config().filesRemovedTtl());
     lifecycle.onStop("the remover of files", remover::close);
     remover.start();
-    Tally tally = new Tally(usage, core.rules()::now);
+    StorageUsageAggregator tally = new StorageUsageAggregator(usage, core.teamSettings()::current);
     lifecycle.onStop("the tally of files", tally::close);
     tally.start(core.metrics());
-    Previews previews = new Previews(core.config().heifDecoders());
+    ThumbnailGenerator previews = new ThumbnailGenerator(core.config().heifDecoders());
     lifecycle.onStop("previews", previews::close);
-    Receiver receiver =
-        new Receiver(
-            vault, store, new Quotas(usage, core.rules()::now, clock), previews, core.ids(), clock);
-    Uploads uploads =
-        new Uploads(
+    FileReceiver receiver =
+        new FileReceiver(
+            vault,
+            store,
+            new StorageQuotas(usage, core.teamSettings()::current, clock),
+            previews,
+            core.ids(),
+            clock);
+    ResumableUploads uploads =
+        new ResumableUploads(
             vault,
             place.parts(),
             new UploadStore(core.database()),
@@ -79,6 +86,7 @@ public final class AttachmentsFeature implements Feature {
             clock);
     lifecycle.onStop("uploads", uploads::close);
     uploads.start();
-    return new FilePorts(store, usage, links, Optional.of(new Kept(vault, receiver, uploads)));
+    return new AttachmentServices(
+        store, usage, links, Optional.of(new Storage(vault, receiver, uploads)));
   }
 }

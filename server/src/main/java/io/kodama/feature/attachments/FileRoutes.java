@@ -6,23 +6,23 @@ import static io.kodama.core.rest.Permission.WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.rest.Answer;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.BodyStream;
-import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Json;
-import io.kodama.core.rest.Problem;
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Credential;
-import io.kodama.feature.attachments.FileFigureStore.Held;
-import io.kodama.feature.attachments.FileStore.Removal;
-import io.kodama.feature.attachments.FileStore.Sent;
-import io.kodama.feature.attachments.Receiver.Incoming;
-import io.kodama.feature.attachments.Receiver.Outcome;
+import io.kodama.feature.attachments.FileReceiver.IncomingFile;
+import io.kodama.feature.attachments.FileReceiver.Outcome;
+import io.kodama.feature.attachments.FileStore.DeleteResult;
+import io.kodama.feature.attachments.FileStore.RoomFile;
+import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
@@ -47,19 +47,19 @@ public final class FileRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileRoutes.class);
   private static final int MAX_LINKS = 200;
-  private static final int PAGE = 50;
-  private static final Duration RETRY = Duration.ofSeconds(30);
+  private static final int DEFAULT_PAGE_SIZE = 50;
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
   /** The SHA-256 digest of the body, as defined by RFC 9530. */
   private static final String DIGEST_HEADER = "Content-Digest";
 
-  private static final String DIGEST = "sha-256=:";
+  private static final String DIGEST_PREFIX = "sha-256=:";
 
-  private final FilePorts files;
+  private final AttachmentServices files;
   private final RoomAccess access;
-  private final TeamRules rules;
+  private final TeamSettingsService rules;
 
-  public FileRoutes(FilePorts files, RoomAccess access, TeamRules rules) {
+  public FileRoutes(AttachmentServices files, RoomAccess access, TeamSettingsService rules) {
     this.files = files;
     this.access = access;
     this.rules = rules;
@@ -68,51 +68,52 @@ public final class FileRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", "/rooms/:room_id/files", WRITE, this::receive),
-        Endpoint.of("GET", "/rooms/:room_id/files", READ, this::ofRoom),
-        Endpoint.of("DELETE", "/files/:file_id", WRITE, this::remove),
+        Endpoint.stream("POST", "/rooms/:room_id/files", WRITE, this::upload),
+        Endpoint.of("GET", "/rooms/:room_id/files", READ, this::list),
+        Endpoint.of("DELETE", "/files/:file_id", WRITE, this::delete),
         Endpoint.of("POST", "/files/links", READ, this::link));
   }
 
-  private Answer receive(Call call) {
+  private ApiResponse upload(ApiRequest call) {
     RoomId room = call.roomInPath();
-    access.member(room, call.userId());
-    Receiver receiver = files.kept().orElseThrow(FileRoutes::noPlace).receiver();
+    access.requireMember(room, call.userId());
+    FileReceiver receiver =
+        files.storage().orElseThrow(FileRoutes::storageNotConfigured).receiver();
     BodyStream body = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
-    long most = rules.now().maxFileSize();
-    if (body.declaredBytes() > most) {
-      throw tooLarge(most);
+    long maxBytes = rules.current().maxFileSize();
+    if (body.declaredBytes() > maxBytes) {
+      throw tooLarge(maxBytes);
     }
-    String inForm = body.fileName();
-    String name = call.query().getOrDefault("name", inForm);
-    if (name != null && !Json.isText(name)) {
-      throw Problem.invalid("name must be text");
+    String formFileName = body.fileName();
+    String name = call.query().getOrDefault("name", formFileName);
+    if (name != null && !ApiJson.isText(name)) {
+      throw ApiException.invalid("name must be text");
     }
-    Incoming incoming =
-        new Incoming(
+    IncomingFile incoming =
+        new IncomingFile(
             room,
             call.userId(),
             Objects.requireNonNullElse(name, ""),
             body.declaredBytes(),
             body,
-            digest(call.headers().get(DIGEST_HEADER)));
+            parseDigest(call.headers().get(DIGEST_HEADER)));
     try {
-      return switch (receiver.receive(incoming, most)) {
-        case Outcome.Kept(Attachment file) -> Answer.created(file);
-        case Outcome.TooLarge() -> throw tooLarge(most);
-        case Outcome.Damaged() ->
-            throw Problem.invalid("the bytes that arrived are not those of Content-Digest");
-        case Outcome.OverQuota(Held.Full full) -> throw overQuota(full);
-        case Outcome.DiskFull() -> throw noRoom();
+      return switch (receiver.receive(incoming, maxBytes)) {
+        case Outcome.Stored(Attachment file) -> ApiResponse.created(file);
+        case Outcome.TooLarge() -> throw tooLarge(maxBytes);
+        case Outcome.DigestMismatch() ->
+            throw ApiException.invalid("the bytes that arrived are not those of Content-Digest");
+        case Outcome.OverQuota(ReservationResult.QuotaExceeded full) -> throw overQuota(full);
+        case Outcome.DiskFull() -> throw diskFull();
       };
     } catch (IOException e) {
       LOG.atError().setCause(e).log("a file cannot be kept");
-      throw Problem.busy("files cannot be kept now", RETRY);
+      throw ApiException.busy("files cannot be kept now", RETRY_AFTER);
     }
   }
 
-  private static @Nullable ByteBuffer digest(@Nullable String header) {
-    if (header == null || !header.startsWith(DIGEST) || !header.endsWith(":")) {
+  private static @Nullable ByteBuffer parseDigest(@Nullable String header) {
+    if (header == null || !header.startsWith(DIGEST_PREFIX) || !header.endsWith(":")) {
       return null; // other algorithms may be ignored
     }
     try {
@@ -120,109 +121,115 @@ public final class FileRoutes implements Routes {
           Base64.getDecoder()
               .decode(
                   header.substring(
-                      DIGEST.length(), Math.max(DIGEST.length(), header.length() - 1))));
+                      DIGEST_PREFIX.length(),
+                      Math.max(DIGEST_PREFIX.length(), header.length() - 1))));
     } catch (IllegalArgumentException e) {
-      throw Problem.invalid(DIGEST_HEADER + " must be sha-256=:…: in base64");
+      throw ApiException.invalid(DIGEST_HEADER + " must be sha-256=:…: in base64");
     }
   }
 
-  static Problem noRoom() {
-    return Problem.busy("there is no room for files", RETRY);
+  static ApiException diskFull() {
+    return ApiException.busy("there is no room for files", RETRY_AFTER);
   }
 
-  static Problem noPlace() {
-    return Problem.busy("this server has no place for files; set files.dir", RETRY);
+  static ApiException storageNotConfigured() {
+    return ApiException.busy("this server has no place for files; set files.dir", RETRY_AFTER);
   }
 
-  static Problem tooLarge(long most) {
-    return Problem.of(Code.TOO_LARGE, "a file has at most " + most + " bytes");
+  static ApiException tooLarge(long maxBytes) {
+    return ApiException.of(Code.TOO_LARGE, "a file has at most " + maxBytes + " bytes");
   }
 
-  record RoomFiles(
-      List<RoomFile> files,
+  record RoomFileList(
+      List<RoomFileView> files,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  record RoomFile(@JsonUnwrapped Attachment file, long seq, UserId userId, Instant timestamp) {
+  record RoomFileView(@JsonUnwrapped Attachment file, long seq, UserId userId, Instant timestamp) {
 
-    static RoomFile of(Sent sent) {
-      return new RoomFile(sent.file(), sent.seq(), sent.sender(), sent.timestamp());
+    static RoomFileView of(RoomFile sent) {
+      return new RoomFileView(sent.file(), sent.seq(), sent.sender(), sent.timestamp());
     }
   }
 
-  private Answer ofRoom(Call call) {
+  private ApiResponse list(ApiRequest call) {
     RoomId room = call.roomInPath();
-    access.member(room, call.userId());
-    Slice<Sent> slice =
-        files.store().ofRoom(room, call.text("cursor"), call.limit(MAX_LINKS, PAGE));
-    return Answer.ok(
-        new RoomFiles(slice.items().stream().map(RoomFile::of).toList(), slice.nextCursor()));
+    access.requireMember(room, call.userId());
+    Slice<RoomFile> slice =
+        files
+            .store()
+            .listByRoom(room, call.queryText("cursor"), call.limit(MAX_LINKS, DEFAULT_PAGE_SIZE));
+    return ApiResponse.ok(
+        new RoomFileList(
+            slice.items().stream().map(RoomFileView::of).toList(), slice.nextCursor()));
   }
 
-  private Answer remove(Call call) {
+  private ApiResponse delete(ApiRequest call) {
     FileId file = fileInPath(call);
-    return switch (files.store().remove(file, call.userId())) {
-      case Removal.DONE -> Answer.done();
-      case Removal.TAKEN -> throw Problem.of(Code.TAKEN, "a message has this file: delete that");
-      case Removal.NOT_OWN -> throw Problem.notAllowed("somebody else sent this file");
-      case Removal.NO_FILE -> throw absent();
+    return switch (files.store().delete(file, call.userId())) {
+      case DeleteResult.DONE -> ApiResponse.noContent();
+      case DeleteResult.TAKEN ->
+          throw ApiException.of(Code.TAKEN, "a message has this file: delete that");
+      case DeleteResult.NOT_OWN -> throw ApiException.notAllowed("somebody else sent this file");
+      case DeleteResult.NO_FILE -> throw notFound();
     };
   }
 
-  static FileId fileInPath(Call call) {
-    return FileId.parse(call.path().getOrDefault("file_id", "")).orElseThrow(FileRoutes::absent);
+  static FileId fileInPath(ApiRequest call) {
+    return FileId.parse(call.path().getOrDefault("file_id", "")).orElseThrow(FileRoutes::notFound);
   }
 
-  static Problem absent() {
-    return Problem.notFound("file");
+  static ApiException notFound() {
+    return ApiException.notFound("file");
   }
 
-  public record Wanted(@Nullable List<@Nullable String> fileIds) {}
+  public record CreateLinksRequest(@Nullable List<@Nullable String> fileIds) {}
 
-  record Linked(List<Link> links) {}
+  record CreateLinksResponse(List<FileLinkView> links) {}
 
-  record Link(
+  record FileLinkView(
       FileId fileId,
       String url,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String previewUrl,
       Instant expiresAt) {}
 
-  private Answer link(Call call) {
-    List<FileId> wanted =
-        Fields.files(Fields.required(call.body(Wanted.class).fileIds(), "file_ids"));
-    if (wanted.size() > MAX_LINKS) {
-      throw Problem.invalid("file_ids holds at most " + MAX_LINKS);
+  private ApiResponse link(ApiRequest call) {
+    List<FileId> requested =
+        RequestFields.files(
+            RequestFields.required(call.body(CreateLinksRequest.class).fileIds(), "file_ids"));
+    if (requested.size() > MAX_LINKS) {
+      throw ApiException.invalid("file_ids holds at most " + MAX_LINKS);
     }
-    Instant end = files.links().end();
-    return Answer.ok(
-        new Linked(
-            files.store().visible(wanted, call.userId()).stream()
-                .map(file -> link(file, call.caller().credential(), end))
+    Instant expiresAt = files.links().expiry();
+    return ApiResponse.ok(
+        new CreateLinksResponse(
+            files.store().findVisible(requested, call.userId()).stream()
+                .map(file -> link(file, call.caller().credential(), expiresAt))
                 .toList()));
   }
 
-  private Link link(Attachment file, Credential credential, Instant end) {
+  private FileLinkView link(Attachment file, Credential credential, Instant expiresAt) {
     String url =
         Api.BASE
             + "/files/"
             + file.fileId()
             + "?key="
             + files.links().sign(file.fileId(), credential);
-    return new Link(
+    return new FileLinkView(
         file.fileId(),
         url,
         file.previews().isEmpty() ? null : url + "&preview=" + file.previews().getFirst(),
-        end);
+        expiresAt);
   }
 
-  static Problem overQuota(Held.Full full) {
+  static ApiException overQuota(ReservationResult.QuotaExceeded full) {
     String owner =
         switch (full.whose()) {
           case SERVER -> "the files of this server";
           case PERSON -> "your files";
         };
-    return Problem.overQuota(
+    return ApiException.overQuota(
         "%s may have %d bytes together, and %d are left"
             .formatted(owner, full.quota(), full.left()),
-        new Problem.Quota(Json.wireName(full.whose()), full.quota(), full.left()));
+        new ApiException.Quota(ApiJson.wireName(full.whose()), full.quota(), full.left()));
   }
 }

@@ -1,9 +1,9 @@
 package io.kodama.feature.attachments;
 
-import io.kodama.core.store.postgres.FileRow;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.AttachmentColumns;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.Attachment;
-import io.kodama.model.Attachment.Shape;
+import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
@@ -27,21 +27,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileStore {
 
-  private static final Sql ADD = Sql.of("files", "add_file");
-  private static final Sql EXPECT = Sql.of("files", "expect_file");
+  private static final Sql INSERT_FILE = Sql.of("files", "add_file");
+  private static final Sql REGISTER_PENDING_FILE = Sql.of("files", "expect_file");
   private static final Sql FIND = Sql.of("files", "find_file");
-  private static final Sql VISIBLE = Sql.of("files", "visible_files");
-  private static final Sql REMOVE = Sql.of("files", "remove_file");
-  private static final Sql OF_ROOM = Sql.of("files", "files_of_room");
-  private static final Sql ALL = Sql.of("files", "all_files");
+  private static final Sql FIND_VISIBLE_FILES = Sql.of("files", "visible_files");
+  private static final Sql DELETE_FILE = Sql.of("files", "remove_file");
+  private static final Sql LIST_ROOM_FILES = Sql.of("files", "files_of_room");
+  private static final Sql LIST_ALL_FILES = Sql.of("files", "all_files");
   private static final Sql COUNT = Sql.of("files", "count_files");
-  private static final Sql DROP_WAITING = Sql.of("files", "drop_waiting_files");
-  private static final Sql REMOVED = Sql.of("files", "removed_files");
-  private static final Sql FORGET = Sql.of("files", "forget_removed_files");
+  private static final Sql DELETE_UNATTACHED_FILES = Sql.of("files", "drop_waiting_files");
+  private static final Sql LIST_DELETED_FILES = Sql.of("files", "removed_files");
+  private static final Sql MARK_FILES_PURGED = Sql.of("files", "forget_removed_files");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public FileStore(PostgresDatabase database) {
+  public FileStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -49,11 +49,11 @@ public final class FileStore {
    * Records that a file's content is about to be stored. The content is deleted unless the file is
    * added within a day.
    */
-  public void expect(FileId file) {
+  public void registerPending(FileId file) {
     database.autocommit(
         "expect file " + file,
         connection -> {
-          try (Query statement = EXPECT.on(connection)) {
+          try (Query statement = REGISTER_PENDING_FILE.on(connection)) {
             statement.set("file_id", file.value());
             return statement.update();
           }
@@ -67,12 +67,12 @@ public final class FileStore {
    */
   public void add(NewFile added) {
     Attachment file = added.file();
-    Shape shape = file.shape();
+    Dimensions shape = file.shape();
     int rows =
         database.autocommit(
             "add file " + file.fileId(),
             connection -> {
-              try (Query statement = ADD.on(connection)) {
+              try (Query statement = INSERT_FILE.on(connection)) {
                 statement.set("file_id", file.fileId().value());
                 statement.set("room_id", added.room().value());
                 statement.set("user_id", added.sender().value());
@@ -94,7 +94,7 @@ public final class FileStore {
   }
 
   /** Returns a file, or empty if it does not exist or the reader may not see it. */
-  public Optional<Found> find(FileId file, UserId reader) {
+  public Optional<DownloadableFile> find(FileId file, UserId reader) {
     return database.autocommit(
         "find file " + file,
         connection -> {
@@ -103,43 +103,44 @@ public final class FileStore {
             statement.set("user_id", reader.value());
             return statement.one(
                 row ->
-                    new Found(
-                        FileRow.read(row),
-                        ByteBuffer.wrap(row.getBytes(FileRow.COLUMNS + 1)).asReadOnlyBuffer()));
+                    new DownloadableFile(
+                        AttachmentColumns.read(row),
+                        ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1))
+                            .asReadOnlyBuffer()));
           }
         });
   }
 
   /** Returns the given files that the reader may see. */
-  public List<Attachment> visible(Collection<FileId> files, UserId reader) {
+  public List<Attachment> findVisible(Collection<FileId> files, UserId reader) {
     return database.autocommit(
         "find files",
         connection -> {
-          try (Query statement = VISIBLE.on(connection)) {
+          try (Query statement = FIND_VISIBLE_FILES.on(connection)) {
             statement.setLongs("file_ids", files, FileId::value);
             statement.set("user_id", reader.value());
-            return statement.all(FileRow::read);
+            return statement.all(AttachmentColumns::read);
           }
         });
   }
 
   /** Deletes a file that is not attached to a message. */
-  public Removal remove(FileId file, UserId user) {
+  public DeleteResult delete(FileId file, UserId user) {
     return database.autocommit(
         "remove file " + file,
         connection -> {
-          try (Query statement = REMOVE.on(connection)) {
+          try (Query statement = DELETE_FILE.on(connection)) {
             statement.set("file_id", file.value());
             statement.set("user_id", user.value());
             return statement
                 .one(
                     row -> {
                       if (row.getLong(1) != user.value()) {
-                        return Removal.NOT_OWN;
+                        return DeleteResult.NOT_OWN;
                       }
-                      return row.getBoolean(2) ? Removal.TAKEN : Removal.DONE;
+                      return row.getBoolean(2) ? DeleteResult.TAKEN : DeleteResult.DONE;
                     })
-                .orElse(Removal.NO_FILE);
+                .orElse(DeleteResult.NO_FILE);
           }
         });
   }
@@ -149,40 +150,40 @@ public final class FileStore {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<Sent> ofRoom(RoomId room, @Nullable String cursor, int limit) {
+  public Slice<RoomFile> listByRoom(RoomId room, @Nullable String cursor, int limit) {
     String[] last = cursor == null ? new String[0] : cursor.split("-", -1);
     if (cursor != null && last.length != 2) {
       throw new UnknownCursorException();
     }
-    long beforeSeq = cursor == null ? Long.MAX_VALUE : number(last[0]);
-    long beforeFile = cursor == null ? Long.MAX_VALUE : number(last[1]);
-    List<Sent> rows =
+    long beforeSeq = cursor == null ? Long.MAX_VALUE : parseCursorPart(last[0]);
+    long beforeFile = cursor == null ? Long.MAX_VALUE : parseCursorPart(last[1]);
+    List<RoomFile> rows =
         database.autocommit(
             "read the files of room " + room,
             connection -> {
-              try (Query statement = OF_ROOM.on(connection)) {
+              try (Query statement = LIST_ROOM_FILES.on(connection)) {
                 statement.set("room_id", room.value());
                 statement.set("before_seq", beforeSeq);
                 statement.set("before_file", beforeFile);
                 statement.set("limit", limit + 1);
                 return statement.all(
                     row ->
-                        new Sent(
-                            FileRow.read(row),
-                            row.getLong(FileRow.COLUMNS + 1),
-                            new UserId(row.getLong(FileRow.COLUMNS + 2)),
-                            SqlValues.instant(row, FileRow.COLUMNS + 3)));
+                        new RoomFile(
+                            AttachmentColumns.read(row),
+                            row.getLong(AttachmentColumns.COLUMN_COUNT + 1),
+                            new UserId(row.getLong(AttachmentColumns.COLUMN_COUNT + 2)),
+                            SqlValues.instant(row, AttachmentColumns.COLUMN_COUNT + 3)));
               }
             });
     if (rows.size() <= limit) {
       return new Slice<>(rows, null);
     }
-    List<Sent> page = List.copyOf(rows.subList(0, limit));
-    Sent end = page.getLast();
+    List<RoomFile> page = List.copyOf(rows.subList(0, limit));
+    RoomFile end = page.getLast();
     return new Slice<>(page, end.seq() + "-" + end.file().fileId());
   }
 
-  private static long number(String text) {
+  private static long parseCursorPart(String text) {
     return Ids.parse(text).orElseThrow(UnknownCursorException::new);
   }
 
@@ -191,25 +192,25 @@ public final class FileStore {
    *
    * @param after the last ID of the previous page; 0 for the first page
    */
-  public List<Stored> all(long after, int limit) {
+  public List<StoredFile> listAll(long after, int limit) {
     return database.autocommit(
         "read all files",
         connection -> {
-          try (Query statement = ALL.on(connection)) {
+          try (Query statement = LIST_ALL_FILES.on(connection)) {
             statement.set("after", after);
             statement.set("limit", limit);
             return statement.all(
                 row -> {
-                  byte[] sum = row.getBytes(FileRow.COLUMNS + 1);
-                  return new Stored(
-                      FileRow.read(row),
-                      sum == null ? null : ByteBuffer.wrap(sum).asReadOnlyBuffer());
+                  byte[] sha256 = row.getBytes(AttachmentColumns.COLUMN_COUNT + 1);
+                  return new StoredFile(
+                      AttachmentColumns.read(row),
+                      sha256 == null ? null : ByteBuffer.wrap(sha256).asReadOnlyBuffer());
                 });
           }
         });
   }
 
-  /** Returns the number of files that {@link #all} lists. */
+  /** Returns the number of files that {@link #listAll} lists. */
   public long count() {
     return database.autocommit(
         "count files",
@@ -221,11 +222,11 @@ public final class FileStore {
   }
 
   /** Deletes a batch of unattached files that were uploaded before a time. */
-  public int dropWaiting(Instant before, int limit) {
+  public int deleteUnattached(Instant before, int limit) {
     return database.autocommit(
         "drop files that no message took up",
         connection -> {
-          try (Query statement = DROP_WAITING.on(connection)) {
+          try (Query statement = DELETE_UNATTACHED_FILES.on(connection)) {
             statement.set("before", before);
             statement.set("limit", limit);
             return statement.update();
@@ -237,11 +238,11 @@ public final class FileStore {
    * Returns files that have been unreachable for the given duration and whose content is still
    * stored.
    */
-  public List<FileId> removed(Duration since, int limit) {
+  public List<FileId> listDeleted(Duration since, int limit) {
     return database.autocommit(
         "look for removed files",
         connection -> {
-          try (Query statement = REMOVED.on(connection)) {
+          try (Query statement = LIST_DELETED_FILES.on(connection)) {
             statement.set("millis", since.toMillis());
             statement.set("limit", limit);
             return statement.all(row -> new FileId(row.getLong(1)));
@@ -250,11 +251,11 @@ public final class FileStore {
   }
 
   /** Records that the content of these files has been deleted. */
-  public void forgetRemoved(Collection<FileId> files) {
+  public void markPurged(Collection<FileId> files) {
     database.autocommit(
         "forget removed files",
         connection -> {
-          try (Query statement = FORGET.on(connection)) {
+          try (Query statement = MARK_FILES_PURGED.on(connection)) {
             statement.setLongs("file_ids", files, FileId::value);
             return statement.update();
           }
@@ -270,20 +271,20 @@ public final class FileStore {
       Attachment file, RoomId room, UserId sender, ByteBuffer sha256, Instant createdAt) {}
 
   /** The metadata that a download needs. */
-  public record Found(Attachment file, ByteBuffer sha256) {}
+  public record DownloadableFile(Attachment file, ByteBuffer sha256) {}
 
   /**
    * A file whose content must be in the blob store.
    *
    * @param sha256 null for a deleted file under a legal hold
    */
-  public record Stored(Attachment file, @Nullable ByteBuffer sha256) {}
+  public record StoredFile(Attachment file, @Nullable ByteBuffer sha256) {}
 
   /** An entry in a room's file list. */
-  public record Sent(Attachment file, long seq, UserId sender, Instant timestamp) {}
+  public record RoomFile(Attachment file, long seq, UserId sender, Instant timestamp) {}
 
   /** The result of a request to delete a file. */
-  public enum Removal {
+  public enum DeleteResult {
     DONE,
     /** The file is attached to a message. */
     TAKEN,

@@ -1,6 +1,6 @@
 package io.kodama.feature.attachments;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UploadId;
@@ -22,22 +22,22 @@ import org.jspecify.annotations.Nullable;
 public final class UploadStore {
 
   /** The maximum number of uploads per user. Another one evicts the least recently used. */
-  public static final int MOST = 200;
+  public static final int MAX_UPLOADS_PER_USER = 200;
 
-  private static final Sql ADD = Sql.of("uploads", "add_upload");
-  private static final Sql EXPIRE = Sql.of("uploads", "expire_uploads");
+  private static final Sql INSERT_UPLOAD = Sql.of("uploads", "add_upload");
+  private static final Sql EXPIRE_EXCESS_UPLOADS = Sql.of("uploads", "expire_uploads");
   private static final Sql FIND = Sql.of("uploads", "find_upload");
-  private static final Sql UNFINISHED = Sql.of("uploads", "unfinished_bytes");
-  private static final Sql TAKE_TURN = Sql.of("uploads", "take_turn");
-  private static final Sql ADD_PART = Sql.of("uploads", "add_part");
-  private static final Sql PARTS = Sql.of("uploads", "parts");
+  private static final Sql SUM_UNFINISHED_BYTES = Sql.of("uploads", "unfinished_bytes");
+  private static final Sql ACQUIRE_FENCING_TOKEN = Sql.of("uploads", "take_turn");
+  private static final Sql INSERT_PART = Sql.of("uploads", "add_part");
+  private static final Sql LIST_PARTS = Sql.of("uploads", "parts");
   private static final Sql COMPLETE = Sql.of("uploads", "complete_upload");
-  private static final Sql EXPIRED = Sql.of("uploads", "expired_uploads");
-  private static final Sql REMOVE = Sql.of("uploads", "remove_upload");
+  private static final Sql LIST_EXPIRED_UPLOADS = Sql.of("uploads", "expired_uploads");
+  private static final Sql DELETE_UPLOAD = Sql.of("uploads", "remove_upload");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public UploadStore(PostgresDatabase database) {
+  public UploadStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -45,7 +45,7 @@ public final class UploadStore {
     database.autocommit(
         "add upload " + upload.uploadId(),
         connection -> {
-          try (Query statement = ADD.on(connection)) {
+          try (Query statement = INSERT_UPLOAD.on(connection)) {
             statement.set("upload_id", upload.uploadId().value());
             statement.set("room_id", upload.room().value());
             statement.set("user_id", upload.sender().value());
@@ -54,9 +54,9 @@ public final class UploadStore {
             statement.set("expires_at", upload.expiresAt());
             statement.update();
           }
-          try (Query statement = EXPIRE.on(connection)) {
+          try (Query statement = EXPIRE_EXCESS_UPLOADS.on(connection)) {
             statement.set("user_id", upload.sender().value());
-            statement.set("most", MOST);
+            statement.set("most", MAX_UPLOADS_PER_USER);
             return statement.update();
           }
         });
@@ -72,12 +72,12 @@ public final class UploadStore {
             statement.set("room_id", room.value());
             statement.set("user_id", sender.value());
             statement.set("now", now);
-            return statement.one(UploadStore::read);
+            return statement.one(UploadStore::readUpload);
           }
         });
   }
 
-  private static Upload read(ResultSet row) throws SQLException {
+  private static Upload readUpload(ResultSet row) throws SQLException {
     long file = row.getLong(8);
     return new Upload(
         new UploadId(row.getLong(1)),
@@ -95,7 +95,7 @@ public final class UploadStore {
     return database.autocommit(
         "add up the uploads of user " + sender,
         connection -> {
-          try (Query statement = UNFINISHED.on(connection)) {
+          try (Query statement = SUM_UNFINISHED_BYTES.on(connection)) {
             statement.set("user_id", sender.value());
             statement.set("now", now);
             return statement.one(row -> row.getLong(1)).orElse(0L);
@@ -104,11 +104,11 @@ public final class UploadStore {
   }
 
   /** Fences off earlier requests and returns the fencing token that is required to add parts. */
-  public long takeTurn(UploadId upload) {
+  public long acquireFencingToken(UploadId upload) {
     return database.autocommit(
         "take the turn of upload " + upload,
         connection -> {
-          try (Query statement = TAKE_TURN.on(connection)) {
+          try (Query statement = ACQUIRE_FENCING_TOKEN.on(connection)) {
             statement.set("upload_id", upload.value());
             return statement.one(row -> row.getLong(1)).orElse(0L);
           }
@@ -123,13 +123,13 @@ public final class UploadStore {
    * @return false, with nothing changed, if the fencing token is stale or the upload has expired
    */
   public boolean addPart(
-      UploadId upload, long turn, long part, long from, long size, Instant expiresAt) {
+      UploadId upload, long fencingToken, long part, long from, long size, Instant expiresAt) {
     return database.autocommit(
         "add to upload " + upload,
         connection -> {
-          try (Query statement = ADD_PART.on(connection)) {
+          try (Query statement = INSERT_PART.on(connection)) {
             statement.set("upload_id", upload.value());
-            statement.set("turn", turn);
+            statement.set("turn", fencingToken);
             statement.set("part", part);
             statement.set("from", from);
             statement.set("size", size);
@@ -140,11 +140,11 @@ public final class UploadStore {
   }
 
   /** Returns the numbers of an upload's parts, in file order. */
-  public List<Long> parts(UploadId upload) {
+  public List<Long> listParts(UploadId upload) {
     return database.autocommit(
         "read the parts of upload " + upload,
         connection -> {
-          try (Query statement = PARTS.on(connection)) {
+          try (Query statement = LIST_PARTS.on(connection)) {
             statement.set("upload_id", upload.value());
             return statement.all(row -> row.getLong(1));
           }
@@ -170,11 +170,11 @@ public final class UploadStore {
   }
 
   /** Returns expired uploads whose parts still need to be deleted. */
-  public List<UploadId> expired(Instant now, int limit) {
+  public List<UploadId> listExpired(Instant now, int limit) {
     return database.autocommit(
         "look for uploads that are over",
         connection -> {
-          try (Query statement = EXPIRED.on(connection)) {
+          try (Query statement = LIST_EXPIRED_UPLOADS.on(connection)) {
             statement.set("now", now);
             statement.set("limit", limit);
             return statement.all(row -> new UploadId(row.getLong(1)));
@@ -183,11 +183,11 @@ public final class UploadStore {
   }
 
   /** Deletes an upload whose parts have been deleted. */
-  public void remove(UploadId upload) {
+  public void delete(UploadId upload) {
     database.autocommit(
         "remove upload " + upload,
         connection -> {
-          try (Query statement = REMOVE.on(connection)) {
+          try (Query statement = DELETE_UPLOAD.on(connection)) {
             statement.set("upload_id", upload.value());
             return statement.update();
           }
@@ -213,7 +213,7 @@ public final class UploadStore {
       Instant expiresAt,
       @Nullable FileId file) {
 
-    public boolean isWhole() {
+    public boolean isFullyReceived() {
       return received == length;
     }
   }

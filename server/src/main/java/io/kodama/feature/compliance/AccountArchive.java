@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.ProfileStore.Person;
-import io.kodama.feature.attachments.FilePorts;
-import io.kodama.feature.compliance.ArchiveStore.Stay;
-import io.kodama.feature.users.Self;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.feature.attachments.AttachmentServices;
+import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
+import io.kodama.feature.users.OwnUserView;
 import io.kodama.model.Message;
 import io.kodama.model.Revision;
 import io.kodama.model.Role;
@@ -27,25 +27,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccountArchive {
 
-  private final ArchiveStore store;
+  private final DataExportStore store;
   private final ProfileStore profiles;
 
-  private final Optional<FilePorts.Kept> files;
+  private final Optional<AttachmentServices.Storage> files;
   private final List<Feature> features;
 
-  AccountArchive(CoreStores stores, Optional<FilePorts.Kept> files, List<Feature> features) {
-    this.store = new ArchiveStore(stores.database());
+  AccountArchive(
+      CoreStores stores, Optional<AttachmentServices.Storage> files, List<Feature> features) {
+    this.store = new DataExportStore(stores.database());
     this.profiles = stores.profiles();
     this.files = files;
     this.features = features;
   }
 
-  record Account(@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String email, Self person) {}
+  record Account(
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String email, OwnUserView person) {}
 
   /**
    * @param leftAt null if the user is still a member
    */
-  record RoomStay(
+  record MembershipView(
       RoomId roomId,
       RoomType roomType,
       @Nullable String name,
@@ -53,8 +55,8 @@ public final class AccountArchive {
       Instant joinedAt,
       @Nullable Instant leftAt) {
 
-    static RoomStay of(Stay stay) {
-      return new RoomStay(
+    static MembershipView of(MembershipPeriod stay) {
+      return new MembershipView(
           stay.room().roomId(),
           stay.room().type(),
           stay.knownName(),
@@ -67,43 +69,46 @@ public final class AccountArchive {
   record Reaction(RoomId roomId, long seq, String reaction) {}
 
   /** Returns the user, or empty if the account does not exist or was deleted. */
-  Optional<Person> person(UserId user) {
-    return profiles.people(List.of(user)).stream().filter(p -> !p.user().isFormer()).findFirst();
+  Optional<UserProfile> findUser(UserId user) {
+    return profiles.findUserProfiles(List.of(user)).stream()
+        .filter(p -> !p.user().isDeleted())
+        .findFirst();
   }
 
-  void write(Person person, OutputStream out) throws IOException {
+  void write(UserProfile person, OutputStream out) throws IOException {
     UserId user = person.user().userId();
-    List<Stay> stays = store.rooms(user);
-    try (ArchiveFile file = new ArchiveFile(out)) {
-      file.add("account.json", new Account(store.address(user).orElse(null), Self.of(person)));
+    List<MembershipPeriod> stays = store.listMemberships(user);
+    try (ZipArchiveWriter file = new ZipArchiveWriter(out)) {
+      file.add(
+          "account.json", new Account(store.findEmail(user).orElse(null), OwnUserView.of(person)));
 
       String picture = person.profile().pictureId();
       if (picture != null) {
-        file.add("picture.jpg", profiles.picture(picture, true).orElse(new byte[0]));
+        file.add("picture.jpg", profiles.findAvatar(picture, true).orElse(new byte[0]));
       }
       file.addList(
           "rooms.json",
           () -> {
-            for (Stay stay : stays) {
-              file.item(RoomStay.of(stay));
+            for (MembershipPeriod stay : stays) {
+              file.writeItem(MembershipView.of(stay));
             }
           });
       file.addList(
           "messages.json",
           () -> {
-            for (Stay stay : stays) {
-              file.items(
-                  from -> store.written(stay.room(), user, from),
-                  message -> file.withFiles(visible(message, stay)));
+            for (MembershipPeriod stay : stays) {
+              file.writeItems(
+                  from -> store.listMessages(stay.room(), user, from),
+                  message -> file.recordAttachments(visibleVersion(message, stay)));
             }
           });
       file.addList(
           "reactions.json",
           () -> {
-            for (Stay stay : stays) {
+            for (MembershipPeriod stay : stays) {
               RoomId room = stay.room().roomId();
-              file.items(
-                  from -> store.reacted(stay.room(), user, from),
+              file.writeItems(
+                  from -> store.listReactions(stay.room(), user, from),
                   one -> new Reaction(room, one.seq(), one.reaction()));
             }
           });
@@ -115,7 +120,7 @@ public final class AccountArchive {
   }
 
   /** A former member must not see the reactions, replies and pins that a message has now. */
-  private static Message visible(Message message, Stay stay) {
+  private static Message visibleVersion(Message message, MembershipPeriod stay) {
     return stay.leftAt() == null
         ? message
         : message.with(new Revision(0, message.revision().editedAt(), null, List.of(), null));

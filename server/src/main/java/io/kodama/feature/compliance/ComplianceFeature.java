@@ -5,11 +5,11 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
-import io.kodama.feature.attachments.FilePorts;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.util.Optional;
 
 /** Message retention, legal holds and the export of one user's data. */
@@ -26,12 +26,13 @@ public final class ComplianceFeature implements Feature {
 
   @Override
   public void start() {
-    core.database().addCleanupTask("delete the data of released legal holds", HoldStore::sweep);
+    core.database()
+        .addCleanupTask("delete the data of released legal holds", LegalHoldStore::sweep);
     if (core.hasRole(ServerRole.WORKER)) {
-      Expiry retention =
-          new Expiry(
+      RetentionJob retention =
+          new RetentionJob(
               new PostgresRetentionStore(core.database()),
-              () -> core.rules().now().retentionDays(),
+              () -> core.teamSettings().current().retentionDays(),
               core.clock(),
               core.metrics());
       core.lifecycle().onStop("retention", retention::close);
@@ -40,18 +41,18 @@ public final class ComplianceFeature implements Feature {
   }
 
   @Override
-  public void registerRoutes(ApiContext api) throws StartFailure {
+  public void registerRoutes(ApiContext api) throws StartupException {
     CoreStores stores = core.stores();
-    Optional<FilePorts.Kept> files = attachments.files().kept();
+    Optional<AttachmentServices.Storage> files = attachments.files().storage();
     api.add(
         new RetentionRoutes(
             new PostgresRetentionStore(core.database()),
             stores.rooms(),
-            core.rules(),
+            core.teamSettings(),
             core.clock()));
-    api.add(new HoldRoutes(stores, files, core.clock()));
+    api.add(new LegalHoldRoutes(stores, files, core.clock()));
     api.add(
-        new ArchiveRoutes(
+        new AccountArchiveRoutes(
             new AccountArchive(stores, files, api.features()), stores.audit(), core.clock()));
   }
 }

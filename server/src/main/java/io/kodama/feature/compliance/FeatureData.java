@@ -24,7 +24,7 @@ final class FeatureData implements UserDataExport {
     lists.put(file, pages);
   }
 
-  void writeTo(ArchiveFile archive) throws IOException {
+  void writeTo(ZipArchiveWriter archive) throws IOException {
     for (var object : objects.entrySet()) {
       archive.add(object.getKey(), object.getValue());
     }
@@ -33,13 +33,13 @@ final class FeatureData implements UserDataExport {
     }
   }
 
-  private static void writeItems(ArchiveFile archive, Function<@Nullable String, Slice<?>> pages)
-      throws IOException {
+  private static void writeItems(
+      ZipArchiveWriter archive, Function<@Nullable String, Slice<?>> pages) throws IOException {
     String cursor = null;
     do {
       Slice<?> page = pages.apply(cursor);
       for (Object item : page.items()) {
-        archive.item(item);
+        archive.writeItem(item);
       }
       cursor = page.nextCursor();
     } while (cursor != null);

@@ -1,15 +1,15 @@
 package io.kodama.feature.compliance;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.postgres.ChangeBatch;
-import io.kodama.core.store.postgres.Part;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Remote;
-import io.kodama.core.store.postgres.RemoteArrivals;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageRange;
+import io.kodama.core.store.postgres.RemoteMessageLoader;
+import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -27,48 +27,50 @@ import java.util.OptionalInt;
 /** The PostgreSQL implementation of {@link RetentionStore}. */
 public final class PostgresRetentionStore implements RetentionStore {
 
-  private static final Sql RULE = Sql.of("retention", "rule_of_room");
-  private static final Sql SET_RULE = Sql.of("retention", "set_rule");
-  private static final Sql DELETE_RULE = Sql.of("retention", "delete_rule");
-  private static final Sql OVERDUE = Sql.of("retention", "overdue_rooms");
-  private static final Sql TAKE_TURN = Sql.of("retention", "take_turn");
-  private static final Sql OLDEST = Sql.of("retention", "oldest_messages");
-  private static final Sql EXPIRY = Sql.of("remote", "expiry_of_room");
-  private static final Sql NOTE_OLDEST = Sql.of("remote", "note_oldest");
-  private static final Sql PASS = Sql.of("retention", "pass_messages");
+  private static final Sql FIND_RETENTION_DAYS = Sql.of("retention", "rule_of_room");
+  private static final Sql UPSERT_RETENTION_DAYS = Sql.of("retention", "set_rule");
+  private static final Sql DELETE_RETENTION_DAYS = Sql.of("retention", "delete_rule");
+  private static final Sql LIST_OVERDUE_ROOMS = Sql.of("retention", "overdue_rooms");
+  private static final Sql TRY_RETENTION_LOCK = Sql.of("retention", "take_turn");
+  private static final Sql LIST_OLDEST_MESSAGES = Sql.of("retention", "oldest_messages");
+  private static final Sql FIND_ROOM_EXPIRY = Sql.of("remote", "expiry_of_room");
+  private static final Sql UPDATE_OLDEST_AT = Sql.of("remote", "note_oldest");
+  private static final Sql ADVANCE_EXPIRED_SEQ = Sql.of("retention", "pass_messages");
 
   /** Small enough that writers in the room wait a few hundredths of a second at most. */
-  private static final int MESSAGES_AT_ONCE = 200;
+  private static final int BATCH_SIZE = 200;
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public PostgresRetentionStore(PostgresDatabase database) {
+  public PostgresRetentionStore(ChatDatabase database) {
     this.database = database;
   }
 
   @Override
-  public OptionalInt ruleOf(RoomId room) {
+  public OptionalInt findRetentionDays(RoomId room) {
     return database.autocommit(
         "read how long room " + room + " keeps its messages",
-        connection -> ruleOf(connection, room));
+        connection -> findRetentionDays(connection, room));
   }
 
-  private static OptionalInt ruleOf(Connection connection, RoomId room) throws SQLException {
-    try (Query statement = RULE.on(connection)) {
+  private static OptionalInt findRetentionDays(Connection connection, RoomId room)
+      throws SQLException {
+    try (Query statement = FIND_RETENTION_DAYS.on(connection)) {
       statement.set("room_id", room.value());
       return statement.one(row -> OptionalInt.of(row.getInt(1))).orElse(OptionalInt.empty());
     }
   }
 
   @Override
-  public void setRule(RoomId room, OptionalInt days, Actor by, Instant now) {
+  public void setRetentionDays(RoomId room, OptionalInt days, Actor by, Instant now) {
     database.transact(
         "set how long room " + room + " keeps its messages",
         connection -> {
-          if (ruleOf(connection, room).equals(days)) {
+          if (findRetentionDays(connection, room).equals(days)) {
             return false;
           }
-          try (Query statement = (days.isPresent() ? SET_RULE : DELETE_RULE).on(connection)) {
+          try (Query statement =
+              (days.isPresent() ? UPSERT_RETENTION_DAYS : DELETE_RETENTION_DAYS).on(connection)) {
             statement.set("room_id", room.value());
             if (days.isPresent()) {
               statement.set("days", days.getAsInt());
@@ -76,75 +78,77 @@ public final class PostgresRetentionStore implements RetentionStore {
             statement.update();
           }
           String detail = days.isPresent() ? "days: " + days.getAsInt() : "as the server's";
-          new AuditLog(connection, by, now).add(Action.RETENTION_CHANGED, room.toString(), detail);
+          new AuditLogWriter(connection, by, now)
+              .add(Action.RETENTION_CHANGED, room.toString(), detail);
           return true;
         });
   }
 
   @Override
-  public List<Overdue> overdue(int serverDays, Instant now, int limit) {
+  public List<OverdueRoom> listOverdue(int serverDays, Instant now, int limit) {
     return database.autocommit(
         "look for messages that should be gone",
         connection -> {
-          try (Query statement = OVERDUE.on(connection)) {
+          try (Query statement = LIST_OVERDUE_ROOMS.on(connection)) {
             statement.set("days", serverDays);
             statement.set("now", now);
             statement.set("limit", limit);
             return statement.all(
-                row -> new Overdue(new RoomId(row.getLong(1)), SqlValues.instant(row, 2)));
+                row -> new OverdueRoom(new RoomId(row.getLong(1)), SqlValues.instant(row, 2)));
           }
         });
   }
 
   /** One of the oldest unprocessed messages of a room. */
-  private record Oldest(long seq, UserId userId, boolean deleted, boolean over) {}
+  private record ExpiryCandidate(long seq, UserId userId, boolean deleted, boolean expired) {}
 
   @Override
-  public Step expire(RoomId room, int serverDays, Instant now) {
+  public ExpiryResult expire(RoomId room, int serverDays, Instant now) {
     return database.transact(
         "delete expired messages of room " + room,
         connection -> {
-          try (Query statement = TAKE_TURN.on(connection)) {
+          try (Query statement = TRY_RETENTION_LOCK.on(connection)) {
             if (!statement.one(row -> row.getBoolean(1)).orElse(false)) {
-              return Step.TAKEN;
+              return ExpiryResult.TAKEN;
             }
           }
-          Remote remote = database.remoteInTransaction();
-          List<Oldest> oldest =
+          RemoteTier remote = database.remoteInTransaction();
+          List<ExpiryCandidate> oldest =
               remote == null
-                  ? oldest(connection, room, serverDays, now)
-                  : oldest(remote, connection, room, serverDays, now);
-          List<Oldest> over = oldest.stream().takeWhile(Oldest::over).toList();
-          if (over.isEmpty()) {
-            return Step.DONE;
+                  ? readOldest(connection, room, serverDays, now)
+                  : readOldest(remote, connection, room, serverDays, now);
+          List<ExpiryCandidate> expired =
+              oldest.stream().takeWhile(ExpiryCandidate::expired).toList();
+          if (expired.isEmpty()) {
+            return ExpiryResult.DONE;
           }
-          pass(connection, room, over.getLast().seq());
+          advanceExpiredSeq(connection, room, expired.getLast().seq());
           new ChangeBatch(connection, remote)
               .apply(
-                  over.stream()
+                  expired.stream()
                       .filter(message -> !message.deleted())
                       .map(message -> deletion(room, message, now))
                       .toList());
-          return over.size() == MESSAGES_AT_ONCE ? Step.MORE : Step.DONE;
+          return expired.size() == BATCH_SIZE ? ExpiryResult.MORE : ExpiryResult.DONE;
         });
   }
 
   /** Returns a request that deletes the message on behalf of its author. */
-  private static Wanted deletion(RoomId room, Oldest message, Instant now) {
-    return new Wanted(
+  private static ChangeRequest deletion(RoomId room, ExpiryCandidate message, Instant now) {
+    return new ChangeRequest(
         room, message.seq(), message.userId(), new Change.Delete(), false, Instant.EPOCH, now);
   }
 
-  private static List<Oldest> oldest(
+  private static List<ExpiryCandidate> readOldest(
       Connection connection, RoomId room, int serverDays, Instant now) throws SQLException {
-    try (Query statement = OLDEST.on(connection)) {
+    try (Query statement = LIST_OLDEST_MESSAGES.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("days", serverDays);
       statement.set("now", now);
-      statement.set("limit", MESSAGES_AT_ONCE);
+      statement.set("limit", BATCH_SIZE);
       return statement.all(
           row ->
-              new Oldest(
+              new ExpiryCandidate(
                   row.getLong(1),
                   new UserId(row.getLong(2)),
                   row.getBoolean(3),
@@ -157,12 +161,12 @@ public final class PostgresRetentionStore implements RetentionStore {
    * retained message in the room's row, so that later expiry checks need not query the external
    * store.
    */
-  private static List<Oldest> oldest(
-      Remote remote, Connection connection, RoomId room, int serverDays, Instant now)
+  private static List<ExpiryCandidate> readOldest(
+      RemoteTier remote, Connection connection, RoomId room, int serverDays, Instant now)
       throws SQLException {
-    RemoteArrivals.lock(connection, List.of(room));
+    RemoteMessageLoader.lockRooms(connection, List.of(room));
     Optional<Expiry> found;
-    try (Query statement = EXPIRY.on(connection)) {
+    try (Query statement = FIND_ROOM_EXPIRY.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("days", serverDays);
       found = statement.one(row -> new Expiry(row.getLong(1), row.getInt(2)));
@@ -171,25 +175,26 @@ public final class PostgresRetentionStore implements RetentionStore {
       return List.of();
     }
     Expiry expiry = found.get();
-    Part.Asked part =
-        Part.Asked.first(room, expiry.expiredSeq(), Long.MAX_VALUE, MESSAGES_AT_ONCE + 1);
-    List<Message> messages = remote.rows().read(connection, List.of(part)).getFirst().messages();
-    List<Oldest> oldest =
+    MessageRange.Request request =
+        MessageRange.Request.first(room, expiry.expiredSeq(), Long.MAX_VALUE, BATCH_SIZE + 1);
+    List<Message> messages =
+        remote.reader().read(connection, List.of(request)).getFirst().messages();
+    List<ExpiryCandidate> oldest =
         messages.stream()
-            .limit(MESSAGES_AT_ONCE)
+            .limit(BATCH_SIZE)
             .map(
                 message ->
-                    new Oldest(
+                    new ExpiryCandidate(
                         message.seq(),
                         message.userId(),
                         message.isDeleted(),
-                        expiry.isOver(message, now)))
+                        expiry.isExpired(message, now)))
             .toList();
-    long over = oldest.stream().takeWhile(Oldest::over).count();
-    try (Query statement = NOTE_OLDEST.on(connection)) {
+    long expired = oldest.stream().takeWhile(ExpiryCandidate::expired).count();
+    try (Query statement = UPDATE_OLDEST_AT.on(connection)) {
       statement.set("room_id", room.value());
       statement.set(
-          "oldest_at", over == messages.size() ? null : messages.get((int) over).timestamp());
+          "oldest_at", expired == messages.size() ? null : messages.get((int) expired).timestamp());
       statement.update();
     }
     return oldest;
@@ -202,13 +207,14 @@ public final class PostgresRetentionStore implements RetentionStore {
    */
   private record Expiry(long expiredSeq, int days) {
 
-    boolean isOver(Message message, Instant now) {
+    boolean isExpired(Message message, Instant now) {
       return days > 0 && message.timestamp().isBefore(now.minus(Duration.ofDays(days)));
     }
   }
 
-  private static void pass(Connection connection, RoomId room, long seq) throws SQLException {
-    try (Query statement = PASS.on(connection)) {
+  private static void advanceExpiredSeq(Connection connection, RoomId room, long seq)
+      throws SQLException {
+    try (Query statement = ADVANCE_EXPIRED_SEQ.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("seq", seq);
       statement.update();

@@ -4,19 +4,19 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamConfig.RuledBy;
+import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -31,11 +31,11 @@ public final class RetentionRoutes implements Routes {
 
   private final RetentionStore store;
   private final RoomStore rooms;
-  private final TeamRules rules;
+  private final TeamSettingsService rules;
   private final InstantSource clock;
 
   public RetentionRoutes(
-      RetentionStore store, RoomStore rooms, TeamRules rules, InstantSource clock) {
+      RetentionStore store, RoomStore rooms, TeamSettingsService rules, InstantSource clock) {
     this.store = store;
     this.rooms = rooms;
     this.rules = rules;
@@ -45,12 +45,12 @@ public final class RetentionRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::read),
-        Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::choose),
-        Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::follow));
+        Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::get),
+        Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::put),
+        Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::resetToDefault));
   }
 
-  public record Rule(@Nullable Long retentionDays) {}
+  public record RetentionRequest(@Nullable Long retentionDays) {}
 
   /**
    * @param retentionDays 0 to keep messages permanently
@@ -58,51 +58,56 @@ public final class RetentionRoutes implements Routes {
    * @param own whether the room overrides the default
    * @param mayChange whether the caller may set an override
    */
-  record Retention(int retentionDays, int serverRetentionDays, boolean own, boolean mayChange) {}
+  record RetentionView(
+      int retentionDays, int serverRetentionDays, boolean own, boolean mayChange) {}
 
-  private Answer read(Call call) {
-    TeamConfig now = rules.now();
+  private ApiResponse get(ApiRequest call) {
+    TeamConfig settings = rules.current();
     RoomId room = call.roomInPath();
-    boolean mayChange = mayChange(call, room, now);
-    OptionalInt own = store.ruleOf(room);
-    return Answer.ok(
-        new Retention(
-            own.orElse(now.retentionDays()), now.retentionDays(), own.isPresent(), mayChange));
+    boolean mayChange = mayChange(call, room, settings);
+    OptionalInt own = store.findRetentionDays(room);
+    return ApiResponse.ok(
+        new RetentionView(
+            own.orElse(settings.retentionDays()),
+            settings.retentionDays(),
+            own.isPresent(),
+            mayChange));
   }
 
-  private Answer choose(Call call) {
-    long days = Fields.required(call.body(Rule.class).retentionDays(), "retention_days");
+  private ApiResponse put(ApiRequest call) {
+    long days =
+        RequestFields.required(call.body(RetentionRequest.class).retentionDays(), "retention_days");
     if (days < 0 || days > TeamConfig.MAX_RETENTION_DAYS) {
-      throw Problem.invalid("retention_days must be 0 to " + TeamConfig.MAX_RETENTION_DAYS);
+      throw ApiException.invalid("retention_days must be 0 to " + TeamConfig.MAX_RETENTION_DAYS);
     }
     return set(call, OptionalInt.of((int) days));
   }
 
-  private Answer follow(Call call) {
+  private ApiResponse resetToDefault(ApiRequest call) {
     return set(call, OptionalInt.empty());
   }
 
-  private Answer set(Call call, OptionalInt days) {
+  private ApiResponse set(ApiRequest call, OptionalInt days) {
     RoomId room = call.roomInPath();
-    if (!mayChange(call, room, rules.now())) {
-      throw Problem.notAllowed("how long this room keeps its messages is not yours to choose");
+    if (!mayChange(call, room, rules.current())) {
+      throw ApiException.notAllowed("how long this room keeps its messages is not yours to choose");
     }
-    store.setRule(room, days, call.actor(), clock.instant());
-    return read(call);
+    store.setRetentionDays(room, days, call.actor(), clock.instant());
+    return get(call);
   }
 
   /**
    * Returns whether the caller may change the period. Throws 404 if the caller cannot see the room.
    */
-  private boolean mayChange(Call call, RoomId room, TeamConfig now) {
-    Optional<Membership> place = rooms.membership(room, call.userId());
-    if (call.person().admin()) {
-      if (place.isEmpty() && rooms.find(room).isEmpty()) {
-        throw RoomAccess.absent();
+  private boolean mayChange(ApiRequest call, RoomId room, TeamConfig settings) {
+    Optional<Membership> membership = rooms.findMembership(room, call.userId());
+    if (call.requireUser().admin()) {
+      if (membership.isEmpty() && rooms.find(room).isEmpty()) {
+        throw RoomAccess.notFound();
       }
       return true;
     }
-    Role role = place.map(Membership::role).orElseThrow(RoomAccess::absent);
-    return role == Role.OWNER && now.roomRetention() == RuledBy.OWNERS;
+    Role role = membership.map(Membership::role).orElseThrow(RoomAccess::notFound);
+    return role == Role.OWNER && settings.roomRetention() == RoomOverridePolicy.OWNERS;
   }
 }

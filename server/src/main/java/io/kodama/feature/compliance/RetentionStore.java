@@ -19,31 +19,31 @@ public interface RetentionStore {
    * Returns the room's own retention period in days (0 for forever), or empty if the server default
    * applies.
    */
-  OptionalInt ruleOf(RoomId room);
+  OptionalInt findRetentionDays(RoomId room);
 
   /**
    * Sets or clears a room's own retention period.
    *
    * @param days empty to use the server default
    */
-  void setRule(RoomId room, OptionalInt days, Actor by, Instant now);
+  void setRetentionDays(RoomId room, OptionalInt days, Actor by, Instant now);
 
   /**
    * Returns rooms with expired messages, longest overdue first.
    *
    * @param serverDays the period for rooms without their own; 0 for forever
    */
-  List<Overdue> overdue(int serverDays, Instant now, int limit);
+  List<OverdueRoom> listOverdue(int serverDays, Instant now, int limit);
 
   /**
    * A room with expired messages.
    *
    * @param since when its oldest message expired
    */
-  record Overdue(RoomId roomId, Instant since) {}
+  record OverdueRoom(RoomId roomId, Instant since) {}
 
   /** The result of one expiry step. */
-  enum Step {
+  enum ExpiryResult {
     /** Some messages were deleted, and more may be expired. */
     MORE,
     /** The room has no expired messages left. */
@@ -56,5 +56,5 @@ public interface RetentionStore {
    * Deletes a room's oldest expired messages according to the current policy, in one transaction.
    * The batch is small enough not to delay writers.
    */
-  Step expire(RoomId room, int serverDays, Instant now);
+  ExpiryResult expire(RoomId room, int serverDays, Instant now);
 }

@@ -8,8 +8,8 @@ import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.invitations.InviteValidator;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.mail.Carrier;
-import io.kodama.platform.mail.smtp.SmtpCarrier;
+import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -28,27 +28,27 @@ public final class EmailFeature implements Feature {
   }
 
   /** Returns the email queue, or empty if no mail server is configured. */
-  public Optional<LetterStore> outbox() {
-    return core.config().mail().map(_ -> new LetterStore(core.database()));
+  public Optional<EmailOutbox> outbox() {
+    return core.config().mail().map(_ -> new EmailOutbox(core.database()));
   }
 
   @Override
   public void start() {
     if (core.hasRole(ServerRole.API) && core.config().mail().isPresent()) {
-      Mailer mailer = mailer(new SmtpCarrier(core.config().mail().get()), core.clock());
+      Mailer mailer = mailer(new SmtpMailTransport(core.config().mail().get()), core.clock());
       core.lifecycle().onStop("the mailer", mailer::close);
       mailer.start();
     }
   }
 
   /** Creates the job that sends queued email. The caller starts and closes it. */
-  public Mailer mailer(Carrier transport, InstantSource clock) {
+  public Mailer mailer(MailTransport transport, InstantSource clock) {
     return new Mailer(
-        new Mailer.Desk(
-            new LetterStore(core.database()),
+        new Mailer.Dependencies(
+            new EmailOutbox(core.database()),
             signIn.resetCodes(),
             invitations.service(),
-            core.rules()),
+            core.teamSettings()),
         transport,
         core.config().http().publicUrl().orElseThrow(),
         clock,
@@ -58,11 +58,11 @@ public final class EmailFeature implements Feature {
   @Override
   public void registerRoutes(ApiContext api) {
     api.add(
-        new LetterRoutes(
+        new EmailRoutes(
             outbox(),
-            core.rules(),
+            core.teamSettings(),
             invitations.service(),
-            new InviteValidator(core.rules(), api.access()),
+            new InviteValidator(core.teamSettings(), api.access()),
             signIn.limits(api),
             api.limits(),
             core.clock()));

@@ -1,20 +1,20 @@
 package io.kodama.feature.email;
 
-import io.kodama.core.auth.TeamRules;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.store.Actor;
-import io.kodama.feature.email.LetterStore.Receiver;
-import io.kodama.feature.email.LetterStore.Subject;
-import io.kodama.feature.email.LetterStore.Waiting;
-import io.kodama.feature.invitations.Invitations;
-import io.kodama.feature.signin.password.ResetCodes;
+import io.kodama.feature.email.EmailOutbox.Purpose;
+import io.kodama.feature.email.EmailOutbox.QueuedEmail;
+import io.kodama.feature.email.EmailOutbox.Recipient;
+import io.kodama.feature.invitations.InvitationService;
+import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.model.UserId;
-import io.kodama.platform.mail.Carrier;
-import io.kodama.platform.mail.Carrier.Outcome;
-import io.kodama.platform.mail.Letter;
-import io.kodama.platform.runtime.Patience;
-import io.kodama.platform.runtime.Workers;
+import io.kodama.platform.mail.Email;
+import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.mail.MailTransport.Outcome;
+import io.kodama.platform.runtime.PollingWorkerPool;
+import io.kodama.platform.runtime.RetryPolicy;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.Mailed;
+import io.kodama.platform.telemetry.Metrics.EmailOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,38 +32,46 @@ public final class Mailer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
 
   /** Microsoft 365 allows three concurrent SMTP connections per mailbox. */
-  private static final int AT_ONCE = 3;
+  private static final int CONCURRENCY = 3;
 
   /** Longer than any delivery attempt. */
   private static final Duration LEASE = Duration.ofMinutes(5);
 
-  private static final Patience PATIENCE =
-      new Patience(Duration.ofSeconds(15), 7, Duration.ofDays(1));
+  private static final RetryPolicy RETRY_POLICY =
+      new RetryPolicy(Duration.ofSeconds(15), 7, Duration.ofDays(1));
 
   /** The validity of a registration link. */
-  private static final Duration TO_JOIN = Duration.ofDays(1);
+  private static final Duration REGISTRATION_LINK_TTL = Duration.ofDays(1);
 
   /** The actor recorded for password reset links that were requested without signing in. */
-  private static final Actor BY_MAIL = new Actor(null, "mail", "");
+  private static final Actor MAIL_ACTOR = new Actor(null, "mail", "");
 
   /** The services needed to compose emails. */
-  public record Desk(
-      LetterStore letters, ResetCodes resets, Invitations invitations, TeamRules rules) {}
+  public record Dependencies(
+      EmailOutbox outbox,
+      PasswordResetCodes resets,
+      InvitationService invitations,
+      TeamSettingsService rules) {}
 
-  private final Desk desk;
-  private final Carrier carrier;
+  private final Dependencies dependencies;
+  private final MailTransport transport;
   private final String publicUrl;
   private final InstantSource clock;
   private final Metrics metrics;
-  private final Workers workers = new Workers("mailer", AT_ONCE, this::work);
+  private final PollingWorkerPool workers =
+      new PollingWorkerPool("mailer", CONCURRENCY, this::sendNext);
 
   /**
    * @param publicUrl the base URL of links
    */
   public Mailer(
-      Desk desk, Carrier carrier, String publicUrl, InstantSource clock, Metrics metrics) {
-    this.desk = desk;
-    this.carrier = carrier;
+      Dependencies dependencies,
+      MailTransport transport,
+      String publicUrl,
+      InstantSource clock,
+      Metrics metrics) {
+    this.dependencies = dependencies;
+    this.transport = transport;
     this.publicUrl = publicUrl;
     this.clock = clock;
     this.metrics = metrics;
@@ -73,74 +81,81 @@ public final class Mailer implements AutoCloseable {
     workers.start();
   }
 
-  private boolean work() {
-    Optional<Waiting> letter = desk.letters().take(clock.instant(), LEASE);
-    letter.ifPresent(this::deal);
-    return letter.isPresent();
+  private boolean sendNext() {
+    Optional<QueuedEmail> email = dependencies.outbox().leaseNext(clock.instant(), LEASE);
+    email.ifPresent(this::process);
+    return email.isPresent();
   }
 
-  private void deal(Waiting waiting) {
-    if (waiting.subject() instanceof Subject.Forgotten
-        || waiting.subject() instanceof Subject.Joining) {
+  private void process(QueuedEmail queued) {
+    if (queued.purpose() instanceof Purpose.ForgotPassword
+        || queued.purpose() instanceof Purpose.SelfRegistration) {
       Instant now = clock.instant();
-      desk.letters().resolve(waiting, now, now.plus(TO_JOIN));
+      dependencies.outbox().resolve(queued, now, now.plus(REGISTRATION_LINK_TTL));
       return;
     }
-    Optional<Letter> written = write(waiting);
-    if (written.isEmpty()) {
-      desk.letters().remove(waiting); // The email no longer has a recipient.
+    Optional<Email> composed = compose(queued);
+    if (composed.isEmpty()) {
+      dependencies.outbox().delete(queued); // The email no longer has a recipient.
       return;
     }
-    Letter letter = written.get();
+    Email email = composed.get();
     Instant now = clock.instant();
-    switch (carrier.carry(letter)) {
-      case Outcome.Taken() -> {
-        metrics.mailed(Mailed.SENT);
-        desk.letters().remove(waiting);
+    switch (transport.send(email)) {
+      case Outcome.Accepted() -> {
+        metrics.recordEmail(EmailOutcome.SENT);
+        dependencies.outbox().delete(queued);
       }
-      case Outcome.Refused(String reason) -> giveUp(waiting, letter, reason);
-      case Outcome.Later(String reason) -> {
-        if (PATIENCE.isOver(Duration.between(waiting.createdAt(), now))) {
-          giveUp(waiting, letter, reason);
+      case Outcome.Rejected(String reason) -> giveUp(queued, email, reason);
+      case Outcome.RetryLater(String reason) -> {
+        if (RETRY_POLICY.isExpired(Duration.between(queued.createdAt(), now))) {
+          giveUp(queued, email, reason);
         } else {
-          metrics.mailed(Mailed.POSTPONED);
+          metrics.recordEmail(EmailOutcome.POSTPONED);
           LOG.warn("cannot send an email, retrying later: {}", reason);
-          desk.letters().postpone(waiting, now.plus(PATIENCE.pause(waiting.attempts() - 1)));
+          dependencies
+              .outbox()
+              .reschedule(queued, now.plus(RETRY_POLICY.delay(queued.attempts() - 1)));
         }
       }
     }
   }
 
-  private void giveUp(Waiting waiting, Letter letter, String reason) {
-    metrics.mailed(Mailed.REFUSED);
+  private void giveUp(QueuedEmail queued, Email email, String reason) {
+    metrics.recordEmail(EmailOutcome.REFUSED);
     LOG.warn("an email cannot be delivered: {}", reason);
-    desk.letters().giveUp(waiting, letter.to(), reason, clock.instant());
+    dependencies.outbox().markUndeliverable(queued, email.to(), reason, clock.instant());
   }
 
-  private Optional<Letter> write(Waiting waiting) {
-    Wording wording = Wording.of(waiting.language());
-    return switch (waiting.subject()) {
-      case Subject.Forgotten _, Subject.Joining _ -> Optional.empty();
-      case Subject.Reset(UserId user) ->
-          desk.letters().receiver(user).flatMap(to -> reset(user, to, wording));
-      case Subject.Invite(long id) ->
-          desk.invitations()
-              .address(id)
+  private Optional<Email> compose(QueuedEmail queued) {
+    EmailTemplates templates = EmailTemplates.of(queued.language());
+    return switch (queued.purpose()) {
+      case Purpose.ForgotPassword _, Purpose.SelfRegistration _ -> Optional.empty();
+      case Purpose.PasswordReset(UserId user) ->
+          dependencies
+              .outbox()
+              .findRecipient(user)
+              .flatMap(to -> composeReset(user, to, templates));
+      case Purpose.Invite(long id) ->
+          dependencies
+              .invitations()
+              .issueEmailCode(id)
               .map(
                   invite ->
-                      wording.invite(
-                          invite.addressee(), team(), publicUrl + "/invite/" + invite.code()));
+                      templates.invite(
+                          invite.addressee(), teamName(), publicUrl + "/invite/" + invite.code()));
     };
   }
 
-  private Optional<Letter> reset(UserId user, Receiver to, Wording wording) {
-    return desk.resets()
-        .make(user, BY_MAIL)
-        .map(made -> wording.reset(to, team(), publicUrl + "/reset/" + made.code()));
+  private Optional<Email> composeReset(UserId user, Recipient to, EmailTemplates templates) {
+    return dependencies
+        .resets()
+        .create(user, MAIL_ACTOR)
+        .map(created -> templates.reset(to, teamName(), publicUrl + "/reset/" + created.code()));
   }
 
-  private String team() {
-    return desk.rules().now().name();
+  private String teamName() {
+    return dependencies.rules().current().name();
   }
 
   /** Does not wait for emails in flight. They become due again when their lease expires. */

@@ -16,6 +16,10 @@ public final class EmojiFeature implements Feature {
   @Override
   public void registerRoutes(ApiContext api) {
     api.add(
-        new EmojiRoutes(new EmojiStore(core.database()), core.rules(), api.limits(), core.clock()));
+        new EmojiRoutes(
+            new CustomEmojiStore(core.database()),
+            core.teamSettings(),
+            api.limits(),
+            core.clock()));
   }
 }

@@ -4,23 +4,23 @@ import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Answer.Bytes;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.Api;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.ApiResponse.Bytes;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Limits;
-import io.kodama.core.rest.Problem;
-import io.kodama.core.rest.Problem.Code;
 import io.kodama.core.rest.Routes;
-import io.kodama.feature.emoji.EmojiMaker.Outcome;
-import io.kodama.feature.emoji.EmojiStore.Emoji;
-import io.kodama.feature.emoji.EmojiStore.Picture;
+import io.kodama.feature.emoji.CustomEmojiService.Outcome;
+import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
+import io.kodama.feature.emoji.CustomEmojiStore.Image;
 import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.TeamConfig.Circle;
-import io.kodama.platform.image.EmojiPicture;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.image.EmojiImageProcessor;
 import io.vertx.core.buffer.Buffer;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,37 +33,42 @@ import java.util.Map;
 public final class EmojiRoutes implements Routes {
 
   /** Images are immutable, so browsers can cache them without revalidation. */
-  private static final Map<String, String> HEADERS =
+  private static final Map<String, String> IMAGE_HEADERS =
       Map.of(
           "Cache-Control", "private, max-age=31536000, immutable",
           "Content-Security-Policy", "default-src 'none'; sandbox",
           "Cross-Origin-Resource-Policy", "cross-origin");
 
-  private final EmojiStore store;
-  private final TeamRules rules;
-  private final Limits limits;
-  private final EmojiMaker maker;
+  private final CustomEmojiStore store;
+  private final TeamSettingsService rules;
+  private final ApiRateLimits limits;
+  private final CustomEmojiService emojiService;
 
-  public EmojiRoutes(EmojiStore store, TeamRules rules, Limits limits, InstantSource clock) {
+  public EmojiRoutes(
+      CustomEmojiStore store,
+      TeamSettingsService rules,
+      ApiRateLimits limits,
+      InstantSource clock) {
     this.store = store;
     this.rules = rules;
     this.limits = limits;
-    this.maker = new EmojiMaker(store, clock);
+    this.emojiService = new CustomEmojiService(store, clock);
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/emoji", READ, this::list),
-        Endpoint.upload("PUT", "/emoji/:name", USER_WRITE, EmojiMaker.MAX_PICTURE, this::put),
-        Endpoint.of("DELETE", "/emoji/:name", USER_WRITE, this::remove),
-        Endpoint.open("GET", "/emoji/pictures/:picture_id", this::show));
+        Endpoint.upload(
+            "PUT", "/emoji/:name", USER_WRITE, CustomEmojiService.MAX_IMAGE_BYTES, this::put),
+        Endpoint.of("DELETE", "/emoji/:name", USER_WRITE, this::delete),
+        Endpoint.unauthenticated("GET", "/emoji/pictures/:picture_id", this::getImage));
   }
 
   /**
    * @param mayAdd whether the caller may add emoji
    */
-  record Listed(
+  record EmojiList(
       List<EmojiView> emoji, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayAdd) {}
 
   /**
@@ -77,41 +82,42 @@ public final class EmojiRoutes implements Routes {
     }
   }
 
-  private Answer list(Call call) {
-    boolean mayAdd = call.person().admin() || rules.now().emoji() == Circle.MEMBERS;
-    return Answer.ok(new Listed(store.all().stream().map(EmojiView::of).toList(), mayAdd));
+  private ApiResponse list(ApiRequest call) {
+    boolean mayAdd =
+        call.requireUser().admin() || rules.current().emoji() == PermittedUsers.MEMBERS;
+    return ApiResponse.ok(new EmojiList(store.list().stream().map(EmojiView::of).toList(), mayAdd));
   }
 
-  private Answer put(Call call) {
-    EmojiName name = name(call);
-    requireLeave(call, name);
-    limits.profileBy(call.userId());
-    return switch (maker.make(name, call.body().getBytes(), call.userId())) {
-      case Outcome.Added(Emoji emoji) -> Answer.ok(EmojiView.of(emoji));
+  private ApiResponse put(ApiRequest call) {
+    EmojiName name = nameInPath(call);
+    requirePermission(call, name);
+    limits.checkProfileChange(call.userId());
+    return switch (emojiService.put(name, call.body().getBytes(), call.userId())) {
+      case Outcome.Added(Emoji emoji) -> ApiResponse.ok(EmojiView.of(emoji));
       case Outcome.TooMany() ->
-          throw Problem.invalid("there are " + EmojiStore.MOST + " emoji already");
-      case Outcome.NoPicture() ->
-          throw Problem.invalid("the body must be a PNG, JPEG, WebP or GIF that can be read");
+          throw ApiException.invalid("there are " + CustomEmojiStore.MAX_EMOJI + " emoji already");
+      case Outcome.InvalidImage() ->
+          throw ApiException.invalid("the body must be a PNG, JPEG, WebP or GIF that can be read");
       case Outcome.TooLarge() ->
-          throw Problem.of(
+          throw ApiException.of(
               Code.TOO_LARGE,
               "an emoji has at most 16 megapixels, and one that moves %d pixels on each side"
-                  .formatted(EmojiPicture.MOVING_SIDE));
+                  .formatted(EmojiImageProcessor.MAX_ANIMATED_SIDE));
     };
   }
 
-  private Answer remove(Call call) {
-    EmojiName name = name(call);
-    requireLeave(call, name);
-    store.remove(name);
-    return Answer.done();
+  private ApiResponse delete(ApiRequest call) {
+    EmojiName name = nameInPath(call);
+    requirePermission(call, name);
+    store.delete(name);
+    return ApiResponse.noContent();
   }
 
-  private static EmojiName name(Call call) {
+  private static EmojiName nameInPath(ApiRequest call) {
     return EmojiName.of(call.path().getOrDefault("name", ""))
         .orElseThrow(
             () ->
-                Problem.invalid(
+                ApiException.invalid(
                     "name must be 2 to 30 letters, digits, _, + or -, with one letter at least"));
   }
 
@@ -119,25 +125,26 @@ public final class EmojiRoutes implements Routes {
    * Checks that the caller may change the emoji. Members may change their own, and administrators
    * any.
    */
-  private void requireLeave(Call call, EmojiName name) {
-    if (call.person().admin()) {
+  private void requirePermission(ApiRequest call, EmojiName name) {
+    if (call.requireUser().admin()) {
       return;
     }
-    if (rules.now().emoji() == Circle.ADMINS) {
-      throw Problem.notAllowed("on this server administrators choose the emoji");
+    if (rules.current().emoji() == PermittedUsers.ADMINS) {
+      throw ApiException.notAllowed("on this server administrators choose the emoji");
     }
     if (store.find(name).filter(it -> !it.addedBy().equals(call.userId())).isPresent()) {
-      throw Problem.notAllowed("somebody else added this emoji");
+      throw ApiException.notAllowed("somebody else added this emoji");
     }
   }
 
-  private Answer show(Call call) {
-    Picture picture =
+  private ApiResponse getImage(ApiRequest call) {
+    Image image =
         store
-            .picture(call.path().getOrDefault("picture_id", ""))
-            .orElseThrow(() -> Problem.notFound("picture"));
-    byte[] bytes = new byte[picture.bytes().remaining()];
-    picture.bytes().get(bytes);
-    return new Answer(200, new Bytes(Buffer.buffer(bytes), picture.contentType()), HEADERS);
+            .findImage(call.path().getOrDefault("picture_id", ""))
+            .orElseThrow(() -> ApiException.notFound("picture"));
+    byte[] bytes = new byte[image.bytes().remaining()];
+    image.bytes().get(bytes);
+    return new ApiResponse(
+        200, new Bytes(Buffer.buffer(bytes), image.contentType()), IMAGE_HEADERS);
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.importexport.imports.ImportStore.State;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -16,11 +16,11 @@ public final class ExportRunStore {
   private static final Sql SAVE = Sql.of("export_runs", "save_export_run");
   private static final Sql FIND = Sql.of("export_runs", "find_export_run");
   private static final Sql CLAIM = Sql.of("export_runs", "claim_export_run");
-  private static final Duration KEPT = Duration.ofDays(7);
+  private static final Duration RETENTION = Duration.ofDays(7);
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public ExportRunStore(PostgresDatabase database) {
+  public ExportRunStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -32,13 +32,13 @@ public final class ExportRunStore {
         statement -> {
           statement.set("export_id", run.id());
           statement.set("format", run.format());
-          statement.set("state", SqlValues.word(run.state()));
+          statement.set("state", SqlValues.toColumnValue(run.state()));
           statement.set("claimed", run.claimed());
           statement.set("rooms", run.rooms());
           statement.set("all_rooms", run.allRooms());
           statement.set("messages", run.messages());
           statement.set("now", run.updatedAt());
-          statement.set("expired", run.updatedAt().minus(KEPT));
+          statement.set("expired", run.updatedAt().minus(RETENTION));
         });
   }
 

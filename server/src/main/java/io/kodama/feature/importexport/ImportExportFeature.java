@@ -4,14 +4,14 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
-import io.kodama.feature.attachments.FilePorts;
 import io.kodama.feature.compliance.ComplianceFeature;
 import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.users.UsersFeature;
-import io.kodama.platform.runtime.OnDemand;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.LazyResource;
+import io.kodama.platform.runtime.StartupException;
 
 /** Imports from Slack, Mattermost, LINE and Kodama, and exports. */
 @DependsOn({
@@ -25,31 +25,33 @@ public final class ImportExportFeature implements Feature {
 
   private final CoreServices core;
   private final AttachmentsFeature attachments;
-  private final OnDemand.Opening<Moves> service;
+  private final LazyResource.Opener<ImportExportService> service;
 
   public ImportExportFeature(CoreServices core, AttachmentsFeature attachments) {
     this(
         core,
         attachments,
         () ->
-            new PageMoves(
+            new DefaultImportExportService(
                 core.config(),
                 core.stores(),
                 core.ids(),
-                attachments.files().kept().map(FilePorts.Kept::vault).orElse(null)));
+                attachments.files().storage().map(AttachmentServices.Storage::blobs).orElse(null)));
   }
 
   public ImportExportFeature(
-      CoreServices core, AttachmentsFeature attachments, OnDemand.Opening<Moves> service) {
+      CoreServices core,
+      AttachmentsFeature attachments,
+      LazyResource.Opener<ImportExportService> service) {
     this.core = core;
     this.attachments = attachments;
     this.service = service;
   }
 
   @Override
-  public void registerRoutes(ApiContext api) throws StartFailure {
+  public void registerRoutes(ApiContext api) throws StartupException {
     api.add(
-        new MoveRoutes(
+        new ImportExportRoutes(
             service.open(),
             api.access(),
             attachments.files().links(),

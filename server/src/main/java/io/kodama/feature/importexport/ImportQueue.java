@@ -1,10 +1,10 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.feature.importexport.imports.ImportStore.Run;
+import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
 import io.kodama.feature.importexport.imports.ImportStore.State;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.PeriodicTask;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -29,10 +29,10 @@ final class ImportQueue {
   interface Task {
 
     /** Returns the report as JSON. */
-    String run(Path file, Consumer<String> progress) throws StartFailure;
+    String run(Path file, Consumer<String> progress) throws StartupException;
   }
 
-  private final Consumer<Run> store;
+  private final Consumer<ImportRun> store;
   private final InstantSource clock;
   private final Duration heartbeat;
   private final BackgroundJob job = new BackgroundJob("import");
@@ -45,7 +45,7 @@ final class ImportQueue {
           new LinkedBlockingQueue<>(),
           Thread.ofPlatform().daemon().name("import").factory());
 
-  ImportQueue(Consumer<Run> store, InstantSource clock, Duration heartbeat) {
+  ImportQueue(Consumer<ImportRun> store, InstantSource clock, Duration heartbeat) {
     this.store = store;
     this.clock = clock;
     this.heartbeat = heartbeat;
@@ -60,13 +60,13 @@ final class ImportQueue {
       upload.close();
       throw e;
     }
-    PeriodicTask beats = new PeriodicTask(job, heartbeat, status::save);
-    beats.startLater();
+    PeriodicTask heartbeatTask = new PeriodicTask(job, heartbeat, status::save);
+    heartbeatTask.startDelayed();
     thread.execute(
         job.guard(
             () -> {
               try (upload;
-                  beats) {
+                  heartbeatTask) {
                 run(status, upload.file(), task);
               }
             }));
@@ -77,7 +77,7 @@ final class ImportQueue {
       status.set(State.RUNNING, "", NO_REPORT);
       String report = task.run(file, progress -> status.set(State.RUNNING, progress, NO_REPORT));
       status.set(State.DONE, "", report);
-    } catch (StartFailure e) {
+    } catch (StartupException e) {
       String reason = String.valueOf(e.getMessage()).replace(file.toString(), "the file");
       status.set(State.FAILED, reason, NO_REPORT);
     } catch (RuntimeException | Error e) {
@@ -89,14 +89,14 @@ final class ImportQueue {
   /** The lock keeps a heartbeat from overwriting a newer state. */
   private final class Status {
 
-    private Run run;
+    private ImportRun run;
 
     Status(long id) {
-      run = new Run(id, State.RUNNING, WAITING, NO_REPORT, clock.instant());
+      run = new ImportRun(id, State.RUNNING, WAITING, NO_REPORT, clock.instant());
     }
 
     synchronized void set(State state, String progress, String report) {
-      run = new Run(run.id(), state, progress, report, clock.instant());
+      run = new ImportRun(run.id(), state, progress, report, clock.instant());
       store.accept(run);
     }
 

@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.feature.importexport.Moves.NoSpaceException;
+import io.kodama.feature.importexport.ImportExportService.NoSpaceException;
 import io.kodama.platform.runtime.ScratchFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ record ImportUpload(ScratchFolder folder, Path file) implements AutoCloseable {
       InputStream body, long declaredBytes, String name, Path directory, LongSupplier freeBytes)
       throws IOException {
     requireSpace(Math.max(0, declaredBytes), freeBytes);
-    ScratchFolder folder = ScratchFolder.in(directory);
+    ScratchFolder folder = ScratchFolder.create(directory);
     try {
       Path file = resolve(folder.path(), name);
       try (OutputStream out = Files.newOutputStream(file)) {

@@ -4,60 +4,64 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.BotRoutes;
+import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.integrations.bots.Bots;
-import io.kodama.feature.integrations.bots.Programs;
-import io.kodama.feature.integrations.incoming.WebhookRoutes;
-import io.kodama.feature.integrations.incoming.WebhookStore;
-import io.kodama.feature.integrations.incoming.WebhookWriters;
-import io.kodama.feature.integrations.incoming.Webhooks;
-import io.kodama.feature.integrations.outgoing.Callouts;
-import io.kodama.feature.integrations.outgoing.ListenerRoutes;
-import io.kodama.feature.integrations.outgoing.ListenerStore;
+import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
+import io.kodama.feature.integrations.incoming.IncomingWebhookService;
+import io.kodama.feature.integrations.incoming.IncomingWebhookStore;
+import io.kodama.feature.integrations.incoming.WebhookSenderResolver;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookDispatcher;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.outbound.HttpService;
-import io.kodama.platform.outbound.Reach;
+import io.kodama.platform.outbound.BoundedHttpClient;
+import io.kodama.platform.outbound.EgressPolicy;
 import java.util.function.Supplier;
 
 /** Incoming webhooks, outgoing webhooks, bots, slash commands and buttons. */
 public final class IntegrationsFeature implements Feature {
 
   private final CoreServices core;
-  private final Supplier<Programs> botClient;
+  private final Supplier<BotClient> botClient;
 
   public IntegrationsFeature(CoreServices core) {
     this(core, () -> openBotClient(core));
   }
 
-  public IntegrationsFeature(CoreServices core, Supplier<Programs> botClient) {
+  public IntegrationsFeature(CoreServices core, Supplier<BotClient> botClient) {
     this.core = core;
     this.botClient = botClient;
   }
 
-  public Bots bots() {
-    return new Bots(new BotStore(core.database()), core.ids(), core.clock());
+  public BotService bots() {
+    return new BotService(new BotStore(core.database()), core.ids(), core.clock());
   }
 
-  public WebhookWriters incomingWebhookAccounts(ApiContext api) {
-    return new WebhookWriters(
-        incomingWebhooks(), core.stores().rooms(), api.announcements(), api.news(), core.clock());
+  public WebhookSenderResolver incomingWebhookAccounts(ApiContext api) {
+    return new WebhookSenderResolver(
+        incomingWebhooks(),
+        core.stores().rooms(),
+        api.roomChanges(),
+        api.membershipNotifier(),
+        core.clock());
   }
 
-  public ListenerStore outgoingWebhooks() {
-    return new ListenerStore(core.database());
+  public OutgoingWebhookStore outgoingWebhooks() {
+    return new OutgoingWebhookStore(core.database());
   }
 
   @Override
   public void start() {
-    core.tokens().addVerifier(bots());
+    core.accessTokens().addVerifier(bots());
     if (core.hasRole(ServerRole.PUSH)) {
-      Callouts dispatcher =
-          new Callouts(
-              new Callouts.Ports(
+      OutgoingWebhookDispatcher dispatcher =
+          new OutgoingWebhookDispatcher(
+              new OutgoingWebhookDispatcher.Ports(
                   outgoingWebhooks(), core.stores().messages(), core.stores().changes()),
-              new HttpService(),
-              new Reach(core.config().push().networks()),
+              new BoundedHttpClient(),
+              new EgressPolicy(core.config().push().networks()),
               core.clock());
       core.lifecycle().onStop("outgoing webhooks", dispatcher::close);
       dispatcher.start();
@@ -67,38 +71,40 @@ public final class IntegrationsFeature implements Feature {
   @Override
   public void registerRoutes(ApiContext api) {
     CoreStores stores = core.stores();
-    Webhooks incoming = incomingWebhooks();
-    Bots bots = bots();
+    IncomingWebhookService incoming = incomingWebhooks();
+    BotService bots = bots();
     api.add(
-        new WebhookRoutes(
+        new IncomingWebhookRoutes(
             stores,
             incoming,
             incomingWebhookAccounts(api),
             api.access(),
-            api.sending(),
-            api.links(),
+            api.messageSubmitter(),
+            api.urls(),
             core.clock()));
-    api.add(new ListenerRoutes(outgoingWebhooks(), api.access(), core.ids(), core.clock()));
-    api.add(new BotRoutes(bots, stores.rooms(), api.arrivals(), core.clock()));
+    api.add(new OutgoingWebhookRoutes(outgoingWebhooks(), api.access(), core.ids(), core.clock()));
+    api.add(new BotRoutes(bots, stores.rooms(), api.membershipPublisher(), core.clock()));
     api.add(
-        new ProgramRoutes(
+        new BotInteractionRoutes(
             stores,
             bots,
             incoming,
             botClient.get(),
             api.access(),
-            api.sending(),
-            api.changes(),
+            api.messageSubmitter(),
+            api.messageChanges(),
             api.limits(),
             core.clock()));
   }
 
-  private Webhooks incomingWebhooks() {
-    return new Webhooks(new WebhookStore(core.database()), core.ids(), core.clock());
+  private IncomingWebhookService incomingWebhooks() {
+    return new IncomingWebhookService(
+        new IncomingWebhookStore(core.database()), core.ids(), core.clock());
   }
 
-  private static Programs openBotClient(CoreServices core) {
-    Programs client = new Programs(new Reach(core.config().push().networks()), core.clock());
+  private static BotClient openBotClient(CoreServices core) {
+    BotClient client =
+        new BotClient(new EgressPolicy(core.config().push().networks()), core.clock());
     core.lifecycle().onStop("the bot client", client::close);
     return client;
   }

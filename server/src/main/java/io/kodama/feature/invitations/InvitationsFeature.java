@@ -13,12 +13,14 @@ public final class InvitationsFeature implements Feature {
     this.core = core;
   }
 
-  public Invitations service() {
-    return new Invitations(new InviteStore(core.database()), core.ids(), core.clock());
+  public InvitationService service() {
+    return new InvitationService(new InviteStore(core.database()), core.ids(), core.clock());
   }
 
   @Override
   public void registerRoutes(ApiContext api) {
-    api.add(new InviteRoutes(service(), core.rules(), api.access(), api.arrivals(), api.links()));
+    api.add(
+        new InvitationRoutes(
+            service(), core.teamSettings(), api.access(), api.membershipPublisher(), api.urls()));
   }
 }

@@ -1,10 +1,10 @@
 package io.kodama.feature.invitations;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -23,20 +23,22 @@ import org.jspecify.annotations.Nullable;
 public final class InviteStore {
 
   /** The maximum number of active invitations per user. */
-  public static final int MOST = 1_000;
+  public static final int MAX_ACTIVE_PER_USER = 1_000;
 
   private static final Sql INSERT = Sql.of("invites", "insert_invite");
   private static final Sql LIST = Sql.of("invites", "list_invites");
-  private static final Sql RENEW = Sql.of("invites", "renew_invite");
-  private static final Sql END = Sql.of("invites", "end_invite");
+  private static final Sql REPLACE_INVITE_CODE = Sql.of("invites", "renew_invite");
+  private static final Sql REVOKE_INVITE = Sql.of("invites", "end_invite");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public InviteStore(PostgresDatabase database) {
+  public InviteStore(ChatDatabase database) {
     this.database = database;
   }
 
-  /** Stores a new invitation. Returns false if its user already has {@link #MOST}. */
+  /**
+   * Stores a new invitation. Returns false if its user already has {@link #MAX_ACTIVE_PER_USER}.
+   */
   public boolean add(Invite invite, TokenHash code, Actor by) {
     return database.transact(
         "add invitation",
@@ -44,7 +46,7 @@ public final class InviteStore {
           if (!insert(connection, invite, code, by)) {
             return false;
           }
-          new AuditLog(connection, by, invite.createdAt())
+          new AuditLogWriter(connection, by, invite.createdAt())
               .add(Action.INVITE_MADE, Long.toString(invite.id()));
           return true;
         });
@@ -64,30 +66,30 @@ public final class InviteStore {
       statement.set("expires_at", invite.expiresAt());
       statement.set(
           "issuer", by.userId() == null ? null : by.credential().withOwner(null).encode());
-      statement.set("most", MOST);
+      statement.set("most", MAX_ACTIVE_PER_USER);
       return statement.update() > 0;
     }
   }
 
   /**
-   * Returns up to {@link #MOST} active invitations, newest first.
+   * Returns up to {@link #MAX_ACTIVE_PER_USER} active invitations, newest first.
    *
-   * @param of the inviter; null for all
+   * @param inviter the inviter; null for all
    */
-  public List<Invite> list(@Nullable UserId of, Instant now) {
+  public List<Invite> list(@Nullable UserId inviter, Instant now) {
     return database.autocommit(
         "list invitations",
         connection -> {
           try (Query statement = LIST.on(connection)) {
             statement.set("now", now);
-            statement.set("of_user", of == null ? 0 : of.value());
-            statement.set("limit", MOST);
-            return statement.all(InviteStore::invite);
+            statement.set("of_user", inviter == null ? 0 : inviter.value());
+            statement.set("limit", MAX_ACTIVE_PER_USER);
+            return statement.all(InviteStore::readInvite);
           }
         });
   }
 
-  private static Invite invite(ResultSet row) throws SQLException {
+  private static Invite readInvite(ResultSet row) throws SQLException {
     Long uses = SqlValues.longOrNull(row, 4);
     return new Invite(
         row.getLong(1),
@@ -103,11 +105,11 @@ public final class InviteStore {
   /**
    * Replaces the code of an email invitation. Returns empty if the invitation is no longer valid.
    */
-  public Optional<Addressee> renew(long id, TokenHash code, Instant now) {
+  public Optional<Addressee> replaceCode(long id, TokenHash code, Instant now) {
     return database.autocommit(
         "renew an invitation's code",
         connection -> {
-          try (Query statement = RENEW.on(connection)) {
+          try (Query statement = REPLACE_INVITE_CODE.on(connection)) {
             statement.set("hash", code.value());
             statement.set("code_id", id);
             statement.set("now", now);
@@ -127,8 +129,9 @@ public final class InviteStore {
     return database.transact(
         "find invitation",
         connection -> {
-          Optional<InviteUse> found =
-              InviteUse.find(connection, code, now).filter(invite -> invite.admits(adminsOnly));
+          Optional<InviteRedemption> found =
+              InviteRedemption.find(connection, code, now)
+                  .filter(invite -> invite.allowsRegistration(adminsOnly));
           return found.isEmpty()
               ? Optional.empty()
               : Optional.of(
@@ -141,49 +144,49 @@ public final class InviteStore {
    * Adds a user to the invitation's rooms. This consumes one use, unless there is no room to join
    * or the user has used the invitation before.
    */
-  public Acceptance accept(TokenHash code, UserId user, Instant now) {
+  public AcceptResult accept(TokenHash code, UserId user, Instant now) {
     return database.transact(
         "accept invitation",
         connection -> {
-          Optional<InviteUse> found = InviteUse.lock(connection, code, now);
+          Optional<InviteRedemption> found = InviteRedemption.lock(connection, code, now);
           if (found.isEmpty()) {
-            return new Acceptance.Invalid();
+            return new AcceptResult.Invalid();
           }
-          InviteUse invite = found.get();
+          InviteRedemption invite = found.get();
           if (invite.wasUsedBy(user)) {
-            return new Acceptance.Accepted(List.of());
+            return new AcceptResult.Accepted(List.of());
           }
-          if (invite.isUsedUp()) {
-            return new Acceptance.Invalid();
+          if (invite.isExhausted()) {
+            return new AcceptResult.Invalid();
           }
           List<RoomId> joined = invite.join(user, now);
           if (!joined.isEmpty()) {
-            invite.count(user);
+            invite.recordUse(user);
           }
-          return new Acceptance.Accepted(joined);
+          return new AcceptResult.Accepted(joined);
         });
   }
 
   /**
    * Revokes an invitation. Returns false if it does not exist.
    *
-   * @param of the required inviter; null for any
+   * @param inviter the required inviter; null for any
    */
-  public boolean end(long id, @Nullable UserId of, Actor by, Instant now) {
+  public boolean revoke(long id, @Nullable UserId inviter, Actor by, Instant now) {
     return database.transact(
         "end invitation",
         connection -> {
-          Optional<Boolean> wasGood;
-          try (Query statement = END.on(connection)) {
+          Optional<Boolean> wasActive;
+          try (Query statement = REVOKE_INVITE.on(connection)) {
             statement.set("now", now);
             statement.set("code_id", id);
-            statement.set("of_user", of == null ? 0 : of.value());
-            wasGood = statement.one(row -> row.getBoolean(1));
+            statement.set("of_user", inviter == null ? 0 : inviter.value());
+            wasActive = statement.one(row -> row.getBoolean(1));
           }
-          if (wasGood.orElse(false)) {
-            new AuditLog(connection, by, now).add(Action.INVITE_ENDED, Long.toString(id));
+          if (wasActive.orElse(false)) {
+            new AuditLogWriter(connection, by, now).add(Action.INVITE_ENDED, Long.toString(id));
           }
-          return wasGood.isPresent();
+          return wasActive.isPresent();
         });
   }
 
@@ -224,16 +227,16 @@ public final class InviteStore {
   public record InvitedRoom(RoomId roomId, @Nullable String name) {}
 
   /** The result of {@link #accept}. */
-  public sealed interface Acceptance {
+  public sealed interface AcceptResult {
 
     /**
      * The invitation was accepted.
      *
      * @param joined the rooms of which the user was not a member before
      */
-    record Accepted(List<RoomId> joined) implements Acceptance {}
+    record Accepted(List<RoomId> joined) implements AcceptResult {}
 
     /** The invitation does not exist or is no longer valid. */
-    record Invalid() implements Acceptance {}
+    record Invalid() implements AcceptResult {}
   }
 }

@@ -18,10 +18,10 @@ public final class McpFeature implements Feature {
 
   @Override
   public void registerRoutes(ApiContext api) {
-    Assistants tokens =
-        new Assistants(
-            new AssistantStore(core.database()), core.revocations(), core.ids(), core.clock());
-    api.api().requireAllowedOrigin(AssistantRoutes.PATH);
-    api.add(new AssistantRoutes(tokens, new AssistantTools(api.api().endpoints()), api.links()));
+    McpClientService tokens =
+        new McpClientService(
+            new McpTokenStore(core.database()), core.revocations(), core.ids(), core.clock());
+    api.api().requireAllowedOrigin(McpRoutes.PATH);
+    api.add(new McpRoutes(tokens, new McpTools(api.api().endpoints()), api.urls()));
   }
 }

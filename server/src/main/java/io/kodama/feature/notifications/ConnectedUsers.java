@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 record ConnectedUsers(Set<UserId> users) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectedUsers.class);
-  private static final long PATIENCE_MILLIS = 3_000;
+  private static final long TIMEOUT_MILLIS = 3_000;
 
   /**
    * Returns the connected users. If presence is unavailable, all count as connected, so every
@@ -28,10 +28,7 @@ record ConnectedUsers(Set<UserId> users) {
     }
     try {
       List<Status> statuses =
-          presence
-              .statuses(users)
-              .toCompletableFuture()
-              .get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+          presence.statuses(users).toCompletableFuture().get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       return new ConnectedUsers(
           statuses.stream().filter(Status::online).map(Status::userId).collect(Collectors.toSet()));
     } catch (ExecutionException | TimeoutException e) {

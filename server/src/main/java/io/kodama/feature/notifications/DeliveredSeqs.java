@@ -1,7 +1,7 @@
 package io.kodama.feature.notifications;
 
 import io.kodama.core.receipts.DeliveryReceipts;
-import io.kodama.feature.notifications.store.NoticeStore.Member;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeliveredSeqs.class);
-  private static final long PATIENCE_MILLIS = 3_000;
+  private static final long TIMEOUT_MILLIS = 3_000;
 
   /**
    * Reads the delivery receipts. If they are unavailable, nothing counts as delivered: a redundant
@@ -30,18 +30,18 @@ record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
     if (members.isEmpty()) {
       return new DeliveredSeqs(Map.of());
     }
-    Map<RoomId, List<UserId>> asked = new HashMap<>();
-    members.forEach((room, users) -> asked.put(room, new ArrayList<>(users)));
+    Map<RoomId, List<UserId>> query = new HashMap<>();
+    members.forEach((room, users) -> query.put(room, new ArrayList<>(users)));
     try {
-      Map<RoomId, List<Long>> answer =
+      Map<RoomId, List<Long>> response =
           receipts
-              .delivered(asked)
+              .delivered(query)
               .toCompletableFuture()
-              .get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+              .get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       Map<RoomId, Map<UserId, Long>> shown = new HashMap<>();
-      answer.forEach(
+      response.forEach(
           (room, seqs) -> {
-            List<UserId> users = asked.getOrDefault(room, List.of());
+            List<UserId> users = query.getOrDefault(room, List.of());
             Map<UserId, Long> ofRoom = new HashMap<>();
             for (int i = 0; i < seqs.size(); i++) {
               ofRoom.put(users.get(i), seqs.get(i));

@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
 final class DeviceBackoffs {
 
   /** The most recently used devices are kept. An evicted device costs one more request. */
-  private static final int REMEMBERED = 5_000;
+  private static final int MAX_ENTRIES = 5_000;
 
-  private static final Duration FOREIGN = Duration.ofMinutes(10);
+  private static final Duration FOREIGN_DEVICE_BACKOFF = Duration.ofMinutes(10);
 
   private record Backoff(PushOutcome outcome, long untilNanos) {}
 
@@ -29,7 +29,7 @@ final class DeviceBackoffs {
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Backoff> eldest) {
-          return size() > REMEMBERED;
+          return size() > MAX_ENTRIES;
         }
       };
 
@@ -41,7 +41,7 @@ final class DeviceBackoffs {
   }
 
   /** Returns the cached result, or empty if the service should be called. */
-  synchronized Optional<Courier.Answer> about(String device) {
+  synchronized Optional<PushCaller.Result> cachedResult(String device) {
     Backoff backoff = backoffs.get(device);
     if (backoff == null) {
       return Optional.empty();
@@ -52,25 +52,25 @@ final class DeviceBackoffs {
       return Optional.empty();
     }
     return Optional.of(
-        backoff.outcome() instanceof PushOutcome.TooMany
-            ? new Courier.Answer.NotAsked(Duration.ofNanos(left))
-            : new Courier.Answer.Said(backoff.outcome()));
+        backoff.outcome() instanceof PushOutcome.DeviceRateLimited
+            ? new PushCaller.Result.Deferred(Duration.ofNanos(left))
+            : new PushCaller.Result.Responded(backoff.outcome()));
   }
 
   /** Records an outcome if it applies beyond a single notification. */
-  void note(String device, PushOutcome outcome) {
+  void record(String device, PushOutcome outcome) {
     switch (outcome) {
-      case PushOutcome.TooMany tooMany -> note(device, outcome, tooMany.rest());
-      case PushOutcome.Foreign _ -> note(device, outcome, FOREIGN);
+      case PushOutcome.DeviceRateLimited tooMany -> record(device, outcome, tooMany.rest());
+      case PushOutcome.AddressMismatch _ -> record(device, outcome, FOREIGN_DEVICE_BACKOFF);
       case PushOutcome.Accepted _,
           PushOutcome.Gone _,
-          PushOutcome.Refused _,
-          PushOutcome.Later _,
+          PushOutcome.Rejected _,
+          PushOutcome.RetryLater _,
           PushOutcome.Misconfigured _ -> {}
     }
   }
 
-  private synchronized void note(String device, PushOutcome outcome, Duration time) {
+  private synchronized void record(String device, PushOutcome outcome, Duration time) {
     backoffs.put(device, new Backoff(outcome, nanoClock.getAsLong() + time.toNanos()));
   }
 }

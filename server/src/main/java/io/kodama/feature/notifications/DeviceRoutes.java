@@ -4,11 +4,11 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_READ_WRITE;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.Device;
@@ -30,127 +30,131 @@ import org.jspecify.annotations.Nullable;
 public final class DeviceRoutes implements Routes {
 
   /** Maximum length of an endpoint URL or token. The longest in use have about 600 characters. */
-  private static final int MAX_ADDRESS = 2048;
+  private static final int MAX_ADDRESS_LENGTH = 2048;
 
-  private static final int POINT_BYTES = 65;
+  private static final int PUBLIC_KEY_BYTES = 65;
   private static final int SECRET_BYTES = 16;
 
   private final DeviceStore devices;
-  private final PushOffer offer;
+  private final PushOptions pushOptions;
   private final InstantSource clock;
 
-  public DeviceRoutes(DeviceStore devices, PushOffer offer, InstantSource clock) {
+  public DeviceRoutes(DeviceStore devices, PushOptions pushOptions, InstantSource clock) {
     this.devices = devices;
-    this.offer = offer;
+    this.pushOptions = pushOptions;
     this.clock = clock;
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/push", USER_READ, call -> Answer.ok(Offered.of(offer))),
+        Endpoint.of(
+            "GET", "/push", USER_READ, call -> ApiResponse.ok(PushOptionsResponse.of(pushOptions))),
         Endpoint.of("GET", "/devices", USER_READ, this::list),
         Endpoint.of("PUT", "/devices/:device_id/push", USER_READ_WRITE, this::subscribe),
         Endpoint.of("DELETE", "/devices/:device_id/push", USER_WRITE, this::unsubscribe));
   }
 
   /** The information that a client needs to subscribe to push notifications. */
-  record Offered(List<String> kinds, String vapidPublicKey) {
+  record PushOptionsResponse(List<String> kinds, String vapidPublicKey) {
 
-    static Offered of(PushOffer offer) {
-      return new Offered(
+    static PushOptionsResponse of(PushOptions pushOptions) {
+      return new PushOptionsResponse(
           Arrays.stream(PushKind.values())
-              .filter(offer.kinds()::contains)
-              .map(DeviceRoutes::word)
+              .filter(pushOptions.kinds()::contains)
+              .map(DeviceRoutes::wireName)
               .toList(),
-          offer.vapidPublicKey());
+          pushOptions.vapidPublicKey());
     }
   }
 
-  record Devices(List<DeviceView> devices) {}
+  record DeviceList(List<DeviceView> devices) {}
 
   public record DeviceView(DeviceId deviceId, @Nullable Instant signedInAt, @Nullable String push) {
 
     public static DeviceView of(Device device) {
       PushKind kind = device.pushKind();
       return new DeviceView(
-          device.deviceId(), device.signedInAt(), kind == null ? null : word(kind));
+          device.deviceId(), device.signedInAt(), kind == null ? null : wireName(kind));
     }
   }
 
-  public record Wanted(
-      @Nullable String kind, @Nullable Address subscription, @Nullable String language) {}
+  public record SubscribeRequest(
+      @Nullable String kind,
+      @Nullable SubscriptionFields subscription,
+      @Nullable String language) {}
 
   /** A browser's serialized {@code PushSubscription}, or the token of another push service. */
-  record Address(
+  record SubscriptionFields(
       @Nullable String endpoint,
-      @Nullable Keys keys,
+      @Nullable WebPushKeys keys,
       @Nullable String token,
       @Nullable String payload) {}
 
-  record Keys(@Nullable String p256dh, @Nullable String auth) {}
+  record WebPushKeys(@Nullable String p256dh, @Nullable String auth) {}
 
-  private Answer list(Call call) {
-    return Answer.ok(
-        new Devices(devices.devices(call.userId()).stream().map(DeviceView::of).toList()));
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
+        new DeviceList(devices.list(call.userId()).stream().map(DeviceView::of).toList()));
   }
 
-  private Answer subscribe(Call call) {
-    DeviceId device = device(call);
-    Wanted wanted = call.body(Wanted.class);
-    PushKind kind = kind(Fields.required(wanted.kind(), "kind"));
-    String language = Fields.language(wanted.language());
+  private ApiResponse subscribe(ApiRequest call) {
+    DeviceId device = deviceInPath(call);
+    SubscribeRequest body = call.body(SubscribeRequest.class);
+    PushKind kind = parseKind(RequestFields.required(body.kind(), "kind"));
+    String language = RequestFields.language(body.language());
     devices.subscribe(
         call.userId(),
         device,
-        call.person().deviceId(),
-        subscription(kind, wanted.subscription(), device, language),
+        call.requireUser().deviceId(),
+        parseSubscription(kind, body.subscription(), device, language),
         clock.instant());
-    return Answer.done();
+    return ApiResponse.noContent();
   }
 
-  private Answer unsubscribe(Call call) {
-    devices.unsubscribe(call.userId(), device(call));
-    return Answer.done();
+  private ApiResponse unsubscribe(ApiRequest call) {
+    devices.unsubscribe(call.userId(), deviceInPath(call));
+    return ApiResponse.noContent();
   }
 
-  private static DeviceId device(Call call) {
-    return Fields.device(call.path().getOrDefault("device_id", ""));
+  private static DeviceId deviceInPath(ApiRequest call) {
+    return RequestFields.device(call.path().getOrDefault("device_id", ""));
   }
 
-  private PushKind kind(String word) {
-    return offer.kinds().stream()
-        .filter(kind -> word(kind).equals(word))
+  private PushKind parseKind(String name) {
+    return pushOptions.kinds().stream()
+        .filter(kind -> wireName(kind).equals(name))
         .findFirst()
-        .orElseThrow(() -> Problem.invalid("kind must be one that GET /push lists"));
+        .orElseThrow(() -> ApiException.invalid("kind must be one that GET /push lists"));
   }
 
-  private static String word(PushKind kind) {
+  private static String wireName(PushKind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
-  private static Subscription subscription(
-      PushKind kind, @Nullable Address address, DeviceId device, String language) {
+  private static Subscription parseSubscription(
+      PushKind kind, @Nullable SubscriptionFields address, DeviceId device, String language) {
     return switch (kind) {
       case WEBPUSH -> {
-        Address browser = Fields.required(address, "subscription");
-        Keys keys = Fields.required(browser.keys(), "subscription.keys");
-        String endpoint = endpoint(Fields.required(browser.endpoint(), "subscription.endpoint"));
+        SubscriptionFields browser = RequestFields.required(address, "subscription");
+        WebPushKeys keys = RequestFields.required(browser.keys(), "subscription.keys");
+        String endpoint =
+            parseEndpoint(RequestFields.required(browser.endpoint(), "subscription.endpoint"));
         yield new Subscription(
             kind,
             endpoint,
-            key(keys.p256dh(), POINT_BYTES, "subscription.keys.p256dh"),
-            key(keys.auth(), SECRET_BYTES, "subscription.keys.auth"),
+            parseKey(keys.p256dh(), PUBLIC_KEY_BYTES, "subscription.keys.p256dh"),
+            parseKey(keys.auth(), SECRET_BYTES, "subscription.keys.auth"),
             language);
       }
       case FCM -> {
-        Address token = Fields.required(address, "subscription");
+        SubscriptionFields token = RequestFields.required(address, "subscription");
         yield new Subscription(
-            kind, token(token.token()), null, null, language, payload(token.payload()));
+            kind, parseToken(token.token()), null, null, language, parsePayload(token.payload()));
       }
       case APNS, WEBHOOK -> {
-        Address token = Fields.required(address, "subscription");
-        yield new Subscription(kind, token(token.token()), null, null, language);
+        SubscriptionFields token = RequestFields.required(address, "subscription");
+        yield new Subscription(kind, parseToken(token.token()), null, null, language);
       }
       case LOG -> new Subscription(kind, device.value(), null, null, language);
     };
@@ -160,55 +164,55 @@ public final class DeviceRoutes implements Routes {
    * Defaults to a notification payload, because apps that omit the field cannot display
    * notifications themselves.
    */
-  private static Payload payload(@Nullable String word) {
-    return switch (word) {
+  private static Payload parsePayload(@Nullable String name) {
+    return switch (name) {
       case null -> Payload.NOTIFICATION;
       case "notification" -> Payload.NOTIFICATION;
       case "data" -> Payload.DATA;
-      default -> throw Problem.invalid("subscription.payload must be notification or data");
+      default -> throw ApiException.invalid("subscription.payload must be notification or data");
     };
   }
 
   /**
    * Validates the syntax only. The egress policy is checked before each request to the endpoint.
    */
-  private static String endpoint(String text) {
+  private static String parseEndpoint(String text) {
     try {
       URI uri = new URI(text);
       boolean web = "https".equals(uri.getScheme()) || "http".equals(uri.getScheme());
-      if (web && uri.getHost() != null && uri.getUserInfo() == null && isAddress(text)) {
+      if (web && uri.getHost() != null && uri.getUserInfo() == null && isValidAddress(text)) {
         return uri.toString();
       }
     } catch (URISyntaxException e) {
-      throw Problem.invalid("subscription.endpoint must be a URL");
+      throw ApiException.invalid("subscription.endpoint must be a URL");
     }
-    throw Problem.invalid("subscription.endpoint must be the URL of a push service");
+    throw ApiException.invalid("subscription.endpoint must be the URL of a push service");
   }
 
-  private static String token(@Nullable String text) {
-    String token = Fields.required(text, "subscription.token");
-    if (!isAddress(token)) {
-      throw Problem.invalid(
-          "subscription.token must be 1 to " + MAX_ADDRESS + " printable ASCII characters");
+  private static String parseToken(@Nullable String text) {
+    String token = RequestFields.required(text, "subscription.token");
+    if (!isValidAddress(token)) {
+      throw ApiException.invalid(
+          "subscription.token must be 1 to " + MAX_ADDRESS_LENGTH + " printable ASCII characters");
     }
     return token;
   }
 
-  private static boolean isAddress(String text) {
+  private static boolean isValidAddress(String text) {
     return !text.isEmpty()
-        && text.length() <= MAX_ADDRESS
+        && text.length() <= MAX_ADDRESS_LENGTH
         && text.chars().allMatch(c -> c > ' ' && c < 0x7f);
   }
 
-  private static String key(@Nullable String text, int bytes, String name) {
-    String value = Fields.required(text, name).replace("=", "");
+  private static String parseKey(@Nullable String text, int bytes, String name) {
+    String value = RequestFields.required(text, name).replace("=", "");
     try {
       if (Base64.getUrlDecoder().decode(value).length == bytes) {
         return value;
       }
     } catch (IllegalArgumentException e) {
-      throw Problem.invalid(name + " must be base64url");
+      throw ApiException.invalid(name + " must be base64url");
     }
-    throw Problem.invalid(name + " must be " + bytes + " bytes in base64url");
+    throw ApiException.invalid(name + " must be " + bytes + " bytes in base64url");
   }
 }

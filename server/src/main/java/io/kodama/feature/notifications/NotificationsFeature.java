@@ -5,22 +5,22 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.ExternalService;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.feature.notifications.push.NoticeQueue;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushService;
-import io.kodama.feature.notifications.push.memory.MemoryNoticeQueue;
-import io.kodama.feature.notifications.push.rabbit.RabbitNoticeQueue;
+import io.kodama.feature.notifications.push.memory.MemoryNotificationQueue;
+import io.kodama.feature.notifications.push.rabbit.RabbitNotificationQueue;
 import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.feature.notifications.store.DeviceStore;
-import io.kodama.feature.notifications.store.Follower;
-import io.kodama.feature.notifications.store.NoticeStore;
+import io.kodama.feature.notifications.store.MessageConsumer;
+import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.PushConfig;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.runtime.InstanceName;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.util.List;
 
 /** Push notifications, devices and notification settings. */
@@ -35,23 +35,23 @@ public final class NotificationsFeature implements Feature {
   }
 
   @Override
-  public void start() throws StartFailure {
+  public void start() throws StartupException {
     if (!core.hasRole(ServerRole.PUSH)) {
       return;
     }
-    PostgresDatabase database = core.database();
+    ChatDatabase database = core.database();
     PushConfig config = core.config().push();
     List<PushService> services = PushServices.open(config, vapidKey(), core.clock());
-    Notifier.Ports ports =
-        new Notifier.Ports(
-            new Follower(database, Follower.Purpose.PUSH),
-            new NoticeStore(database),
+    PushNotifier.Dependencies ports =
+        new PushNotifier.Dependencies(
+            new MessageConsumer(database, MessageConsumer.Purpose.PUSH),
+            new PendingNotificationStore(database),
             new DeviceStore(database),
             core.stores().users(),
             core.adapters().receipts(),
             core.adapters().presence(),
             openQueue());
-    Notifier notifier = new Notifier(ports, services, config, core.clock(), core.metrics());
+    PushNotifier notifier = new PushNotifier(ports, services, config, core.clock(), core.metrics());
     core.lifecycle().onStop("notifications", notifier::close);
     notifier.start();
   }
@@ -59,10 +59,10 @@ public final class NotificationsFeature implements Feature {
   @Override
   public void registerRoutes(ApiContext api) {
     DeviceStore devices = new DeviceStore(core.database());
-    PushOffer offer =
-        new PushOffer(PushServices.kinds(core.config().push()), vapidKey().publicKey());
+    PushOptions offer =
+        new PushOptions(PushServices.kinds(core.config().push()), vapidKey().publicKey());
     api.add(new DeviceRoutes(devices, offer, core.clock()));
-    api.add(new NotificationRoutes(devices, api.announcements()));
+    api.add(new NotificationSettingsRoutes(devices, api.roomChanges()));
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class NotificationsFeature implements Feature {
         "sign-ins.json",
         "devices",
         new DeviceStore(core.database())
-            .devices(user).stream().map(DeviceRoutes.DeviceView::of).toList());
+            .list(user).stream().map(DeviceRoutes.DeviceView::of).toList());
   }
 
   /**
@@ -79,20 +79,23 @@ public final class NotificationsFeature implements Feature {
    * use.
    */
   private VapidKey vapidKey() {
-    return VapidKey.parse(core.database().installationFact(VAPID_KEY, VapidKey.generate()));
+    return VapidKey.parse(
+        core.database().getOrSetInstallationValue(VAPID_KEY, VapidKey.generate()));
   }
 
-  private NoticeQueue openQueue() throws StartFailure {
+  private NotificationQueue openQueue() throws StartupException {
     Config config = core.config();
     if (config.composition() == Composition.EMBEDDED) {
-      return new MemoryNoticeQueue();
+      return new MemoryNotificationQueue();
     }
-    RabbitNoticeQueue queue =
+    RabbitNotificationQueue queue =
         ExternalService.connect(
             "RabbitMQ",
             config.rabbitUrls().getFirst(),
             "rabbit.urls",
-            () -> new RabbitNoticeQueue(config.rabbitUrls(), InstanceName.of(config.serverName())));
+            () ->
+                new RabbitNotificationQueue(
+                    config.rabbitUrls(), InstanceName.of(config.serverName())));
     core.readiness().add("push queue", queue::isReady);
     return queue;
   }

@@ -3,14 +3,14 @@ package io.kodama.feature.notifications;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.apns.ApnsService;
 import io.kodama.feature.notifications.push.fcm.FcmService;
-import io.kodama.feature.notifications.push.log.LogService;
-import io.kodama.feature.notifications.push.webhook.WebhookService;
+import io.kodama.feature.notifications.push.log.LogPushService;
+import io.kodama.feature.notifications.push.webhook.WebhookPushService;
 import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.feature.notifications.push.webpush.WebPushService;
 import io.kodama.model.PushKind;
 import io.kodama.platform.config.PushConfig;
-import io.kodama.platform.outbound.HttpService;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.outbound.BoundedHttpClient;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -36,27 +36,29 @@ public final class PushServices {
   }
 
   public static List<PushService> open(PushConfig config, VapidKey key, InstantSource clock)
-      throws StartFailure {
+      throws StartupException {
     List<PushService> services = new ArrayList<>();
     try {
       services.add(
-          new WebPushService(new HttpService(), key, config.contact(), config.networks(), clock));
+          new WebPushService(
+              new BoundedHttpClient(), key, config.contact(), config.networks(), clock));
       if (config.fcm().isPresent()) {
-        services.add(new FcmService(new HttpService(), config.fcm().get(), clock));
+        services.add(new FcmService(new BoundedHttpClient(), config.fcm().get(), clock));
       }
       if (config.apns().isPresent()) {
-        services.add(new ApnsService(new HttpService(), config.apns().get(), clock));
+        services.add(new ApnsService(new BoundedHttpClient(), config.apns().get(), clock));
       }
       if (config.webhook().isPresent()) {
-        services.add(new WebhookService(new HttpService(), config.webhook().get(), clock));
+        services.add(
+            new WebhookPushService(new BoundedHttpClient(), config.webhook().get(), clock));
       }
       if (config.log()) {
-        services.add(new LogService());
+        services.add(new LogPushService());
       }
       return services;
     } catch (IOException e) {
       services.forEach(PushService::close);
-      throw new StartFailure(
+      throw new StartupException(
           "notifications cannot be sent (%s); see push.fcm-key-file and push.apns-key-file"
               .formatted(e.getMessage()),
           e);

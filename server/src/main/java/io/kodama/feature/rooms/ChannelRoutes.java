@@ -5,15 +5,15 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.api.Announcements;
+import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.api.RoomNews;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.RoomStore.Added;
+import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -31,34 +31,34 @@ public final class ChannelRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
-  private final Announcements announcements;
-  private final RoomNews news;
+  private final RoomChangePublisher publisher;
+  private final MembershipNotifier membershipNotifier;
   private final InstantSource clock;
 
   public ChannelRoutes(
       RoomStore rooms,
       RoomAccess access,
-      Announcements announcements,
-      RoomNews news,
+      RoomChangePublisher publisher,
+      MembershipNotifier membershipNotifier,
       InstantSource clock) {
     this.rooms = rooms;
     this.access = access;
-    this.announcements = announcements;
-    this.news = news;
+    this.publisher = publisher;
+    this.membershipNotifier = membershipNotifier;
     this.clock = clock;
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/channels", USER_READ, this::find),
+        Endpoint.of("GET", "/channels", USER_READ, this::search),
         Endpoint.of("POST", "/rooms/:room_id/join", USER_WRITE, this::join),
         Endpoint.of("POST", "/rooms/:room_id/leave", WRITE, this::leave));
   }
 
-  record Found(List<Channel> channels) {}
+  record ChannelList(List<ChannelView> channels) {}
 
-  record Channel(
+  record ChannelView(
       RoomId roomId,
       RoomType roomType,
       String name,
@@ -67,9 +67,9 @@ public final class ChannelRoutes implements Routes {
       Instant createdAt,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived) {
 
-    static Channel of(Room room, boolean joined) {
+    static ChannelView of(Room room, boolean joined) {
       String name = room.name();
-      return new Channel(
+      return new ChannelView(
           room.roomId(),
           room.type(),
           name == null ? "" : name,
@@ -80,43 +80,46 @@ public final class ChannelRoutes implements Routes {
     }
   }
 
-  private Answer find(Call call) {
-    String text = call.text("query");
-    List<Room> found = rooms.channels(text == null ? "" : text, call.limit(200, 50));
+  private ApiResponse search(ApiRequest call) {
+    String text = call.queryText("query");
+    List<Room> found = rooms.searchChannels(text == null ? "" : text, call.limit(200, 50));
     Set<RoomId> joined = new HashSet<>();
     if (!found.isEmpty()) {
-      rooms.positionsOf(call.userId(), found.stream().map(Room::roomId).toList()).stream()
+      rooms.listPositions(call.userId(), found.stream().map(Room::roomId).toList()).stream()
           .map(RoomPosition::roomId)
           .forEach(joined::add);
     }
-    return Answer.ok(
-        new Found(
-            found.stream().map(room -> Channel.of(room, joined.contains(room.roomId()))).toList()));
+    return ApiResponse.ok(
+        new ChannelList(
+            found.stream()
+                .map(room -> ChannelView.of(room, joined.contains(room.roomId())))
+                .toList()));
   }
 
-  private Answer join(Call call) {
+  private ApiResponse join(ApiRequest call) {
     RoomId id = call.roomInPath();
     UserId user = call.userId();
-    if (rooms.membership(id, user).isPresent()) {
-      return Answer.done();
+    if (rooms.findMembership(id, user).isPresent()) {
+      return ApiResponse.noContent();
     }
-    access.channel(id);
-    Added added = rooms.putMember(id, user, Role.MEMBER, clock.instant());
-    if (added == Added.ADDED) {
+    access.requireChannel(id);
+    PutMemberResult added = rooms.putMember(id, user, Role.MEMBER, clock.instant());
+    if (added == PutMemberResult.ADDED) {
       rooms
           .find(id)
-          .ifPresent(room -> announcements.changed(Announcements.added(room, List.of(user))));
-      news.membersChanged(id);
+          .ifPresent(
+              room -> publisher.publish(RoomChangePublisher.membersAdded(room, List.of(user))));
+      membershipNotifier.membersChanged(id);
     }
-    return Answer.done();
+    return ApiResponse.noContent();
   }
 
-  private Answer leave(Call call) {
+  private ApiResponse leave(ApiRequest call) {
     RoomId id = call.roomInPath();
     UserId user = call.userId();
-    access.memberOfChanging(id, user);
-    announcements.removed(id, user, rooms.removeMember(id, user, clock.instant()));
-    news.membersChanged(id);
-    return Answer.done();
+    access.requireNonDirectMember(id, user);
+    publisher.publishRemoval(id, user, rooms.removeMember(id, user, clock.instant()));
+    membershipNotifier.membersChanged(id);
+    return ApiResponse.noContent();
   }
 }

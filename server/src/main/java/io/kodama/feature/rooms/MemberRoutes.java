@@ -5,15 +5,15 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.core.api.Announcements;
+import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.api.RoomNews;
+import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.RoomChange;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomStore;
@@ -41,25 +41,25 @@ public final class MemberRoutes implements Routes {
   private final RoomStore rooms;
   private final ProfileStore profiles;
   private final RoomAccess access;
-  private final Announcements announcements;
-  private final RoomNews news;
-  private final RoomCare care;
+  private final RoomChangePublisher publisher;
+  private final MembershipNotifier membershipNotifier;
+  private final RoomAdminService roomAdmin;
   private final InstantSource clock;
 
   public MemberRoutes(
       RoomStore rooms,
       ProfileStore profiles,
       RoomAccess access,
-      Announcements announcements,
-      RoomNews news,
-      RoomCare care,
+      RoomChangePublisher publisher,
+      MembershipNotifier membershipNotifier,
+      RoomAdminService roomAdmin,
       InstantSource clock) {
     this.rooms = rooms;
     this.profiles = profiles;
     this.access = access;
-    this.announcements = announcements;
-    this.news = news;
-    this.care = care;
+    this.publisher = publisher;
+    this.membershipNotifier = membershipNotifier;
+    this.roomAdmin = roomAdmin;
     this.clock = clock;
   }
 
@@ -71,7 +71,7 @@ public final class MemberRoutes implements Routes {
         Endpoint.of("DELETE", "/rooms/:room_id/members/:user_id", USER_WRITE, this::remove));
   }
 
-  public record Wanted(@Nullable String role) {}
+  public record PutMemberRequest(@Nullable String role) {}
 
   /**
    * @param profile serialized inline
@@ -101,94 +101,96 @@ public final class MemberRoutes implements Routes {
       List<MemberView> members,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private Answer list(Call call) {
+  private ApiResponse list(ApiRequest call) {
     RoomId id = call.roomInPath();
-    access.member(id, call.userId());
-    Slice<Member> slice = rooms.members(id, call.text("cursor"), call.limit(500, 100));
-    Map<UserId, Profile> known =
-        profiles.profiles(slice.items().stream().map(Member::userId).toList());
+    access.requireMember(id, call.userId());
+    Slice<Member> slice = rooms.listMembers(id, call.queryText("cursor"), call.limit(500, 100));
+    Map<UserId, Profile> profilesById =
+        profiles.findProfiles(slice.items().stream().map(Member::userId).toList());
     List<MemberView> members =
         slice.items().stream()
-            .map(one -> MemberView.of(one, known.getOrDefault(one.userId(), Profile.EMPTY)))
+            .map(one -> MemberView.of(one, profilesById.getOrDefault(one.userId(), Profile.EMPTY)))
             .toList();
-    return Answer.ok(new Page(members, slice.nextCursor()));
+    return ApiResponse.ok(new Page(members, slice.nextCursor()));
   }
 
-  private Answer put(Call call) {
+  private ApiResponse put(ApiRequest call) {
     RoomId id = call.roomInPath();
-    Membership actor = access.administrator(id, call.userId());
-    Role wanted = role(call.body(Wanted.class).role());
+    Membership actor = access.requireAdmin(id, call.userId());
+    Role requestedRole = parseRole(call.body(PutMemberRequest.class).role());
     UserId user = call.userInPath();
-    Optional<Role> present = rooms.membership(id, user).map(Membership::role);
-    if (present.isPresent() && present.get() == wanted) {
-      return Answer.done();
+    Optional<Role> currentRole = rooms.findMembership(id, user).map(Membership::role);
+    if (currentRole.isPresent() && currentRole.get() == requestedRole) {
+      return ApiResponse.noContent();
     }
-    if (wanted != Role.MEMBER && profiles.profile(user).bot()) {
-      throw Problem.notAllowed("a bot looks after no room");
+    if (requestedRole != Role.MEMBER && profiles.getProfile(user).bot()) {
+      throw ApiException.notAllowed("a bot looks after no room");
     }
-    if (wanted == Role.OWNER) {
+    if (requestedRole == Role.OWNER) {
       if (actor.role() != Role.OWNER) {
-        throw Problem.notAllowed("only the owner hands a room over");
+        throw ApiException.notAllowed("only the owner hands a room over");
       }
-      care.handOver(id, user, call.actor());
-      return Answer.done();
+      roomAdmin.transferOwnership(id, user, call.actor());
+      return ApiResponse.noContent();
     }
-    if (present.isPresent() && present.get() == Role.OWNER) {
-      throw ownerStays();
+    if (currentRole.isPresent() && currentRole.get() == Role.OWNER) {
+      throw ownerRoleIsFixed();
     }
-    if (actor.role() != Role.OWNER && (wanted == Role.ADMIN || present.isPresent())) {
-      throw Problem.notAllowed("only the owner makes admins or ends that");
+    if (actor.role() != Role.OWNER && (requestedRole == Role.ADMIN || currentRole.isPresent())) {
+      throw ApiException.notAllowed("only the owner makes admins or ends that");
     }
-    switch (rooms.putMember(id, user, wanted, call.userId(), clock.instant())) {
+    switch (rooms.putMember(id, user, requestedRole, call.userId(), clock.instant())) {
       case ADDED -> {
         rooms
             .find(id)
-            .ifPresent(room -> announcements.changed(Announcements.added(room, List.of(user))));
-        news.membersChanged(id);
+            .ifPresent(
+                room -> publisher.publish(RoomChangePublisher.membersAdded(room, List.of(user))));
+        membershipNotifier.membersChanged(id);
       }
-      case ROLE_CHANGED -> announcements.changed(new RoomChange.RoleChanged(id, user, wanted));
+      case ROLE_CHANGED -> publisher.publish(new RoomChange.RoleChanged(id, user, requestedRole));
       case UNCHANGED -> {}
-      case OWNS_IT -> throw ownerStays();
-      case UNKNOWN_USER -> throw Problem.notFound("user");
+      case OWNS_IT -> throw ownerRoleIsFixed();
+      case UNKNOWN_USER -> throw ApiException.notFound("user");
     }
-    return Answer.done();
+    return ApiResponse.noContent();
   }
 
-  private Answer remove(Call call) {
+  private ApiResponse remove(ApiRequest call) {
     RoomId id = call.roomInPath();
-    Membership actor = access.memberOfChanging(id, call.userId());
+    Membership actor = access.requireNonDirectMember(id, call.userId());
     UserId user = call.userInPath();
     if (!user.equals(call.userId())) {
       if (actor.role() == Role.MEMBER) {
-        throw Problem.notAllowed("the room's owner and admins remove members");
+        throw ApiException.notAllowed("the room's owner and admins remove members");
       }
       Role role =
           rooms
-              .membership(id, user)
-              .orElseThrow(() -> Problem.notFound("member of this room"))
+              .findMembership(id, user)
+              .orElseThrow(() -> ApiException.notFound("member of this room"))
               .role();
       if (role == Role.OWNER) {
-        throw Problem.notAllowed("the owner can only leave");
+        throw ApiException.notAllowed("the owner can only leave");
       }
       if (role == Role.ADMIN && actor.role() != Role.OWNER) {
-        throw Problem.notAllowed("only the owner removes admins");
+        throw ApiException.notAllowed("only the owner removes admins");
       }
     }
-    announcements.removed(id, user, rooms.removeMember(id, user, call.userId(), clock.instant()));
-    news.membersChanged(id);
-    return Answer.done();
+    publisher.publishRemoval(
+        id, user, rooms.removeMember(id, user, call.userId(), clock.instant()));
+    membershipNotifier.membersChanged(id);
+    return ApiResponse.noContent();
   }
 
-  private static Problem ownerStays() {
-    return Problem.notAllowed("the owner's role cannot be changed");
+  private static ApiException ownerRoleIsFixed() {
+    return ApiException.notAllowed("the owner's role cannot be changed");
   }
 
-  private static Role role(@Nullable String text) {
-    return switch (Fields.required(text, "role")) {
+  private static Role parseRole(@Nullable String text) {
+    return switch (RequestFields.required(text, "role")) {
       case "member" -> Role.MEMBER;
       case "admin" -> Role.ADMIN;
       case "owner" -> Role.OWNER;
-      default -> throw Problem.invalid("role must be member, admin or owner");
+      default -> throw ApiException.invalid("role must be member, admin or owner");
     };
   }
 }

@@ -4,19 +4,19 @@ import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.api.Announcements;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.RoomView;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Limits;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.RoomStore.Created;
+import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.RoomStore.RoomSummary;
@@ -38,8 +38,8 @@ public final class RoomRoutes implements Routes {
   private final RoomStore rooms;
   private final RoomAccess access;
   private final RoomViews views;
-  private final Announcements announcements;
-  private final Limits limits;
+  private final RoomChangePublisher publisher;
+  private final ApiRateLimits limits;
   private final LongSupplier ids;
   private final InstantSource clock;
 
@@ -47,14 +47,14 @@ public final class RoomRoutes implements Routes {
       RoomStore rooms,
       RoomAccess access,
       RoomViews views,
-      Announcements announcements,
-      Limits limits,
+      RoomChangePublisher publisher,
+      ApiRateLimits limits,
       LongSupplier ids,
       InstantSource clock) {
     this.rooms = rooms;
     this.access = access;
     this.views = views;
-    this.announcements = announcements;
+    this.publisher = publisher;
     this.limits = limits;
     this.ids = ids;
     this.clock = clock;
@@ -65,10 +65,10 @@ public final class RoomRoutes implements Routes {
     return List.of(
         Endpoint.of("POST", "/rooms", USER_WRITE, this::create),
         Endpoint.of("GET", "/rooms", READ, this::list),
-        Endpoint.of("GET", "/rooms/:room_id", READ, this::one));
+        Endpoint.of("GET", "/rooms/:room_id", READ, this::get));
   }
 
-  public record Wanted(
+  public record CreateRoomRequest(
       @Nullable String roomType,
       @Nullable String name,
       @Nullable List<@Nullable String> memberIds) {}
@@ -77,60 +77,67 @@ public final class RoomRoutes implements Routes {
       List<RoomView> rooms,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private Answer create(Call call) {
-    Wanted body = call.body(Wanted.class);
-    RoomType type = Fields.roomType(body.roomType());
-    String name = Fields.roomName(body.name(), type);
-    Set<UserId> members = Fields.users(body.memberIds(), "member_ids");
+  private ApiResponse create(ApiRequest call) {
+    CreateRoomRequest body = call.body(CreateRoomRequest.class);
+    RoomType type = RequestFields.roomType(body.roomType());
+    String name = RequestFields.roomName(body.name(), type);
+    Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
     members.remove(call.userId());
     if (type == RoomType.DIRECT && members.size() != 1) {
-      throw Problem.invalid("a direct room takes exactly one other member in member_ids");
+      throw ApiException.invalid("a direct room takes exactly one other member in member_ids");
     }
     if (type == RoomType.DIRECT) {
       // Returning an existing direct room does not count against the rate limit.
-      Optional<Room> standing = rooms.findDirect(call.userId(), members.iterator().next());
-      if (standing.isPresent()) {
-        return Answer.ok(viewFor(call, standing.get()));
+      Optional<Room> existing = rooms.findDirect(call.userId(), members.iterator().next());
+      if (existing.isPresent()) {
+        return ApiResponse.ok(viewFor(call, existing.get()));
       }
     }
-    limits.roomBy(call.userId());
+    limits.checkRoomCreation(call.userId());
     RoomId id = new RoomId(ids.getAsLong());
-    Created created =
+    CreateResult created =
         type == RoomType.DIRECT
-            ? rooms.direct(id, call.userId(), members.iterator().next(), clock.instant())
+            ? rooms.getOrCreateDirect(id, call.userId(), members.iterator().next(), clock.instant())
             : rooms.create(
                 new NewRoom(id, type, name, call.userId(), List.copyOf(members), clock.instant()));
     return switch (created) {
-      case Created.New(Room room, List<UserId> all) -> {
-        announcements.changed(Announcements.added(room, all));
-        yield Answer.created(viewFor(call, room));
+      case CreateResult.New(Room room, List<UserId> all) -> {
+        publisher.publish(RoomChangePublisher.membersAdded(room, all));
+        yield ApiResponse.created(viewFor(call, room));
       }
-      case Created.Existing(Room room) -> Answer.ok(viewFor(call, room));
-      case Created.UnknownUsers(List<UserId> unknown) ->
-          throw Problem.invalid("member_ids holds users that do not exist: " + first(unknown));
+      case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(call, room));
+      case CreateResult.UnknownUsers(List<UserId> unknown) ->
+          throw ApiException.invalid(
+              "member_ids holds users that do not exist: " + firstTen(unknown));
     };
   }
 
-  private RoomView viewFor(Call call, Room room) {
-    return views.afterChange(access.member(room.roomId(), call.userId()), call.person());
+  private RoomView viewFor(ApiRequest call, Room room) {
+    return views.afterChange(
+        access.requireMember(room.roomId(), call.userId()), call.requireUser());
   }
 
-  private static List<UserId> first(List<UserId> users) {
+  private static List<UserId> firstTen(List<UserId> users) {
     return users.subList(0, Math.min(10, users.size()));
   }
 
-  private Answer list(Call call) {
-    String text = call.text("query");
+  private ApiResponse list(ApiRequest call) {
+    String text = call.queryText("query");
     Slice<RoomSummary> slice =
-        rooms.roomsOf(
-            call.userId(), text == null ? "" : text, call.text("cursor"), call.limit(500, 100));
-    return Answer.ok(new Page(views.page(call.userId(), slice.items()), slice.nextCursor()));
+        rooms.listRooms(
+            call.userId(),
+            text == null ? "" : text,
+            call.queryText("cursor"),
+            call.limit(500, 100));
+    return ApiResponse.ok(new Page(views.page(call.userId(), slice.items()), slice.nextCursor()));
   }
 
-  private Answer one(Call call) {
+  private ApiResponse get(ApiRequest call) {
     RoomId id = call.roomInPath();
-    Optional<Membership> place = rooms.membership(id, call.userId());
-    return Answer.ok(
-        place.isPresent() ? views.of(place.get()) : views.ofChannel(access.channel(id)));
+    Optional<Membership> membership = rooms.findMembership(id, call.userId());
+    return ApiResponse.ok(
+        membership.isPresent()
+            ? views.of(membership.get())
+            : views.ofChannel(access.requireChannel(id)));
   }
 }

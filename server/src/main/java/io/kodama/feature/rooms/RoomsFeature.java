@@ -17,45 +17,47 @@ public final class RoomsFeature implements Feature {
     this.core = core;
   }
 
-  public RoomCare administration(ApiContext api) {
-    return new RoomCare(
-        new RoomCareStore(core.database()),
+  public RoomAdminService administration(ApiContext api) {
+    return new RoomAdminService(
+        new RoomAdminStore(core.database()),
         core.stores().rooms(),
-        api.announcements(),
-        api.news(),
+        api.roomChanges(),
+        api.membershipNotifier(),
         core.clock());
   }
 
   @Override
   public void registerRoutes(ApiContext api) {
     RoomStore rooms = core.stores().rooms();
-    RoomCare administration = administration(api);
+    RoomAdminService administration = administration(api);
     api.add(
         new RoomRoutes(
             rooms,
             api.access(),
             api.views(),
-            api.announcements(),
+            api.roomChanges(),
             api.limits(),
             core.ids(),
             core.clock()));
-    api.add(new RoomChangeRoutes(rooms, api.access(), api.views(), administration));
+    api.add(new RoomSettingsRoutes(rooms, api.access(), api.views(), administration));
     api.add(
-        new RoomCareRoutes(
-            new RoomCareStore(core.database()),
+        new RoomManagementRoutes(
+            new RoomAdminStore(core.database()),
             core.stores().users(),
             api.views(),
             administration));
-    api.add(new ChannelRoutes(rooms, api.access(), api.announcements(), api.news(), core.clock()));
+    api.add(
+        new ChannelRoutes(
+            rooms, api.access(), api.roomChanges(), api.membershipNotifier(), core.clock()));
     api.add(
         new MemberRoutes(
             rooms,
             core.stores().profiles(),
             api.access(),
-            api.announcements(),
-            api.news(),
+            api.roomChanges(),
+            api.membershipNotifier(),
             administration,
             core.clock()));
-    api.add(new EventRoutes(rooms, api.access()));
+    api.add(new RoomEventRoutes(rooms, api.access()));
   }
 }

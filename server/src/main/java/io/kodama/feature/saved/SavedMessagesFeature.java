@@ -4,7 +4,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
-import io.kodama.core.store.Listed;
+import io.kodama.core.store.ListedMessage;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 
@@ -22,22 +22,22 @@ public final class SavedMessagesFeature implements Feature {
   @Override
   public void registerRoutes(ApiContext api) {
     api.add(
-        new SavedRoutes(
-            new SavedStore(core.database()),
+        new SavedMessageRoutes(
+            new SavedMessageStore(core.database()),
             core.stores().changes(),
             api.limits(),
-            api.announcements()));
+            api.roomChanges()));
   }
 
   @Override
   public void exportUserData(UserId user, UserDataExport export) {
-    SavedStore store = new SavedStore(core.database());
+    SavedMessageStore store = new SavedMessageStore(core.database());
     export.addList(
         "saved.json",
         cursor -> {
-          Slice<Listed> page = store.saved(user, cursor, EXPORT_PAGE_SIZE);
+          Slice<ListedMessage> page = store.list(user, cursor, EXPORT_PAGE_SIZE);
           return new Slice<>(
-              page.items().stream().map(Listed::message).toList(), page.nextCursor());
+              page.items().stream().map(ListedMessage::message).toList(), page.nextCursor());
         });
   }
 }

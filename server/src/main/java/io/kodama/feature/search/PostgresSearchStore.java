@@ -1,16 +1,16 @@
 package io.kodama.feature.search;
 
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.postgres.Part;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Remote;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageRange;
+import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Query;
-import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.util.ArrayList;
@@ -27,58 +27,58 @@ import org.jspecify.annotations.Nullable;
 /** The PostgreSQL implementation of {@link SearchStore}. */
 public final class PostgresSearchStore implements SearchStore {
 
-  private static final Sql EDITION = Sql.of("search", "index_edition");
-  private static final Sql RENEW = Sql.of("search", "renew_indexes");
-  private static final Sql MOVED = Sql.of("search", "moved_rooms");
-  private static final Sql NEW = Sql.of("search", "new_messages");
-  private static final Sql CHANGED = Sql.of("search", "changed_messages");
-  private static final Sql ROOMS = Sql.of("search", "rooms_of_searcher");
-  private static final Sql CALLED = Sql.of("search", "called_users");
-  private static final Sql VISIBLE = Sql.of("search", "visible_messages");
+  private static final Sql GET_INDEX_GENERATION = Sql.of("search", "index_edition");
+  private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("search", "renew_indexes");
+  private static final Sql LIST_ACTIVE_ROOMS = Sql.of("search", "moved_rooms");
+  private static final Sql LIST_NEW_MESSAGES = Sql.of("search", "new_messages");
+  private static final Sql LIST_CHANGED_MESSAGES = Sql.of("search", "changed_messages");
+  private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("search", "rooms_of_searcher");
+  private static final Sql FIND_USERS_BY_NAME = Sql.of("search", "called_users");
+  private static final Sql FIND_VISIBLE_MESSAGES = Sql.of("search", "visible_messages");
 
-  private static final Sql MEMBER_OF = Sql.of("remote", "rooms_of_member");
+  private static final Sql FILTER_MEMBER_ROOMS = Sql.of("remote", "rooms_of_member");
 
   /** Must match the limit in the SQL statements. */
-  private static final int MOST_OF_A_RANGE = 10_000;
+  private static final int MAX_MESSAGES_PER_RANGE = 10_000;
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public PostgresSearchStore(PostgresDatabase database) {
+  public PostgresSearchStore(ChatDatabase database) {
     this.database = database;
   }
 
   @Override
-  public long edition() {
+  public long indexGeneration() {
     return database.autocommit(
         "look whether the search index is to be built anew",
         connection -> {
-          try (Query statement = EDITION.on(connection)) {
+          try (Query statement = GET_INDEX_GENERATION.on(connection)) {
             return statement.one(row -> row.getLong(1)).orElse(0L);
           }
         });
   }
 
   @Override
-  public void renewIndexes() {
+  public void requestIndexRebuild() {
     database.autocommit(
         "have the search index built anew",
         connection -> {
-          try (Query statement = RENEW.on(connection)) {
+          try (Query statement = INCREMENT_INDEX_GENERATION.on(connection)) {
             return statement.update();
           }
         });
   }
 
-  private record Row(@Nullable RoomId room, RoomHead head, String mark) {}
+  private record Row(@Nullable RoomId room, RoomHead head, String watermark) {}
 
   @Override
-  public Moved moved(@Nullable String mark) {
+  public ActiveRooms findActiveRooms(@Nullable String watermark) {
     List<Row> rows =
         database.autocommit(
             "look for new messages",
             connection -> {
-              try (Query statement = MOVED.on(connection)) {
-                statement.set("mark", mark);
+              try (Query statement = LIST_ACTIVE_ROOMS.on(connection)) {
+                statement.set("mark", watermark);
                 return statement.all(
                     row -> {
                       Long room = SqlValues.longOrNull(row, 1);
@@ -95,48 +95,51 @@ public final class PostgresSearchStore implements SearchStore {
         rooms.put(row.room(), row.head());
       }
     }
-    return new Moved(rooms, rows.getFirst().mark());
+    return new ActiveRooms(rooms, rows.getFirst().watermark());
   }
 
   @Override
-  public List<Message> messages(Collection<Range> ranges) {
-    Remote remote = database.remote();
-    return remote == null ? read(NEW, ranges) : read(remote, ranges);
+  public List<Message> readMessages(Collection<Range> ranges) {
+    RemoteTier remote = database.remote();
+    return remote == null ? read(LIST_NEW_MESSAGES, ranges) : read(remote, ranges);
   }
 
-  private static List<Message> read(Remote remote, Collection<Range> ranges) {
-    List<Part.Asked> parts =
+  private static List<Message> read(RemoteTier remote, Collection<Range> ranges) {
+    List<MessageRange.Request> parts =
         ranges.stream()
             .map(
                 range ->
-                    Part.Asked.first(range.roomId(), range.after(), range.upTo(), MOST_OF_A_RANGE))
+                    MessageRange.Request.first(
+                        range.roomId(), range.after(), range.upTo(), MAX_MESSAGES_PER_RANGE))
             .toList();
-    return remote.rows().read(parts).stream().flatMap(part -> part.messages().stream()).toList();
+    return remote.reader().read(parts).stream().flatMap(part -> part.messages().stream()).toList();
   }
 
   @Override
-  public List<Message> changed(Collection<Range> ranges) {
-    List<Message> here = read(CHANGED, ranges);
-    Remote remote = database.remote();
+  public List<Message> readChanges(Collection<Range> ranges) {
+    List<Message> local = read(LIST_CHANGED_MESSAGES, ranges);
+    RemoteTier remote = database.remote();
     if (remote == null || ranges.isEmpty()) {
-      return here;
+      return local;
     }
-    Map<RoomId, Long> reach = remote.changes().reach(ranges.stream().map(Range::roomId).toList());
-    Set<RoomId> behind =
+    Map<RoomId, Long> remoteRevs =
+        remote.changes().lastRemoteRev(ranges.stream().map(Range::roomId).toList());
+    Set<RoomId> roomsWithRemoteChanges =
         ranges.stream()
-            .filter(one -> reach.getOrDefault(one.roomId(), 0L) > one.after())
+            .filter(one -> remoteRevs.getOrDefault(one.roomId(), 0L) > one.after())
             .map(Range::roomId)
             .collect(Collectors.toSet());
-    List<Message> all = new ArrayList<>(here);
-    all.removeIf(message -> behind.contains(message.roomId()));
+    List<Message> all = new ArrayList<>(local);
+    all.removeIf(message -> roomsWithRemoteChanges.contains(message.roomId()));
     ranges.stream()
-        .filter(one -> behind.contains(one.roomId()))
+        .filter(one -> roomsWithRemoteChanges.contains(one.roomId()))
         .forEach(
             one ->
                 all.addAll(
                     remote
                         .changes()
-                        .between(one.roomId(), one.after(), one.upTo(), MOST_OF_A_RANGE)));
+                        .listChangesBetween(
+                            one.roomId(), one.after(), one.upTo(), MAX_MESSAGES_PER_RANGE)));
     return all;
   }
 
@@ -150,81 +153,88 @@ public final class PostgresSearchStore implements SearchStore {
                 statement.setLongs("room_ids", ranges, range -> range.roomId().value());
                 statement.setLongs("after", ranges, Range::after);
                 statement.setLongs("up_to", ranges, Range::upTo);
-                return statement.all(Rows::changedMessage);
+                return statement.all(Rows::messageWithDetails);
               }
             });
   }
 
   @Override
-  public List<Place> rooms(UserId user, boolean isCompanyNamed) {
+  public List<NamedRoom> listRooms(UserId user, boolean nameGroupsByMembers) {
     return database.autocommit(
         "read where user " + user + " may search",
         connection -> {
-          try (Query statement = ROOMS.on(connection)) {
+          try (Query statement = LIST_SEARCHABLE_ROOMS.on(connection)) {
             statement.set("user_id", user.value());
-            statement.set("company", isCompanyNamed);
-            return statement.all(row -> new Place(new RoomId(row.getLong(1)), row.getString(2)));
+            statement.set("company", nameGroupsByMembers);
+            return statement.all(
+                row -> new NamedRoom(new RoomId(row.getLong(1)), row.getString(2)));
           }
         });
   }
 
-  private record Called(UserId user, boolean justSo) {}
+  private record NameMatch(UserId user, boolean isExact) {}
 
   @Override
-  public Set<UserId> called(String name) {
-    String part = SearchKey.part(name);
+  public Set<UserId> findUsersByName(String name) {
+    String part = NameSearchKey.normalizeQuery(name);
     if (part.isEmpty()) {
       return Set.of();
     }
-    List<Called> found =
+    List<NameMatch> found =
         database.read(
             "look for people by name",
             connection -> {
-              try (Query statement = CALLED.on(connection)) {
+              try (Query statement = FIND_USERS_BY_NAME.on(connection)) {
                 statement.set("name", part);
                 return statement.all(
-                    row -> new Called(new UserId(row.getLong(1)), row.getBoolean(2)));
+                    row -> new NameMatch(new UserId(row.getLong(1)), row.getBoolean(2)));
               }
             });
-    boolean any = found.stream().anyMatch(Called::justSo);
+    boolean hasExactMatch = found.stream().anyMatch(NameMatch::isExact);
     Set<UserId> users = new HashSet<>();
-    found.stream().filter(one -> one.justSo() || !any).forEach(one -> users.add(one.user()));
+    found.stream()
+        .filter(one -> one.isExact() || !hasExactMatch)
+        .forEach(one -> users.add(one.user()));
     return users;
   }
 
   @Override
-  public List<Message> visible(UserId reader, List<MessagePlace> places) {
-    Remote remote = database.remote();
-    if (remote != null && !places.isEmpty()) {
-      return visible(remote, reader, places);
+  public List<Message> findVisible(UserId reader, List<MessagePosition> positions) {
+    RemoteTier remote = database.remote();
+    if (remote != null && !positions.isEmpty()) {
+      return findVisible(remote, reader, positions);
     }
-    return places.isEmpty()
+    return positions.isEmpty()
         ? List.of()
         : database.autocommit(
             "read what was found for user " + reader,
             connection -> {
-              try (Query statement = VISIBLE.on(connection)) {
+              try (Query statement = FIND_VISIBLE_MESSAGES.on(connection)) {
                 statement.set("reader", reader.value());
-                statement.setLongs("room_ids", places, place -> place.roomId().value());
-                statement.setLongs("seqs", places, MessagePlace::seq);
-                return statement.all(Rows::changedMessage);
+                statement.setLongs("room_ids", positions, position -> position.roomId().value());
+                statement.setLongs("seqs", positions, MessagePosition::seq);
+                return statement.all(Rows::messageWithDetails);
               }
             });
   }
 
-  private List<Message> visible(Remote remote, UserId reader, List<MessagePlace> places) {
+  private List<Message> findVisible(
+      RemoteTier remote, UserId reader, List<MessagePosition> positions) {
     Set<RoomId> rooms =
         database.autocommit(
             "read where user " + reader + " is a member",
             connection -> {
-              try (Query statement = MEMBER_OF.on(connection)) {
+              try (Query statement = FILTER_MEMBER_ROOMS.on(connection)) {
                 statement.set("user_id", reader.value());
-                statement.setLongs("room_ids", places, place -> place.roomId().value());
+                statement.setLongs("room_ids", positions, position -> position.roomId().value());
                 return Set.copyOf(statement.all(row -> new RoomId(row.getLong(1))));
               }
             });
-    Map<MessagePlace, Message> messages =
-        remote.rows().at(places.stream().filter(place -> rooms.contains(place.roomId())).toList());
-    return places.stream().map(messages::get).filter(Objects::nonNull).toList();
+    Map<MessagePosition, Message> messages =
+        remote
+            .reader()
+            .readAt(
+                positions.stream().filter(position -> rooms.contains(position.roomId())).toList());
+    return positions.stream().map(messages::get).filter(Objects::nonNull).toList();
   }
 }

@@ -3,8 +3,8 @@ package io.kodama.feature.search;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
-import io.kodama.feature.search.index.lucene.LuceneShelf;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,13 +18,13 @@ public final class SearchFeature implements Feature {
   private static final Logger LOG = LoggerFactory.getLogger(SearchFeature.class);
 
   private final CoreServices core;
-  private final Supplier<Optional<Finder>> service;
+  private final Supplier<Optional<SearchService>> service;
 
   public SearchFeature(CoreServices core) {
     this(core, () -> open(core));
   }
 
-  public SearchFeature(CoreServices core, Supplier<Optional<Finder>> service) {
+  public SearchFeature(CoreServices core, Supplier<Optional<SearchService>> service) {
     this.core = core;
     this.service = service;
   }
@@ -35,18 +35,19 @@ public final class SearchFeature implements Feature {
   }
 
   /** Opens the index and starts to fill it. If that fails, the server runs without search. */
-  private static Optional<Finder> open(CoreServices core) {
+  private static Optional<SearchService> open(CoreServices core) {
     Path folder = core.config().searchDir();
     SearchStore store = new PostgresSearchStore(core.database());
     try {
-      Indexes indexes = Indexes.open(new LuceneShelf(folder), store, core.metrics());
+      SearchIndexManager indexes =
+          SearchIndexManager.open(new LuceneIndexDirectory(folder), store, core.metrics());
       core.lifecycle().onStop("the search index", indexes::close);
-      return Optional.of(new Finder(store, indexes::answering));
+      return Optional.of(new SearchService(store, indexes::activeIndex));
     } catch (IOException e) {
       LOG.warn(
           "nobody can search on this server: the folder {} cannot be used ({}); see search.dir",
           folder,
-          StartFailure.root(e));
+          StartupException.rootMessage(e));
       return Optional.empty();
     }
   }

@@ -4,19 +4,19 @@ import static io.kodama.core.rest.Permission.READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.core.protocol.PageSize;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.protocol.MessagePageLimit;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.ChangeStore;
-import io.kodama.feature.search.Finder.Found;
-import io.kodama.feature.search.Finder.Order;
-import io.kodama.feature.search.Finder.Page;
-import io.kodama.feature.search.index.QueryReader;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.feature.search.SearchService.Order;
+import io.kodama.feature.search.SearchService.Page;
+import io.kodama.feature.search.SearchService.SearchResult;
 import io.kodama.feature.search.index.SearchQuery;
+import io.kodama.feature.search.index.SearchQueryParser;
 import io.kodama.model.Message;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -35,18 +35,19 @@ import org.slf4j.LoggerFactory;
 public final class SearchRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchRoutes.class);
-  private static final int LONGEST = 1_000;
-  private static final Duration RETRY = Duration.ofSeconds(30);
+  private static final int MAX_QUERY_LENGTH = 1_000;
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
-  private final Optional<Finder> finder;
-  private final ChangeStore changes;
+  private final Optional<SearchService> searchService;
+  private final MessageChangeStore changes;
   private final InstantSource clock;
 
   /**
-   * @param finder empty if this server has no search index
+   * @param searchService empty if this server has no search index
    */
-  public SearchRoutes(Optional<Finder> finder, ChangeStore changes, InstantSource clock) {
-    this.finder = finder;
+  public SearchRoutes(
+      Optional<SearchService> searchService, MessageChangeStore changes, InstantSource clock) {
+    this.searchService = searchService;
     this.changes = changes;
     this.clock = clock;
   }
@@ -56,72 +57,75 @@ public final class SearchRoutes implements Routes {
     return List.of(Endpoint.of("GET", "/search", READ, this::search));
   }
 
-  record Hits(
-      List<Fitting> messages,
+  record SearchResponse(
+      List<SearchHit> messages,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean incomplete) {}
 
-  record Fitting(
+  record SearchHit(
       @JsonUnwrapped Message message,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Integer>> matches) {}
 
-  private Answer search(Call call) {
-    String text = Fields.required(call.text("q", LONGEST), "q");
-    SearchQuery query = QueryReader.read(text, zone(call.text("time_zone")), clock.instant());
+  private ApiResponse search(ApiRequest call) {
+    String text = RequestFields.required(call.queryText("q", MAX_QUERY_LENGTH), "q");
+    SearchQuery query =
+        SearchQueryParser.parse(text, parseTimeZone(call.queryText("time_zone")), clock.instant());
     if (query.isEmpty()) {
-      throw Problem.invalid("q holds nothing to look for");
+      throw ApiException.invalid("q holds nothing to look for");
     }
-    Order order = order(call.text("sort"));
-    Finder open = finder.orElseThrow(SearchRoutes::away);
+    Order order = parseOrder(call.queryText("sort"));
+    SearchService service = searchService.orElseThrow(SearchRoutes::unavailable);
     try {
-      return Answer.ok(
-          hits(
+      return ApiResponse.ok(
+          toResponse(
               call,
-              open.find(call.userId(), query, order, call.text("cursor"), call.limit(200, 50))));
+              service.search(
+                  call.userId(), query, order, call.queryText("cursor"), call.limit(200, 50))));
     } catch (IOException e) {
       LOG.atError().setCause(e).log("the search index cannot be read");
-      throw away();
+      throw unavailable();
     }
   }
 
   /** Returns as much of the page as fits into a response. */
-  private Hits hits(Call call, Page page) {
-    List<Found> found = page.found();
+  private SearchResponse toResponse(ApiRequest call, Page page) {
+    List<SearchResult> found = page.found();
     List<Message> messages =
-        PageSize.first(found.stream().map(Found::message).toList(), PageSize.MAX_BYTES);
-    List<Fitting> fitting = new ArrayList<>();
-    for (Message message : changes.seenBy(call.userId(), messages)) {
-      fitting.add(new Fitting(message, places(found.get(fitting.size()))));
+        MessagePageLimit.first(
+            found.stream().map(SearchResult::message).toList(), MessagePageLimit.MAX_BYTES);
+    List<SearchHit> hits = new ArrayList<>();
+    for (Message message : changes.withOwnReactions(call.userId(), messages)) {
+      hits.add(new SearchHit(message, matchRanges(found.get(hits.size()))));
     }
-    boolean isCut = fitting.size() < found.size();
-    return new Hits(
-        fitting,
-        isCut ? found.get(fitting.size() - 1).cursor() : page.nextCursor(),
+    boolean isTruncated = hits.size() < found.size();
+    return new SearchResponse(
+        hits,
+        isTruncated ? found.get(hits.size() - 1).cursor() : page.nextCursor(),
         !page.isComplete());
   }
 
-  private static List<List<Integer>> places(Found found) {
+  private static List<List<Integer>> matchRanges(SearchResult found) {
     return found.matches().stream().map(span -> List.of(span.from(), span.to())).toList();
   }
 
-  private static Order order(@Nullable String sort) {
+  private static Order parseOrder(@Nullable String sort) {
     return switch (sort) {
       case null -> Order.NEWEST;
       case "newest" -> Order.NEWEST;
       case "best" -> Order.BEST;
-      default -> throw Problem.invalid("sort is newest or best");
+      default -> throw ApiException.invalid("sort is newest or best");
     };
   }
 
-  private static ZoneId zone(@Nullable String name) {
+  private static ZoneId parseTimeZone(@Nullable String name) {
     try {
       return name == null ? ZoneOffset.UTC : ZoneId.of(name);
     } catch (DateTimeException e) {
-      throw Problem.invalid("time_zone must be one of IANA's, such as Asia/Tokyo");
+      throw ApiException.invalid("time_zone must be one of IANA's, such as Asia/Tokyo");
     }
   }
 
-  private static Problem away() {
-    return Problem.busy("this server cannot search now", RETRY);
+  private static ApiException unavailable() {
+    return ApiException.busy("this server cannot search now", RETRY_AFTER);
   }
 }

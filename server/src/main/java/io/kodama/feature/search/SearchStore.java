@@ -1,6 +1,6 @@
 package io.kodama.feature.search;
 
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -18,24 +18,24 @@ public interface SearchStore {
    * Returns the index generation that all servers must have. It increases when a rebuild is
    * requested.
    */
-  long edition();
+  long indexGeneration();
 
   /** Makes every server rebuild its index while the current index keeps serving queries. */
-  void renewIndexes();
+  void requestIndexRebuild();
 
   /**
    * Rooms with new activity.
    *
-   * @param mark the watermark for the next call; valid only for this database
+   * @param watermark the watermark for the next call; valid only for this database
    */
-  record Moved(Map<RoomId, RoomHead> rooms, String mark) {}
+  record ActiveRooms(Map<RoomId, RoomHead> rooms, String watermark) {}
 
   /**
    * Returns the rooms with activity since a watermark, possibly with others.
    *
-   * @param mark null for all rooms
+   * @param watermark null for all rooms
    */
-  Moved moved(@Nullable String mark);
+  ActiveRooms findActiveRooms(@Nullable String watermark);
 
   /**
    * A range of messages or changes in a room.
@@ -46,10 +46,10 @@ public interface SearchStore {
   record Range(RoomId roomId, long after, long upTo) {}
 
   /** Returns the current state of the messages in ranges of {@code seq}. */
-  List<Message> messages(Collection<Range> ranges);
+  List<Message> readMessages(Collection<Range> ranges);
 
   /** Returns the current state of the messages whose last change is in ranges of {@code rev}. */
-  List<Message> changed(Collection<Range> ranges);
+  List<Message> readChanges(Collection<Range> ranges);
 
   /**
    * One of a user's rooms.
@@ -57,21 +57,21 @@ public interface SearchStore {
    * @param name for a direct room, the other user's name; for an unnamed group, the other members'
    *     names, separated by commas
    */
-  record Place(RoomId roomId, String name) {}
+  record NamedRoom(RoomId roomId, String name) {}
 
   /**
    * Returns the rooms of which a user is a member.
    *
-   * @param isCompanyNamed whether to name unnamed groups after their members, which costs a lookup
-   *     for each; otherwise their name is empty
+   * @param nameGroupsByMembers whether to name unnamed groups after their members, which costs a
+   *     lookup for each; otherwise their name is empty
    */
-  List<Place> rooms(UserId user, boolean isCompanyNamed);
+  List<NamedRoom> listRooms(UserId user, boolean nameGroupsByMembers);
 
   /**
    * Returns the users whose username or display name matches a name, fully or otherwise in part.
    */
-  Set<UserId> called(String name);
+  Set<UserId> findUsersByName(String name);
 
   /** Returns the given messages that the reader may currently see, in order. */
-  List<Message> visible(UserId reader, List<MessagePlace> places);
+  List<Message> findVisible(UserId reader, List<MessagePosition> positions);
 }

@@ -6,18 +6,18 @@ import io.kodama.core.api.RoomViews.UserView;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.auth.AccountRules;
-import io.kodama.core.auth.Origin;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.feature.signin.Accounts.Reset;
-import io.kodama.feature.signin.Accounts.SignIn;
-import io.kodama.feature.signin.session.Grant;
-import io.kodama.feature.signin.session.Renewal;
+import io.kodama.feature.signin.AccountService.PasswordResetResult;
+import io.kodama.feature.signin.AccountService.SignInResult;
+import io.kodama.feature.signin.session.RefreshResult;
+import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.http.ClientAddress;
@@ -33,12 +33,13 @@ public final class AuthRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthRoutes.class);
 
-  private final Accounts accounts;
-  private final SignInLimits limits;
+  private final AccountService accounts;
+  private final SignInRateLimits limits;
   private final AuditStore audit;
   private final InstantSource clock;
 
-  public AuthRoutes(Accounts accounts, SignInLimits limits, AuditStore audit, InstantSource clock) {
+  public AuthRoutes(
+      AccountService accounts, SignInRateLimits limits, AuditStore audit, InstantSource clock) {
     this.accounts = accounts;
     this.limits = limits;
     this.audit = audit;
@@ -48,25 +49,25 @@ public final class AuthRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.open("POST", "/auth/login", this::login),
-        Endpoint.open("POST", "/auth/reset", this::reset),
-        Endpoint.open("POST", "/auth/refresh", this::refresh),
+        Endpoint.unauthenticated("POST", "/auth/login", this::login),
+        Endpoint.unauthenticated("POST", "/auth/reset", this::resetPassword),
+        Endpoint.unauthenticated("POST", "/auth/refresh", this::refresh),
         Endpoint.of("POST", "/auth/logout", USER_WRITE, this::logout));
   }
 
-  public record Login(
+  public record LoginRequest(
       @Nullable String username, @Nullable String password, @Nullable String deviceId) {}
 
-  public record NewPassword(
+  public record ResetPasswordRequest(
       @Nullable String code, @Nullable String password, @Nullable String deviceId) {}
 
-  public record Refresh(@Nullable String refreshToken) {}
+  public record RefreshRequest(@Nullable String refreshToken) {}
 
-  record Session(
+  record SessionResponse(
       UserView user, DeviceId deviceId, String accessToken, String refreshToken, long expiresIn) {
 
-    static Session of(Grant grant) {
-      return new Session(
+    static SessionResponse of(SessionTokens grant) {
+      return new SessionResponse(
           UserView.of(grant.user()),
           grant.deviceId(),
           grant.accessToken(),
@@ -75,56 +76,60 @@ public final class AuthRoutes implements Routes {
     }
   }
 
-  private Answer login(Call call) {
-    Login body = call.body(Login.class);
+  private ApiResponse login(ApiRequest call) {
+    LoginRequest body = call.body(LoginRequest.class);
     String username =
-        AccountRules.username(Fields.required(body.username(), "username")).orElse(null);
-    String password = Fields.required(body.password(), "password");
-    DeviceId device = Fields.deviceOrNull(body.deviceId());
+        AccountRules.username(RequestFields.required(body.username(), "username")).orElse(null);
+    String password = RequestFields.required(body.password(), "password");
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     if (username == null) {
-      limits.signInAsNobody(call);
-      throw refused(call, "", false);
+      limits.checkInvalidUsername(call);
+      throw rejectSignIn(call, "", false);
     }
-    limits.signIn(username, device, call);
-    return entered(call, username, accounts.login(username, password, origin(call, device)));
+    limits.checkSignIn(username, device, call);
+    return toResponse(call, username, accounts.login(username, password, origin(call, device)));
   }
 
-  private Answer entered(Call call, String username, SignIn signIn) {
+  private ApiResponse toResponse(ApiRequest call, String username, SignInResult signIn) {
     return switch (signIn) {
-      case SignIn.Granted(Grant grant) -> Answer.ok(Session.of(grant));
-      case SignIn.SecondStep(String ticket) -> throw Problem.secondStep(ticket);
-      case SignIn.Refused(boolean userExists) -> throw refused(call, username, userExists);
-      case SignIn.Busy() -> throw busy();
+      case SignInResult.Granted(SessionTokens grant) -> ApiResponse.ok(SessionResponse.of(grant));
+      case SignInResult.TwoFactorRequired(String ticket) ->
+          throw ApiException.twoFactorRequired(ticket);
+      case SignInResult.Rejected(boolean userExists) ->
+          throw rejectSignIn(call, username, userExists);
+      case SignInResult.Busy() -> throw busy();
     };
   }
 
-  private Problem refused(Call call, String username, boolean userExists) {
-    AccountLog.failedSignIn(call, username, userExists);
+  private ApiException rejectSignIn(ApiRequest call, String username, boolean userExists) {
+    SecurityLog.failedSignIn(call, username, userExists);
     audit.add(call.actor(), Action.SIGN_IN_REFUSED, userExists ? username : "", clock.instant());
-    return Problem.of(Code.WRONG_CREDENTIALS, "no user has this name and this password");
+    return ApiException.of(Code.WRONG_CREDENTIALS, "no user has this name and this password");
   }
 
-  private Answer reset(Call call) {
-    limits.registrationFrom(call);
-    NewPassword body = call.body(NewPassword.class);
-    String code = Fields.required(body.code(), "code");
-    String password = Fields.newPassword(body.password(), "password");
-    DeviceId device = Fields.deviceOrNull(body.deviceId());
+  private ApiResponse resetPassword(ApiRequest call) {
+    limits.checkNetwork(call);
+    ResetPasswordRequest body = call.body(ResetPasswordRequest.class);
+    String code = RequestFields.required(body.code(), "code");
+    String password = RequestFields.newPassword(body.password(), "password");
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     return switch (accounts.resetPassword(code, password, origin(call, device))) {
-      case Reset.Done(SignIn signIn) -> entered(call, "", signIn);
-      case Reset.Refused() ->
-          throw Problem.of(Code.RESET_INVALID, "the link was used, has expired or never was one");
-      case Reset.CommonPassword() -> throw commonPassword();
-      case Reset.Busy() -> throw busy();
+      case PasswordResetResult.Done(SignInResult signIn) -> toResponse(call, "", signIn);
+      case PasswordResetResult.Rejected() ->
+          throw ApiException.of(
+              Code.RESET_INVALID, "the link was used, has expired or never was one");
+      case PasswordResetResult.CommonPassword() -> throw commonPassword();
+      case PasswordResetResult.Busy() -> throw busy();
     };
   }
 
-  private Answer refresh(Call call) {
-    String token = Fields.required(call.body(Refresh.class).refreshToken(), "refresh_token");
+  private ApiResponse refresh(ApiRequest call) {
+    String token =
+        RequestFields.required(call.body(RefreshRequest.class).refreshToken(), "refresh_token");
     return switch (accounts.refresh(token)) {
-      case Renewal.Granted(Grant grant) -> Answer.ok(Session.of(grant));
-      case Renewal.Refused() -> throw invalidRefreshToken();
-      case Renewal.Reused(UserId userId) -> {
+      case RefreshResult.Granted(SessionTokens grant) -> ApiResponse.ok(SessionResponse.of(grant));
+      case RefreshResult.Rejected() -> throw invalidRefreshToken();
+      case RefreshResult.Reused(UserId userId) -> {
         LOG.atWarn()
             .addKeyValue("userId", userId)
             .log("a refresh token was used twice: somebody has a copy, and the sign-in is ended");
@@ -133,26 +138,27 @@ public final class AuthRoutes implements Routes {
     };
   }
 
-  private Answer logout(Call call) {
-    accounts.logout(Fields.required(call.body(Refresh.class).refreshToken(), "refresh_token"));
-    return Answer.done();
+  private ApiResponse logout(ApiRequest call) {
+    accounts.logout(
+        RequestFields.required(call.body(RefreshRequest.class).refreshToken(), "refresh_token"));
+    return ApiResponse.noContent();
   }
 
-  static Origin origin(Call call, @Nullable DeviceId device) {
-    return new Origin(device, call.client(), ClientAddress.network(call.address()));
+  static SignInOrigin origin(ApiRequest call, @Nullable DeviceId device) {
+    return new SignInOrigin(device, call.client(), ClientAddress.network(call.address()));
   }
 
-  static Problem commonPassword() {
-    return Problem.of(
+  static ApiException commonPassword() {
+    return ApiException.of(
         Code.COMMON_PASSWORD, "this password is among the first that anybody would try");
   }
 
-  private static Problem invalidRefreshToken() {
-    return Problem.of(
+  private static ApiException invalidRefreshToken() {
+    return ApiException.of(
         Code.INVALID_REFRESH_TOKEN, "the refresh token is unknown, used or no longer good");
   }
 
-  static Problem busy() {
-    return Problem.busy("too many sign-ins at once", Duration.ofSeconds(2));
+  static ApiException busy() {
+    return ApiException.busy("too many sign-ins at once", Duration.ofSeconds(2));
   }
 }

@@ -1,62 +1,62 @@
 package io.kodama.feature.signin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.api.Arrivals;
+import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.SettingsUpdate;
 import io.kodama.core.auth.AccountName;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Json;
-import io.kodama.core.rest.Problem;
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
-import io.kodama.feature.signin.Accounts.SignUp;
-import io.kodama.feature.signin.AuthRoutes.Session;
-import io.kodama.feature.signin.session.Grant;
+import io.kodama.feature.signin.AccountService.RegistrationResult;
+import io.kodama.feature.signin.AuthRoutes.SessionResponse;
+import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamConfig.Registration;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import io.kodama.platform.config.TeamOverrides;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Registration: initial server setup, registration by invitation, and open registration. */
 public final class RegistrationRoutes implements Routes {
 
-  private final Accounts accounts;
-  private final TeamRules rules;
-  private final boolean sendsLetters;
-  private final SignInLimits limits;
-  private final Arrivals arrivals;
+  private final AccountService accounts;
+  private final TeamSettingsService rules;
+  private final boolean emailEnabled;
+  private final SignInRateLimits limits;
+  private final MembershipPublisher membershipPublisher;
 
   public RegistrationRoutes(
-      Accounts accounts,
-      TeamRules rules,
-      boolean sendsLetters,
-      SignInLimits limits,
-      Arrivals arrivals) {
+      AccountService accounts,
+      TeamSettingsService rules,
+      boolean emailEnabled,
+      SignInRateLimits limits,
+      MembershipPublisher membershipPublisher) {
 
     this.accounts = accounts;
     this.rules = rules;
-    this.sendsLetters = sendsLetters;
+    this.emailEnabled = emailEnabled;
     this.limits = limits;
-    this.arrivals = arrivals;
+    this.membershipPublisher = membershipPublisher;
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.open("GET", "/server", this::look),
-        Endpoint.open("POST", "/server", this::setUp),
-        Endpoint.open("POST", "/auth/register", this::register));
+        Endpoint.unauthenticated("GET", "/server", this::getServerInfo),
+        Endpoint.unauthenticated("POST", "/server", this::setUp),
+        Endpoint.unauthenticated("POST", "/auth/register", this::register));
   }
 
-  public record NewAccount(
+  public record RegisterRequest(
       @Nullable String username,
       @Nullable String password,
       @Nullable String displayName,
@@ -66,7 +66,7 @@ public final class RegistrationRoutes implements Routes {
   /**
    * @param name the team name
    */
-  public record FirstAccount(
+  public record SetupRequest(
       @Nullable String username,
       @Nullable String password,
       @Nullable String displayName,
@@ -74,11 +74,11 @@ public final class RegistrationRoutes implements Routes {
       @Nullable String name,
       @Nullable String registration) {
 
-    NewAccount account() {
-      return new NewAccount(username, password, displayName, deviceId, null);
+    RegisterRequest account() {
+      return new RegisterRequest(username, password, displayName, deviceId, null);
     }
 
-    TeamChoices choices() {
+    TeamOverrides choices() {
       return new SettingsUpdate(
               name, registration, null, null, null, null, null, null, null, null, null)
           .choices();
@@ -92,7 +92,7 @@ public final class RegistrationRoutes implements Routes {
    *     /auth/register/letter}
    * @param fixed the setup fields that are already set by configuration files or the environment
    */
-  record Door(
+  record ServerInfo(
       String name,
       String registration,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean first,
@@ -100,85 +100,88 @@ public final class RegistrationRoutes implements Routes {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emailDomains,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {}
 
-  private Answer look(Call call) {
-    TeamConfig now = rules.now();
-    boolean first = accounts.admits(new Admission.First());
-    return Answer.ok(
-        new Door(
-            now.name(),
-            Json.wireName(now.registration()),
+  private ApiResponse getServerInfo(ApiRequest call) {
+    TeamConfig settings = rules.current();
+    boolean first = accounts.admits(new RegistrationGrant.FirstUser());
+    return ApiResponse.ok(
+        new ServerInfo(
+            settings.name(),
+            ApiJson.wireName(settings.registration()),
             first,
-            sendsLetters,
-            now.registration() == Registration.OPEN ? now.emailDomains() : List.of(),
-            first ? SettingsUpdate.names(rules.fixed()) : List.of()));
+            emailEnabled,
+            settings.registration() == RegistrationPolicy.OPEN
+                ? settings.emailDomains()
+                : List.of(),
+            first ? SettingsUpdate.fieldNames(rules.fixed()) : List.of()));
   }
 
   /** Creates the first administrator. Only one of several concurrent requests succeeds. */
-  private Answer setUp(Call call) {
-    limits.registrationFrom(call);
-    FirstAccount body = call.body(FirstAccount.class);
-    TeamChoices choices = body.choices();
-    return switch (signUp(call, body.account(), new Admission.First())) {
-      case SignUp.Granted(Grant grant, _) -> {
-        rules.change(choices, new Actor(grant.user().userId(), null, call.clientAddress()));
-        yield Answer.created(Session.of(grant));
+  private ApiResponse setUp(ApiRequest call) {
+    limits.checkNetwork(call);
+    SetupRequest body = call.body(SetupRequest.class);
+    TeamOverrides choices = body.choices();
+    return switch (signUp(call, body.account(), new RegistrationGrant.FirstUser())) {
+      case RegistrationResult.Granted(SessionTokens grant, _) -> {
+        rules.update(choices, new Actor(grant.user().userId(), null, call.clientAddress()));
+        yield ApiResponse.created(SessionResponse.of(grant));
       }
-      case SignUp.NotAdmitted() ->
-          throw Problem.of(Code.ALREADY_SET_UP, "somebody administers this server");
-      case SignUp.Refused refused -> throw problem(refused);
+      case RegistrationResult.NotAdmitted() ->
+          throw ApiException.of(Code.ALREADY_SET_UP, "somebody administers this server");
+      case RegistrationResult.Rejected rejected -> throw toProblem(rejected);
     };
   }
 
-  private Answer register(Call call) {
-    limits.registrationFrom(call);
-    NewAccount body = call.body(NewAccount.class);
-    Admission admission = Admission.of(rules.now(), body.invite());
-    return switch (signUp(call, body, admission)) {
-      case SignUp.Granted(Grant grant, List<RoomId> rooms) -> {
-        arrivals.tell(grant.user().userId(), rooms);
-        yield Answer.created(Session.of(grant));
+  private ApiResponse register(ApiRequest call) {
+    limits.checkNetwork(call);
+    RegisterRequest body = call.body(RegisterRequest.class);
+    RegistrationGrant registrationGrant = RegistrationGrant.of(rules.current(), body.invite());
+    return switch (signUp(call, body, registrationGrant)) {
+      case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
+        membershipPublisher.publishJoined(grant.user().userId(), rooms);
+        yield ApiResponse.created(SessionResponse.of(grant));
       }
-      case SignUp.NotAdmitted() -> throw notAdmitted(admission);
-      case SignUp.Refused refused -> throw problem(refused);
+      case RegistrationResult.NotAdmitted() -> throw registrationDenied(registrationGrant);
+      case RegistrationResult.Rejected rejected -> throw toProblem(rejected);
     };
   }
 
-  private SignUp signUp(Call call, NewAccount body, Admission admission) {
-    String username = Fields.newUsername(body.username());
-    String password = Fields.newPassword(body.password(), "password");
+  private RegistrationResult signUp(
+      ApiRequest call, RegisterRequest body, RegistrationGrant registrationGrant) {
+    String username = RequestFields.newUsername(body.username());
+    String password = RequestFields.newPassword(body.password(), "password");
     String displayName =
-        body.displayName() == null ? username : Fields.displayName(body.displayName());
-    DeviceId device = Fields.deviceOrNull(body.deviceId());
-    limits.registrationAs(username, call);
-    SignUp signUp =
+        body.displayName() == null ? username : RequestFields.displayName(body.displayName());
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
+    limits.checkRegistration(username, call);
+    RegistrationResult signUp =
         accounts.register(
             new AccountName(username, displayName),
             password,
             AuthRoutes.origin(call, device),
-            admission);
-    if (signUp instanceof SignUp.Granted(Grant grant, _)) {
-      AccountLog.newAccount(call, username, grant.user().admin());
+            registrationGrant);
+    if (signUp instanceof RegistrationResult.Granted(SessionTokens grant, _)) {
+      SecurityLog.newAccount(call, username, grant.user().admin());
     }
     return signUp;
   }
 
-  static Problem nameTaken() {
-    return Problem.of(Code.USERNAME_TAKEN, "somebody has this user name");
+  static ApiException usernameTaken() {
+    return ApiException.of(Code.USERNAME_TAKEN, "somebody has this user name");
   }
 
-  static Problem notAdmitted(Admission admission) {
-    return admission instanceof Admission.Invited
-        ? Problem.of(Code.INVITE_INVALID, "the invitation is not good, or not any more")
-        : Problem.of(
+  static ApiException registrationDenied(RegistrationGrant registrationGrant) {
+    return registrationGrant instanceof RegistrationGrant.Invited
+        ? ApiException.of(Code.INVITE_INVALID, "the invitation is not good, or not any more")
+        : ApiException.of(
             Code.REGISTRATION_CLOSED,
             "this server lets in who is invited or proves an e-mail address, or nobody");
   }
 
-  static Problem problem(SignUp.Refused refused) {
-    return switch (refused) {
-      case SignUp.NameTaken() -> nameTaken();
-      case SignUp.CommonPassword() -> AuthRoutes.commonPassword();
-      case SignUp.Busy() -> AuthRoutes.busy();
+  static ApiException toProblem(RegistrationResult.Rejected rejected) {
+    return switch (rejected) {
+      case RegistrationResult.UsernameTaken() -> usernameTaken();
+      case RegistrationResult.CommonPassword() -> AuthRoutes.commonPassword();
+      case RegistrationResult.Busy() -> AuthRoutes.busy();
     };
   }
 }

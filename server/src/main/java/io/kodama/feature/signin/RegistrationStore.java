@@ -1,16 +1,16 @@
 package io.kodama.feature.signin;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.invitations.InviteUse;
-import io.kodama.feature.signin.oidc.IdentityStore;
-import io.kodama.feature.signin.oidc.IdentityStore.NewIdentity;
+import io.kodama.feature.invitations.InviteRedemption;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.passkey.PasskeyStore;
 import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
 import io.kodama.model.RoomId;
@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class RegistrationStore {
   private static final Sql LOCK_FIRST = Sql.of("users", "lock_first_user");
 
-  private static final Sql IS_UNCLAIMED = Sql.of("users", "is_unclaimed");
+  private static final Sql HAS_NO_ADMIN = Sql.of("users", "is_unclaimed");
 
   private static final Sql SET_EMAIL = Sql.of("users", "set_email");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public RegistrationStore(PostgresDatabase database) {
+  public RegistrationStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -46,11 +46,11 @@ public final class RegistrationStore {
    * @param identity the external identity to link, or null
    * @param passkey the passkey to register, or null
    */
-  public Admission.Outcome create(
+  public RegistrationGrant.Outcome create(
       NewUser user,
       @Nullable NewIdentity identity,
       @Nullable NewPasskey passkey,
-      Admission admission,
+      RegistrationGrant grant,
       Actor by) {
     return database.transact(
         "create user",
@@ -59,43 +59,44 @@ public final class RegistrationStore {
             statement.run();
           }
           if (identity != null
-              && IdentityStore.find(connection, identity.issuer(), identity.subject())
+              && ExternalIdentityStore.find(connection, identity.issuer(), identity.subject())
                   .isPresent()) {
-            return new Admission.Outcome.IdentityTaken();
+            return new RegistrationGrant.Outcome.IdentityTaken();
           }
-          return switch (admission) {
-            case Admission.Open() -> created(connection, user, identity, passkey, by, null);
-            case Admission.First() ->
-                isUnclaimed(connection)
-                    ? created(connection, user, identity, passkey, by, null)
-                    : new Admission.Outcome.NotAdmitted();
-            case Admission.Invited(TokenHash code, boolean adminsOnly) -> {
-              Optional<InviteUse> invite =
-                  InviteUse.lock(connection, code, user.now())
-                      .filter(found -> found.admits(adminsOnly));
+          return switch (grant) {
+            case RegistrationGrant.Open() ->
+                register(connection, user, identity, passkey, by, null);
+            case RegistrationGrant.FirstUser() ->
+                hasNoAdmin(connection)
+                    ? register(connection, user, identity, passkey, by, null)
+                    : new RegistrationGrant.Outcome.NotAllowed();
+            case RegistrationGrant.Invited(TokenHash code, boolean adminsOnly) -> {
+              Optional<InviteRedemption> invite =
+                  InviteRedemption.lock(connection, code, user.now())
+                      .filter(found -> found.allowsRegistration(adminsOnly));
               yield invite.isPresent()
-                  ? created(connection, user, identity, passkey, by, invite.get())
-                  : new Admission.Outcome.NotAdmitted();
+                  ? register(connection, user, identity, passkey, by, invite.get())
+                  : new RegistrationGrant.Outcome.NotAllowed();
             }
           };
         });
   }
 
-  private static Admission.Outcome created(
+  private static RegistrationGrant.Outcome register(
       Connection connection,
       NewUser user,
       @Nullable NewIdentity identity,
       @Nullable NewPasskey passkey,
       Actor by,
-      @Nullable InviteUse invite)
+      @Nullable InviteRedemption invite)
       throws SQLException {
     Optional<User> created =
         UserStore.insert(connection, user, identity != null || passkey != null);
     if (created.isEmpty()) {
-      return new Admission.Outcome.NameTaken();
+      return new RegistrationGrant.Outcome.NameTaken();
     }
     if (identity != null
-        && !IdentityStore.insert(connection, user.userId(), identity, user.now())) {
+        && !ExternalIdentityStore.insert(connection, user.userId(), identity, user.now())) {
       throw new IllegalStateException("linked to somebody else at this moment; try again");
     }
     if (passkey != null && !PasskeyStore.insert(connection, user.userId(), passkey, user.now())) {
@@ -104,7 +105,7 @@ public final class RegistrationStore {
     List<RoomId> rooms = List.of();
     if (invite != null) {
       rooms = invite.join(user.userId(), user.now());
-      invite.count(user.userId());
+      invite.recordUse(user.userId());
       if (invite.email() != null) {
         try (Query statement = SET_EMAIL.on(connection)) {
           statement.set("email", invite.email());
@@ -113,39 +114,39 @@ public final class RegistrationStore {
         }
       }
     }
-    new AuditLog(connection, by, user.now())
+    new AuditLogWriter(connection, by, user.now())
         .add(
             Action.USER_REGISTERED,
             user.userId().toString(),
             invite == null ? null : "invitation " + invite.id());
-    return new Admission.Outcome.Created(created.get(), rooms);
+    return new RegistrationGrant.Outcome.Created(created.get(), rooms);
   }
 
-  private static boolean isUnclaimed(Connection connection) throws SQLException {
-    try (Query statement = IS_UNCLAIMED.on(connection)) {
+  private static boolean hasNoAdmin(Connection connection) throws SQLException {
+    try (Query statement = HAS_NO_ADMIN.on(connection)) {
       return statement.one(row -> row.getBoolean(1)).orElseThrow();
     }
   }
 
   /** Returns whether a registration grant is currently valid. */
-  public boolean admits(Admission admission, Instant now) {
-    return switch (admission) {
-      case Admission.Open() -> true;
-      case Admission.First() ->
+  public boolean isGrantValid(RegistrationGrant grant, Instant now) {
+    return switch (grant) {
+      case RegistrationGrant.Open() -> true;
+      case RegistrationGrant.FirstUser() ->
           database.autocommit(
-              "see whether somebody administers the server", RegistrationStore::isUnclaimed);
-      case Admission.Invited(TokenHash code, boolean adminsOnly) ->
+              "see whether somebody administers the server", RegistrationStore::hasNoAdmin);
+      case RegistrationGrant.Invited(TokenHash code, boolean adminsOnly) ->
           database.autocommit(
               "see whether an invitation is good",
               connection ->
-                  InviteUse.find(connection, code, now)
-                      .filter(invite -> invite.admits(adminsOnly))
+                  InviteRedemption.find(connection, code, now)
+                      .filter(invite -> invite.allowsRegistration(adminsOnly))
                       .isPresent());
     };
   }
 
   /** Creates a user without an external identity or a passkey. */
-  public Admission.Outcome create(NewUser user, Admission admission, Actor by) {
-    return create(user, null, null, admission, by);
+  public RegistrationGrant.Outcome create(NewUser user, RegistrationGrant grant, Actor by) {
+    return create(user, null, null, grant, by);
   }
 }

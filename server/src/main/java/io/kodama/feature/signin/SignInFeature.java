@@ -1,8 +1,8 @@
 package io.kodama.feature.signin;
 
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.auth.Tickets;
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
@@ -10,21 +10,21 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.invitations.InvitationsFeature;
-import io.kodama.feature.signin.oidc.IdentityStore;
-import io.kodama.feature.signin.oidc.IdentityStore.Identity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
+import io.kodama.feature.signin.passkey.PasskeyService;
 import io.kodama.feature.signin.passkey.PasskeyStore;
 import io.kodama.feature.signin.passkey.PasskeyStore.Passkey;
-import io.kodama.feature.signin.passkey.Passkeys;
 import io.kodama.feature.signin.password.PasswordHasher;
-import io.kodama.feature.signin.password.ResetCodes;
-import io.kodama.feature.signin.password.ResetStore;
+import io.kodama.feature.signin.password.PasswordResetCodes;
+import io.kodama.feature.signin.password.PasswordResetStore;
 import io.kodama.feature.signin.session.CredentialRegistry;
-import io.kodama.feature.signin.twofactor.SecondSteps;
+import io.kodama.feature.signin.twofactor.TwoFactorService;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.AuthConfig;
-import io.kodama.platform.config.ProviderConfig;
+import io.kodama.platform.config.OpenIdProviderConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,7 +46,7 @@ public final class SignInFeature implements Feature {
 
   private final CoreServices core;
   private final UsersFeature usersFeature;
-  private final List<ProviderConfig> providerConfigs;
+  private final List<OpenIdProviderConfig> providerConfigs;
   private final PasswordHasher hasher;
   private final InstantSource twoFactorClock;
 
@@ -67,7 +67,7 @@ public final class SignInFeature implements Feature {
   public SignInFeature(
       CoreServices core,
       UsersFeature users,
-      List<ProviderConfig> providerConfigs,
+      List<OpenIdProviderConfig> providerConfigs,
       PasswordHasher hasher,
       InstantSource twoFactorClock) {
     this.core = core;
@@ -77,61 +77,82 @@ public final class SignInFeature implements Feature {
     this.twoFactorClock = twoFactorClock;
   }
 
-  public Accounts accounts() {
-    return new Accounts(
-        core.database(), core.tokens(), hasher, core.config().auth(), core.ids(), core.clock());
+  public AccountService accounts() {
+    return new AccountService(
+        core.database(),
+        core.accessTokens(),
+        hasher,
+        core.config().auth(),
+        core.ids(),
+        core.clock());
   }
 
-  public SignInLimits limits(ApiContext api) {
-    return new SignInLimits(api.limits(), api.settings().login(), accounts());
+  public SignInRateLimits limits(ApiContext api) {
+    return new SignInRateLimits(api.limits(), api.settings().login(), accounts());
   }
 
   public CredentialRegistry credentials() {
     return new CredentialRegistry(
-        core.database(), core.tokens(), core.config().auth().accessTtl(), core.ids(), core.clock());
+        core.database(),
+        core.accessTokens(),
+        core.config().auth().accessTtl(),
+        core.ids(),
+        core.clock());
   }
 
-  public ResetCodes resetCodes() {
-    return new ResetCodes(new ResetStore(core.database()), core.clock());
+  public PasswordResetCodes resetCodes() {
+    return new PasswordResetCodes(new PasswordResetStore(core.database()), core.clock());
   }
 
   @Override
   public void registerRoutes(ApiContext api) {
     AuthConfig config = core.config().auth();
     InstantSource clock = core.clock();
-    TeamRules rules = core.rules();
+    TeamSettingsService rules = core.teamSettings();
     UserStore users = core.stores().users();
     AuditStore audit = core.stores().audit();
-    Accounts accounts = accounts();
-    SignInLimits limits = limits(api);
-    Tickets tickets = core.tokens().tickets(core.stores().tokens());
-    Identities identities =
-        new Identities(core.database(), core.tokens(), config, core.ids(), clock);
+    AccountService accounts = accounts();
+    SignInRateLimits limits = limits(api);
+    SignInTickets tickets = core.accessTokens().tickets(core.stores().tokens());
+    ExternalIdentityService identities =
+        new ExternalIdentityService(
+            core.database(), core.accessTokens(), config, core.ids(), clock);
     OpenIdProviders providers = new OpenIdProviders(providerConfigs, tickets, clock);
-    Passkeys passkeys = new Passkeys(new PasskeyStore(core.database()), tickets, core.ids(), clock);
-    SecondSteps twoFactor =
-        new SecondSteps(core.database(), core.tokens(), config, core.ids(), twoFactorClock);
-    PasswordProof proof =
-        new PasswordProof(accounts, identities, passkeys, api.limits(), api.links());
-    GroupAccess groups =
-        new GroupAccess(core.stores().rooms(), usersFeature.people(), api.arrivals(), clock);
+    PasskeyService passkeys =
+        new PasskeyService(new PasskeyStore(core.database()), tickets, core.ids(), clock);
+    TwoFactorService twoFactor =
+        new TwoFactorService(
+            core.database(), core.accessTokens(), config, core.ids(), twoFactorClock);
+    Reauthenticator proof =
+        new Reauthenticator(accounts, identities, passkeys, api.limits(), api.urls());
+    GroupSynchronizer groups =
+        new GroupSynchronizer(
+            core.stores().rooms(), usersFeature.administration(), api.membershipPublisher(), clock);
 
     api.add(
         new RegistrationRoutes(
-            accounts, rules, core.config().mail().isPresent(), limits, api.arrivals()));
+            accounts, rules, core.config().mail().isPresent(), limits, api.membershipPublisher()));
     api.add(new AuthRoutes(accounts, limits, audit, clock));
-    api.add(new SignInRoutes(accounts, credentials(), proof, api.limits()));
-    api.add(new PersonSignInRoutes(accounts, credentials(), audit, clock));
+    api.add(new SessionRoutes(accounts, credentials(), proof, api.limits()));
+    api.add(new AdminSessionRoutes(accounts, credentials(), audit, clock));
     api.add(
-        new SecondStepRoutes(
+        new TwoFactorRoutes(
             twoFactor, accounts, users, rules, proof, api.limits(), limits, audit, clock));
-    api.add(new PasskeyRoutes(passkeys, identities, users, rules, proof, limits, api.links()));
+    api.add(new PasskeyRoutes(passkeys, identities, users, rules, proof, limits, api.urls()));
     api.add(
-        new PasskeyAccountRoutes(passkeys, accounts, rules, limits, api.arrivals(), api.links()));
+        new PasskeyRegistrationRoutes(
+            passkeys, accounts, rules, limits, api.membershipPublisher(), api.urls()));
     api.add(
-        new IdentityRoutes(
-            providers, identities, rules, proof, limits, api.arrivals(), groups, api.links()));
-    api.add(new PersonIdentityRoutes(identities, providers, users));
+        new SingleSignOnRoutes(
+            providers,
+            identities,
+            rules,
+            proof,
+            limits,
+            api.membershipPublisher(),
+            groups,
+            api.urls()));
+    api.add(new AdminExternalIdentityRoutes(identities, providers, users));
   }
 
   @Override
@@ -139,17 +160,18 @@ public final class SignInFeature implements Feature {
     export.addField(
         EXPORT_FILE,
         "sign_ins",
-        accounts().signIns(user).stream()
-            .map(session -> SignInRoutes.SignInView.of(session, NO_SESSION))
+        accounts().listSessions(user).stream()
+            .map(session -> SessionRoutes.SessionView.of(session, NO_SESSION))
             .toList());
     export.addField(
         EXPORT_FILE,
         "identities",
-        new IdentityStore(core.database()).of(user).stream().map(IdentityExport::of).toList());
+        new ExternalIdentityStore(core.database())
+            .list(user).stream().map(IdentityExport::of).toList());
     export.addField(
         EXPORT_FILE,
         "passkeys",
-        new PasskeyStore(core.database()).of(user).stream().map(PasskeyExport::of).toList());
+        new PasskeyStore(core.database()).list(user).stream().map(PasskeyExport::of).toList());
   }
 
   record IdentityExport(

@@ -8,17 +8,17 @@ import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Limits;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.rest.Waits;
+import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.ProfileStore.Change;
-import io.kodama.core.user.ProfileStore.Person;
+import io.kodama.core.user.ProfileStore.Update;
+import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.users.ProfileFields.HoursFields;
@@ -33,17 +33,21 @@ import org.jspecify.annotations.Nullable;
 /** Serves user profiles, user search and presence. */
 public final class UserRoutes implements Routes {
 
-  private static final Duration PRESENCE_WAIT = Duration.ofSeconds(2);
+  private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
   private final UserStore users;
   private final ProfileStore profiles;
   private final Presence presence;
   private final RoomViews views;
-  private final Limits limits;
+  private final ApiRateLimits limits;
   private final InstantSource clock;
 
   public UserRoutes(
-      CoreStores stores, Presence presence, RoomViews views, Limits limits, InstantSource clock) {
+      CoreStores stores,
+      Presence presence,
+      RoomViews views,
+      ApiRateLimits limits,
+      InstantSource clock) {
     this.users = stores.users();
     this.profiles = stores.profiles();
     this.presence = presence;
@@ -55,29 +59,29 @@ public final class UserRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/users/me", READ, this::me),
-        Endpoint.of("PATCH", "/users/me", WRITE, this::change),
+        Endpoint.of("GET", "/users/me", READ, this::getCurrentUser),
+        Endpoint.of("PATCH", "/users/me", WRITE, this::updateCurrentUser),
         Endpoint.of("GET", "/users", READ, this::search),
-        Endpoint.of("GET", "/users/:user_id", READ, this::one),
-        Endpoint.of("GET", "/users/:user_id/presence", READ, this::presence));
+        Endpoint.of("GET", "/users/:user_id", READ, this::get),
+        Endpoint.of("GET", "/users/:user_id/presence", READ, this::getPresence));
   }
 
-  public record Wanted(
+  public record UpdateProfileRequest(
       @Nullable String displayName,
       @Nullable String reading,
       @Nullable StatusFields status,
       @Nullable HoursFields workingHours) {
 
-    Change change(Instant now) {
-      return new Change(
-          displayName == null ? null : Fields.displayName(displayName),
+    Update toChange(Instant now) {
+      return new Update(
+          displayName == null ? null : RequestFields.displayName(displayName),
           reading == null ? null : ProfileFields.reading(reading),
           status == null ? null : ProfileFields.status(status, now),
           workingHours == null ? null : ProfileFields.workingHours(workingHours));
     }
   }
 
-  record Found(List<UserView> users) {}
+  record UserList(List<UserView> users) {}
 
   record PresenceView(UserId userId, String status, @Nullable Instant lastSeen) {
 
@@ -87,37 +91,39 @@ public final class UserRoutes implements Routes {
     }
   }
 
-  private Answer me(Call call) {
-    User user = users.find(call.userId()).orElseThrow(Problem::userDeleted);
-    return Answer.ok(Self.of(new Person(user, profiles.profile(user.userId()))));
+  private ApiResponse getCurrentUser(ApiRequest call) {
+    User user = users.find(call.userId()).orElseThrow(ApiException::userDeleted);
+    return ApiResponse.ok(
+        OwnUserView.of(new UserProfile(user, profiles.getProfile(user.userId()))));
   }
 
-  private Answer change(Call call) {
-    Change change = call.body(Wanted.class).change(clock.instant());
-    limits.profileBy(call.userId());
-    return Answer.ok(
-        Self.of(profiles.change(call.userId(), change).orElseThrow(Problem::userDeleted)));
+  private ApiResponse updateCurrentUser(ApiRequest call) {
+    Update change = call.body(UpdateProfileRequest.class).toChange(clock.instant());
+    limits.checkProfileChange(call.userId());
+    return ApiResponse.ok(
+        OwnUserView.of(
+            profiles.update(call.userId(), change).orElseThrow(ApiException::userDeleted)));
   }
 
-  private Answer search(Call call) {
-    String text = call.text("query");
+  private ApiResponse search(ApiRequest call) {
+    String text = call.queryText("query");
     int limit = call.limit(100, 20);
-    return Answer.ok(new Found(views.users(users.search(text == null ? "" : text, limit))));
+    return ApiResponse.ok(new UserList(views.users(users.search(text == null ? "" : text, limit))));
   }
 
-  private Answer one(Call call) {
-    return Answer.ok(views.users(List.of(existing(call))).getFirst());
+  private ApiResponse get(ApiRequest call) {
+    return ApiResponse.ok(views.users(List.of(requireUser(call))).getFirst());
   }
 
-  private Answer presence(Call call) {
-    User user = existing(call);
-    return Waits.result(
-            presence.statuses(List.of(user.userId())), PRESENCE_WAIT, "reading presence")
-        .map(statuses -> Answer.ok(PresenceView.of(statuses.getFirst())))
-        .orElseThrow(() -> Problem.busy("presence does not answer", Duration.ofSeconds(1)));
+  private ApiResponse getPresence(ApiRequest call) {
+    User user = requireUser(call);
+    return TimedWaits.await(
+            presence.statuses(List.of(user.userId())), PRESENCE_TIMEOUT, "reading presence")
+        .map(statuses -> ApiResponse.ok(PresenceView.of(statuses.getFirst())))
+        .orElseThrow(() -> ApiException.busy("presence does not answer", Duration.ofSeconds(1)));
   }
 
-  private User existing(Call call) {
-    return users.find(call.userInPath()).orElseThrow(() -> Problem.notFound("user"));
+  private User requireUser(ApiRequest call) {
+    return users.find(call.userInPath()).orElseThrow(() -> ApiException.notFound("user"));
   }
 }

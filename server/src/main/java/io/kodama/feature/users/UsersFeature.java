@@ -3,7 +3,7 @@ package io.kodama.feature.users;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 
 /** The user directory, profiles, avatars and user lists in CSV. */
 public final class UsersFeature implements Feature {
@@ -14,16 +14,17 @@ public final class UsersFeature implements Feature {
     this.core = core;
   }
 
-  public People people() {
-    return new People(new PeopleStore(core.database()), core.revocations(), core.clock());
+  public UserAdminService administration() {
+    return new UserAdminService(
+        new UserAdminStore(core.database()), core.revocations(), core.clock());
   }
 
   @Override
-  public void registerRoutes(ApiContext api) throws StartFailure {
+  public void registerRoutes(ApiContext api) throws StartupException {
     api.add(
         new UserRoutes(
             core.stores(), core.adapters().presence(), api.views(), api.limits(), core.clock()));
-    api.add(new PictureRoutes(core.stores().profiles(), api.limits()));
-    api.add(new RosterRoutes(people()));
+    api.add(new AvatarRoutes(core.stores().profiles(), api.limits()));
+    api.add(new UserListRoutes(administration()));
   }
 }

@@ -1,8 +1,8 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.path;
-import static io.kodama.platform.config.ValueType.texts;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.path;
+import static io.kodama.platform.config.SettingType.stringList;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Settings for accounts, tokens and keys. */
 final class AuthSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Path> KEY_FILE =
       SECTION.add(
@@ -42,12 +42,12 @@ final class AuthSettings {
       SECTION.add(
           "auth.admins",
           "",
-          texts(),
+          stringList(),
           "User names that are administrators, besides the first user to register.");
 
   private AuthSettings() {}
 
-  static AuthConfig read(Values v, Path dataDir) {
+  static AuthConfig read(SettingValues v, Path dataDir) {
     Path keyFile = v.get(KEY_FILE);
     String apiKey = v.get(API_KEY);
     int rooms = v.get(LimitSettings.ROOMS);

@@ -1,9 +1,9 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.flag;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.path;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.flag;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.path;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Settings for backups. */
 final class BackupSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<String> AT =
       SECTION.add(
@@ -61,20 +61,20 @@ final class BackupSettings {
 
   private BackupSettings() {}
 
-  static BackupConfig read(Values v, Path dataDir) {
+  static BackupConfig read(SettingValues v, Path dataDir) {
     Optional<LocalTime> at =
         Optional.of(v.get(AT))
             .filter(time -> !time.isEmpty())
             .map(time -> LocalTime.parse(time.length() < 5 ? "0" + time : time));
-    Path named = v.get(DIR);
-    boolean isOurs = at.isPresent() && named.toString().isEmpty();
+    Path configured = v.get(DIR);
+    boolean usesDefaultDir = at.isPresent() && configured.toString().isEmpty();
     return new BackupConfig(
-        isOurs ? dataDir.resolve("backups") : named,
+        usesDefaultDir ? dataDir.resolve("backups") : configured,
         at,
         v.get(KEEP),
         v.get(BUCKET).isEmpty()
             ? Optional.empty()
-            : Optional.of(FileSettings.store(v, v.get(BUCKET), v.get(PREFIX), dataDir)),
+            : Optional.of(FileSettings.bucketConfig(v, v.get(BUCKET), v.get(PREFIX), dataDir)),
         v.get(BEFORE_UPGRADE));
   }
 }

@@ -34,7 +34,7 @@ public record CassandraConfig(
     Duration timeout) {
 
   /** The key of the setting for the trusted CA certificates. */
-  public static final String AUTHORITY = "cassandra.tls-authority";
+  public static final String TLS_AUTHORITY_KEY = "cassandra.tls-authority";
 
   /** Omits the password. */
   @Override

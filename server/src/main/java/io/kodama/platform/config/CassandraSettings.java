@@ -1,12 +1,12 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.flag;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.maybe;
-import static io.kodama.platform.config.ValueType.path;
-import static io.kodama.platform.config.ValueType.text;
-import static io.kodama.platform.config.ValueType.texts;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.flag;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.optional;
+import static io.kodama.platform.config.SettingType.path;
+import static io.kodama.platform.config.SettingType.stringList;
+import static io.kodama.platform.config.SettingType.text;
 
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Settings for an external message store, for clusters that outgrow PostgreSQL. */
 final class CassandraSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   private static final String DATACENTER_NAME = "[A-Za-z0-9_.-]{1,48}";
 
@@ -33,7 +33,7 @@ final class CassandraSettings {
       SECTION.add(
           "cassandra.datacenter",
           "",
-          maybe(matching(DATACENTER_NAME, "the name of a data centre")),
+          optional(matching(DATACENTER_NAME, "the name of a data centre")),
           "The data centre that this process uses; without it, that of the nodes named.");
   static final Setting<String> KEYSPACE =
       SECTION.add(
@@ -53,7 +53,7 @@ final class CassandraSettings {
               + " cassandra.nodes or, for a node known by IP address, that address or its reverse DNS name.");
   static final Setting<String> TLS_AUTHORITY =
       SECTION.add(
-          CassandraConfig.AUTHORITY,
+          CassandraConfig.TLS_AUTHORITY_KEY,
           "",
           authority(),
           "Who vouches for the nodes' certificates, in PEM, or the path of such a file; without it,"
@@ -62,7 +62,7 @@ final class CassandraSettings {
       SECTION.add(
           "cassandra.replication",
           "",
-          copies(),
+          replicationFactors(),
           "How many copies each data centre keeps, for a keyspace that is made; without it, 3 in the"
               + " one that is used, or 1 where there is one node.");
   static final Setting<Boolean> TAKES_NEW =
@@ -90,45 +90,45 @@ final class CassandraSettings {
   private CassandraSettings() {}
 
   /** Nodes without a port get the default port. */
-  private static ValueType<List<String>> nodes() {
-    Pattern form = Pattern.compile("[A-Za-z0-9._-]+(:[0-9]{1,5})?");
-    return new ValueType<>(
+  private static SettingType<List<String>> nodes() {
+    Pattern pattern = Pattern.compile("[A-Za-z0-9._-]+(:[0-9]{1,5})?");
+    return new SettingType<>(
         "a list of host:port",
         text -> {
-          List<String> nodes = texts().parser().apply(text);
-          if (!nodes.stream().allMatch(node -> form.matcher(node).matches())) {
+          List<String> nodes = stringList().parser().apply(text);
+          if (!nodes.stream().allMatch(node -> pattern.matcher(node).matches())) {
             throw new IllegalArgumentException();
           }
           return nodes.stream().map(node -> node.contains(":") ? node : node + ":9042").toList();
         });
   }
 
-  private static ValueType<String> authority() {
-    return new ValueType<>(
+  private static SettingType<String> authority() {
+    return new SettingType<>(
         "a path, or PEM",
         text -> text.contains("-----BEGIN ") ? text : path().parser().apply(text).toString());
   }
 
-  private static ValueType<Map<String, Integer>> copies() {
-    Pattern form = Pattern.compile(DATACENTER_NAME + ":[1-9]");
-    return new ValueType<>(
+  private static SettingType<Map<String, Integer>> replicationFactors() {
+    Pattern pattern = Pattern.compile(DATACENTER_NAME + ":[1-9]");
+    return new SettingType<>(
         "a list such as europe:3, asia:3",
         text -> {
-          Map<String, Integer> copies = new TreeMap<>();
-          for (String part : texts().parser().apply(text)) {
-            if (!form.matcher(part).matches()) {
+          Map<String, Integer> factors = new TreeMap<>();
+          for (String part : stringList().parser().apply(text)) {
+            if (!pattern.matcher(part).matches()) {
               throw new IllegalArgumentException();
             }
             int colon = part.indexOf(':');
-            copies.put(part.substring(0, colon), Integer.valueOf(part.substring(colon + 1)));
+            factors.put(part.substring(0, colon), Integer.valueOf(part.substring(colon + 1)));
           }
-          return copies;
+          return factors;
         });
   }
 
-  static Optional<CassandraConfig> read(Values v) {
+  static Optional<CassandraConfig> read(SettingValues v) {
     if (!v.get(TLS) && !v.get(TLS_AUTHORITY).isEmpty()) {
-      v.refuse("cassandra.tls-authority: it is of no use without cassandra.tls: true");
+      v.reject("cassandra.tls-authority: it is of no use without cassandra.tls: true");
     }
     return v.get(NODES).isEmpty()
         ? Optional.empty()

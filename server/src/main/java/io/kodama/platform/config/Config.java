@@ -43,7 +43,7 @@ public record Config(
     Optional<DbConfig> standby,
     Optional<CassandraConfig> cassandra,
     String redisUrl,
-    Credentials redisSentinel,
+    ServiceCredentials redisSentinel,
     List<String> rabbitUrls,
     IngestConfig ingest,
     WorkerConfig worker,
@@ -53,9 +53,9 @@ public record Config(
     AuthConfig auth,
     PushConfig push,
     Optional<MailConfig> mail,
-    TeamChoices team,
+    TeamOverrides team,
     TracingConfig tracing,
-    List<ProviderConfig> providers) {
+    List<OpenIdProviderConfig> providers) {
 
   public Config {
     List<String> problems = new ArrayList<>();
@@ -91,7 +91,7 @@ public record Config(
               + " 'Backup and restore' in docs/operations.md");
     }
     mail.ifPresent(server -> require(problems, server, http));
-    if (mail.isEmpty() && team.emailDomains().filter(some -> !some.isEmpty()).isPresent()) {
+    if (mail.isEmpty() && team.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
       problems.add("team.email-domains: needs mail.host, as addresses are proved by a letter");
     }
     if (!problems.isEmpty()) {
@@ -137,9 +137,9 @@ public record Config(
         .formatted(composition, roles, serverName, dataDir, http);
   }
 
-  private static Optional<Path> filesDir(Path named, Composition composition, Path dataDir) {
-    if (!named.toString().isEmpty()) {
-      return Optional.of(named);
+  private static Optional<Path> filesDir(Path configured, Composition composition, Path dataDir) {
+    if (!configured.toString().isEmpty()) {
+      return Optional.of(configured);
     }
     return composition == Composition.EMBEDDED
         ? Optional.of(dataDir.resolve("files"))
@@ -147,19 +147,23 @@ public record Config(
   }
 
   /** Includes the server name, because cluster nodes may share the data folder. */
-  private static Path searchDir(Path named, Path dataDir, String serverName) {
-    return named.toString().isEmpty() ? dataDir.resolve("search").resolve(serverName) : named;
+  private static Path searchDir(Path configured, Path dataDir, String serverName) {
+    return configured.toString().isEmpty()
+        ? dataDir.resolve("search").resolve(serverName)
+        : configured;
   }
 
-  static Config of(Values v, Collection<ProviderSettings> providers) {
+  static Config of(SettingValues v, Collection<OpenIdProviderSettings> providers) {
     Path dataDir = v.get(ProcessSettings.DATA_DIR);
     String dbUrl = v.get(ServiceSettings.DB_URL);
     String readUrl = v.get(ServiceSettings.DB_READ_URL);
     List<ServerRole> roles = v.get(ProcessSettings.ROLES);
-    Credentials redis =
-        new Credentials(v.get(ServiceSettings.REDIS_USER), v.get(ServiceSettings.REDIS_PASSWORD));
-    Credentials rabbit =
-        new Credentials(v.get(ServiceSettings.RABBIT_USER), v.get(ServiceSettings.RABBIT_PASSWORD));
+    ServiceCredentials redis =
+        new ServiceCredentials(
+            v.get(ServiceSettings.REDIS_USER), v.get(ServiceSettings.REDIS_PASSWORD));
+    ServiceCredentials rabbit =
+        new ServiceCredentials(
+            v.get(ServiceSettings.RABBIT_USER), v.get(ServiceSettings.RABBIT_PASSWORD));
     Optional<CassandraConfig> cassandra =
         v.get(ProcessSettings.COMPOSITION) == Composition.CLUSTER
             ? CassandraSettings.read(v)
@@ -185,11 +189,11 @@ public record Config(
         dbUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, dbUrl)),
         readUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, readUrl)),
         cassandra,
-        redis.in(v.get(ServiceSettings.REDIS_URL)),
-        new Credentials(
+        redis.addTo(v.get(ServiceSettings.REDIS_URL)),
+        new ServiceCredentials(
             v.get(ServiceSettings.REDIS_SENTINEL_USER),
             v.get(ServiceSettings.REDIS_SENTINEL_PASSWORD)),
-        v.get(ServiceSettings.RABBIT_URLS).stream().map(rabbit::in).toList(),
+        v.get(ServiceSettings.RABBIT_URLS).stream().map(rabbit::addTo).toList(),
         IngestSettings.read(v),
         cassandra.filter(CassandraConfig::takesNew).isPresent() ? worker.forCassandra() : worker,
         new PresenceConfig(

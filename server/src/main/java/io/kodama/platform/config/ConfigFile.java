@@ -23,9 +23,9 @@ record ConfigFile(List<Line> lines, List<String> problems) {
    *
    * @param text the value as written; list items are joined with commas
    * @param set false for a YAML null: nothing, {@code ~} or {@code null}
-   * @param place the location of the value
+   * @param location the location of the value
    */
-  record Line(String key, String text, boolean set, Place place) {}
+  record Line(String key, String text, boolean set, Location location) {}
 
   /**
    * A location in a file.
@@ -33,10 +33,10 @@ record ConfigFile(List<Line> lines, List<String> problems) {
    * @param line starting at 1
    * @param column starting at 1
    */
-  record Place(Path file, int line, int column) {
+  record Location(Path file, int line, int column) {
 
-    static Place of(Path file, Mark mark) {
-      return new Place(file, mark.getLine() + 1, mark.getColumn() + 1);
+    static Location of(Path file, Mark mark) {
+      return new Location(file, mark.getLine() + 1, mark.getColumn() + 1);
     }
 
     @Override
@@ -53,7 +53,7 @@ record ConfigFile(List<Line> lines, List<String> problems) {
   static ConfigFile read(Path file) {
     byte[] bytes = SettingFile.read("the configuration", file);
     try {
-      return new ConfigReader(file).read(PlainText.of(bytes));
+      return new YamlConfigParser(file).read(TextDecoder.decode(bytes));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(file + ": " + e.getMessage(), e);
     }

@@ -37,7 +37,7 @@ public final class ConfigSources {
   private static final Set<String> OTHER_VARIABLES =
       Set.of("KODAMA_JAVA_OPTS", FILE_VARIABLE, POSTGRES_CACHE_VARIABLE);
 
-  private static final String IN_FILE = "_FILE";
+  private static final String FILE_SUFFIX = "_FILE";
 
   /**
    * Trailing line breaks come from Windows files or YAML block scalars and are never part of a
@@ -45,13 +45,13 @@ public final class ConfigSources {
    */
   private static final Pattern LINE_END = Pattern.compile("[\\r\\n]+$");
 
-  private record Given(String text, String source) {}
+  private record RawValue(String text, String source) {}
 
   private final Map<String, Setting<?>> known =
-      Settings.all().stream()
+      SettingsCatalog.all().stream()
           .collect(Collectors.toMap(Setting::key, s -> s, (a, b) -> a, LinkedHashMap::new));
-  private final Map<String, ProviderSettings> providers = new TreeMap<>();
-  private final Map<String, Given> given = new HashMap<>();
+  private final Map<String, OpenIdProviderSettings> providers = new TreeMap<>();
+  private final Map<String, RawValue> rawValues = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -74,7 +74,7 @@ public final class ConfigSources {
       if (earlier != null && !earlier.text().equals(line.text())) {
         warnings.add(
             "%s is written twice in %s, in lines %d and %d; the last one counts"
-                .formatted(line.key(), file, earlier.place().line(), line.place().line()));
+                .formatted(line.key(), file, earlier.location().line(), line.location().line()));
       }
       add(line);
     }
@@ -85,26 +85,26 @@ public final class ConfigSources {
   }
 
   /** Registers the settings of an identity provider when its id first appears. */
-  private void meet(String provider) {
+  private void registerProvider(String provider) {
     if (!providers.containsKey(provider)) {
-      ProviderSettings settings = new ProviderSettings(provider);
+      OpenIdProviderSettings settings = new OpenIdProviderSettings(provider);
       providers.put(provider, settings);
       settings.all().forEach(setting -> known.put(setting.key(), setting));
     }
   }
 
   private void add(ConfigFile.Line line) {
-    String source = line.place().toString();
-    ProviderSettings.idInKey(line.key()).ifPresent(this::meet);
+    String source = line.location().toString();
+    OpenIdProviderSettings.idInKey(line.key()).ifPresent(this::registerProvider);
     Setting<?> setting = known.get(line.key());
     if (line.set()) {
       put(line.key(), line.text(), source);
-    } else if (setting != null && !line.text().isEmpty() && setting.takes(line.text())) {
+    } else if (setting != null && !line.text().isEmpty() && setting.accepts(line.text())) {
       warnings.add(
           "%s: %s means 'not set' in YAML; put it in quotes if it is the value (%s)"
               .formatted(line.key(), line.text(), source));
     } else if (setting == null && known.keySet().stream().noneMatch(isUnder(line.key()))) {
-      warnings.add(unknown(line.key(), source));
+      warnings.add(unknownSetting(line.key(), source));
     }
   }
 
@@ -114,7 +114,10 @@ public final class ConfigSources {
 
   /** Adds settings from environment variables. */
   public ConfigSources environment(Map<String, String> environment) {
-    environment.keySet().forEach(name -> ProviderSettings.idInVariable(name).ifPresent(this::meet));
+    environment
+        .keySet()
+        .forEach(
+            name -> OpenIdProviderSettings.idInVariable(name).ifPresent(this::registerProvider));
     Map<String, Setting<?>> byVariable =
         known.values().stream().collect(Collectors.toMap(Setting::variable, s -> s));
     new TreeMap<>(environment)
@@ -128,12 +131,12 @@ public final class ConfigSources {
                   && !environment.getOrDefault(secret.variable(), "").isEmpty()) {
                 warnings.add(name + " is not used, because " + secret.variable() + " is set too");
               } else if (secret != null) {
-                secretIn(value, name).ifPresent(text -> put(secret.key(), text, name));
+                readSecretFile(value, name).ifPresent(text -> put(secret.key(), text, name));
               } else if (name.startsWith("KODAMA_") && !OTHER_VARIABLES.contains(name)) {
                 warnings.add(
                     name
                         + " is set in the environment, but there is no such setting"
-                        + Names.question(name, byVariable.keySet()));
+                        + NameSuggester.didYouMean(name, byVariable.keySet()));
               }
             });
     return this;
@@ -141,17 +144,17 @@ public final class ConfigSources {
 
   private static @Nullable Setting<?> secretOf(
       String variable, Map<String, Setting<?>> byVariable) {
-    if (!variable.endsWith(IN_FILE)) {
+    if (!variable.endsWith(FILE_SUFFIX)) {
       return null;
     }
     Setting<?> setting =
-        byVariable.get(variable.substring(0, variable.length() - IN_FILE.length()));
+        byVariable.get(variable.substring(0, variable.length() - FILE_SUFFIX.length()));
     return setting != null && setting.secret() ? setting : null;
   }
 
-  private Optional<String> secretIn(String file, String variable) {
+  private Optional<String> readSecretFile(String file, String variable) {
     try {
-      return Optional.of(PlainText.of(SettingFile.read(variable, Path.of(file))).strip());
+      return Optional.of(TextDecoder.decode(SettingFile.read(variable, Path.of(file))).strip());
     } catch (ConfigException e) {
       problems.addAll(e.problems());
     } catch (InvalidPathException e) {
@@ -170,7 +173,7 @@ public final class ConfigSources {
     flags.forEach(
         (key, value) -> {
           Setting<?> setting = known.get(key);
-          if (setting != null && setting.secret() && tellsASecret(value)) {
+          if (setting != null && setting.secret() && revealsSecret(value)) {
             problems.add(
                 "%s: a secret on a command line can be read by every user of the machine; set %s, or %s_FILE to a file that holds it"
                     .formatted(key, setting.variable(), setting.variable()));
@@ -182,7 +185,7 @@ public final class ConfigSources {
   }
 
   /** A URL without a password is not a secret. */
-  private static boolean tellsASecret(String value) {
+  private static boolean revealsSecret(String value) {
     return !value.isEmpty() && (!value.contains("://") || value.contains("@"));
   }
 
@@ -209,16 +212,18 @@ public final class ConfigSources {
   /**
    * Loads the configuration with an additional check, for example of referenced files.
    *
-   * @param look returns further problems, each starting with a key and a colon
+   * @param validator returns further problems, each starting with a key and a colon
    */
-  public Config load(Function<Config, List<String>> look) {
+  public Config load(Function<Config, List<String>> validator) {
     Config config =
         values()
-            .together(
+            .build(
                 all -> {
-                  Config made = Config.of(all, providers.values());
-                  look.apply(made).forEach(problem -> all.refuse(problem + placeOf(problem)));
-                  return made;
+                  Config built = Config.of(all, providers.values());
+                  validator
+                      .apply(built)
+                      .forEach(problem -> all.reject(problem + sourceSuffix(problem)));
+                  return built;
                 });
     if (config.composition() == Composition.EMBEDDED) {
       ServiceSettings.ADDRESSES.stream().map(Setting::key).forEach(this::warnOfUnused);
@@ -232,14 +237,14 @@ public final class ConfigSources {
    *
    * @throws ConfigException listing every problem, one per line
    */
-  public TeamChoices loadTeam() {
-    return values().together(TeamSettings::read);
+  public TeamOverrides loadTeam() {
+    return values().build(TeamSettings::read);
   }
 
-  private Values values() {
-    Values values = new Values(problems);
+  private SettingValues values() {
+    SettingValues values = new SettingValues(problems);
     for (Setting<?> setting : known.values()) {
-      Given value = given.get(setting.key());
+      RawValue value = rawValues.get(setting.key());
       if (value == null) {
         values.put(setting, setting.defaultText(), "the default");
       } else {
@@ -249,13 +254,13 @@ public final class ConfigSources {
     return values;
   }
 
-  private String placeOf(String problem) {
-    Given value = given.get(problem.substring(0, problem.indexOf(':')));
+  private String sourceSuffix(String problem) {
+    RawValue value = rawValues.get(problem.substring(0, problem.indexOf(':')));
     return value == null ? "" : " (" + value.source() + ")";
   }
 
   private void warnOfUnused(String key) {
-    Given address = given.get(key);
+    RawValue address = rawValues.get(key);
     if (address != null && !address.text().isEmpty()) {
       warnings.add(
           "%s is not used (%s): this server keeps everything in a database of its own, in data.dir; only composition: cluster uses other services"
@@ -265,14 +270,14 @@ public final class ConfigSources {
 
   private void put(String key, String value, String source) {
     if (known.containsKey(key)) {
-      given.put(key, new Given(LINE_END.matcher(value).replaceFirst(""), source));
+      rawValues.put(key, new RawValue(LINE_END.matcher(value).replaceFirst(""), source));
     } else {
-      problems.add(unknown(key, source));
+      problems.add(unknownSetting(key, source));
     }
   }
 
-  private String unknown(String key, String source) {
+  private String unknownSetting(String key, String source) {
     return "%s: there is no such setting (%s)%s"
-        .formatted(key, source, Names.question(key, known.keySet()));
+        .formatted(key, source, NameSuggester.didYouMean(key, known.keySet()));
   }
 }

@@ -1,15 +1,15 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.flag;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.maybe;
-import static io.kodama.platform.config.ValueType.oneOf;
-import static io.kodama.platform.config.ValueType.path;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.flag;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.oneOf;
+import static io.kodama.platform.config.SettingType.optional;
+import static io.kodama.platform.config.SettingType.path;
 
 import io.kodama.platform.config.S3Config.Checksums;
 import io.kodama.platform.config.S3Config.CredentialSource;
-import io.kodama.platform.config.S3Config.Place;
+import io.kodama.platform.config.S3Config.PrimaryStorage;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,14 +19,14 @@ import java.util.Optional;
 /** Settings for storing files in S3. */
 final class FileSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
-  private static final ValueType<Optional<String>> ADDRESS =
-      maybe(matching("https?://[^\\s/?#@]+", "such as https://s3.example.com"));
+  private static final SettingType<Optional<String>> ADDRESS =
+      optional(matching("https?://[^\\s/?#@]+", "such as https://s3.example.com"));
 
-  static final ValueType<String> BUCKET_NAME =
+  static final SettingType<String> BUCKET_NAME =
       matching("|[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "3 to 63 of a-z 0-9 . -");
-  static final ValueType<String> PREFIX_NAME =
+  static final SettingType<String> PREFIX_NAME =
       matching("|([A-Za-z0-9._-]{1,60}/){1,4}", "such as kodama/");
 
   static final Setting<String> BUCKET =
@@ -54,7 +54,7 @@ final class FileSettings {
       SECTION.add(
           "files.s3.credentials",
           "keys",
-          new ValueType<>(
+          new SettingType<>(
               "keys, web-identity, container or instance-profile",
               text ->
                   CredentialSource.valueOf(
@@ -107,24 +107,24 @@ final class FileSettings {
           path(),
           "Folder of this process for files on their way to the store, with room for all that arrive"
               + " at the same time; without it, `drafts` in `data.dir`.");
-  static final Setting<Place> PLACE =
+  static final Setting<PrimaryStorage> PLACE =
       SECTION.add(
           "files.place",
           "s3",
-          oneOf(Place.class),
+          oneOf(PrimaryStorage.class),
           "Where new files go while both files.s3.bucket and files.dir are set; files are read from"
               + " both, so that they can be moved.");
 
   private FileSettings() {}
 
-  static Optional<S3Config> read(Values v, Path dataDir) {
+  static Optional<S3Config> read(SettingValues v, Path dataDir) {
     return v.get(BUCKET).isEmpty()
         ? Optional.empty()
-        : Optional.of(store(v, v.get(BUCKET), v.get(PREFIX), dataDir));
+        : Optional.of(bucketConfig(v, v.get(BUCKET), v.get(PREFIX), dataDir));
   }
 
   /** Returns the configuration of a bucket in the configured store. */
-  static S3Config store(Values v, String bucket, String prefix, Path dataDir) {
+  static S3Config bucketConfig(SettingValues v, String bucket, String prefix, Path dataDir) {
     Path drafts = v.get(DRAFTS);
     return new S3Config(
         v.get(ENDPOINT).map(URI::create),
@@ -140,6 +140,6 @@ final class FileSettings {
         v.get(TIMEOUT),
         v.get(PUBLIC_ENDPOINT).map(URI::create),
         drafts.toString().isEmpty() ? dataDir.resolve("drafts") : drafts,
-        v.get(PLACE) == Place.S3);
+        v.get(PLACE) == PrimaryStorage.S3);
   }
 }

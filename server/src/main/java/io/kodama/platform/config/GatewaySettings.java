@@ -1,13 +1,13 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
+import static io.kodama.platform.config.SettingType.duration;
 
 import java.time.Duration;
 
 /** Settings for connections and presence. */
 final class GatewaySettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Duration> PRESENCE_LEASE =
       SECTION.add(
@@ -44,7 +44,7 @@ final class GatewaySettings {
 
   private GatewaySettings() {}
 
-  static GatewayConfig read(Values v) {
+  static GatewayConfig read(SettingValues v) {
     int signals = v.get(LimitSettings.SIGNALS);
     return new GatewayConfig(
         v.get(GATEWAY_HELLO_TIMEOUT),

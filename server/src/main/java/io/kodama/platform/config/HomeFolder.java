@@ -1,6 +1,6 @@
 package io.kodama.platform.config;
 
-import io.kodama.platform.config.Quantity.Advice;
+import io.kodama.platform.config.QuantityParser.AmbiguousValueException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,7 +20,7 @@ final class HomeFolder {
     }
     Path home = Path.of(System.getProperty("user.home", ""));
     if (!written.startsWith("~") || !home.isAbsolute()) {
-      throw new Advice("write the whole path, which begins with /");
+      throw new AmbiguousValueException("write the whole path, which begins with /");
     }
     return home.resolve(Path.of("~").relativize(written));
   }

@@ -26,9 +26,9 @@ public record HttpConfig(
     int port,
     Optional<Tls> tls,
     Optional<AcmeConfig> acme,
-    List<Network> trustedProxies,
-    List<Network> metricsReaders,
-    Origins origins,
+    List<IpNetwork> trustedProxies,
+    List<IpNetwork> metricsReaders,
+    AllowedOrigins origins,
     Optional<String> publicUrl,
     String basePath,
     int maxRequests,
@@ -43,7 +43,7 @@ public record HttpConfig(
   public record Tls(Path certificate, Path key) {}
 
   /** Returns whether the peer at this address is a trusted proxy. */
-  public boolean trusts(String address) {
+  public boolean isTrustedProxy(String address) {
     return trustedProxies.stream().anyMatch(network -> network.contains(address));
   }
 }

@@ -1,13 +1,13 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.integer;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.maybe;
-import static io.kodama.platform.config.ValueType.networks;
-import static io.kodama.platform.config.ValueType.path;
-import static io.kodama.platform.config.ValueType.text;
-import static io.kodama.platform.config.ValueType.texts;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.integer;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.networks;
+import static io.kodama.platform.config.SettingType.optional;
+import static io.kodama.platform.config.SettingType.path;
+import static io.kodama.platform.config.SettingType.stringList;
+import static io.kodama.platform.config.SettingType.text;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Settings for the HTTP port. */
 final class HttpSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<String> HOST =
       SECTION.add(
@@ -67,14 +67,14 @@ final class HttpSettings {
           integer(1, 65535),
           "Where the authority is answered, and everybody else led to `http.port`, when something else"
               + " passes port 80 on to this one.");
-  static final Setting<List<Network>> TRUSTED_PROXIES =
+  static final Setting<List<IpNetwork>> TRUSTED_PROXIES =
       SECTION.add(
           "http.trusted-proxies",
           "",
           networks(),
           "Addresses whose X-Forwarded-For is believed; anybody else could forge it to escape"
               + " per-address limits.");
-  static final Setting<List<Network>> METRICS_ALLOW =
+  static final Setting<List<IpNetwork>> METRICS_ALLOW =
       SECTION.add(
           "metrics.allow",
           "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,169.254.0.0/16,100.64.0.0/10,fc00::/7,fe80::/10",
@@ -86,7 +86,7 @@ final class HttpSettings {
       SECTION.add(
           "http.allowed-origins",
           "*",
-          texts(),
+          stringList(),
           "Origins of web pages that may call the API and open a WebSocket, besides the server's own."
               + " Tokens travel in headers and frames, not cookies, so a foreign page gains nothing;"
               + " narrow it all the same if you can.");
@@ -94,7 +94,7 @@ final class HttpSettings {
       SECTION.add(
           "http.public-url",
           "",
-          maybe(matching("https?://[^\\s/?#]+", "such as https://chat.example.com")),
+          optional(matching("https?://[^\\s/?#]+", "such as https://chat.example.com")),
           "Where people reach the server, for links in invitations; without it, links lead to where"
               + " the person who makes them has reached it.");
   static final Setting<String> BASE_PATH =
@@ -122,12 +122,12 @@ final class HttpSettings {
 
   private HttpSettings() {}
 
-  private static ValueType<URI> address() {
-    ValueType<String> text = matching("https?://[^\\s?#]+", "an address");
-    return new ValueType<>(text.allowed(), value -> URI.create(text.parser().apply(value)));
+  private static SettingType<URI> address() {
+    SettingType<String> text = matching("https?://[^\\s?#]+", "an address");
+    return new SettingType<>(text.allowed(), value -> URI.create(text.parser().apply(value)));
   }
 
-  static HttpConfig read(Values v, Path dataDir) {
+  static HttpConfig read(SettingValues v, Path dataDir) {
     return new HttpConfig(
         v.get(HOST),
         v.get(PORT),
@@ -142,7 +142,7 @@ final class HttpSettings {
                     v.get(ACME_PORT))),
         v.get(TRUSTED_PROXIES),
         v.get(METRICS_ALLOW),
-        new Origins(v.get(ALLOWED_ORIGINS)),
+        new AllowedOrigins(v.get(ALLOWED_ORIGINS)),
         v.get(PUBLIC_URL).map(url -> url + v.get(BASE_PATH)),
         v.get(BASE_PATH),
         v.get(MAX_REQUESTS),
@@ -150,12 +150,12 @@ final class HttpSettings {
         v.get(IDLE_TIMEOUT));
   }
 
-  private static Optional<HttpConfig.Tls> tls(Values v, Path dataDir) {
+  private static Optional<HttpConfig.Tls> tls(SettingValues v, Path dataDir) {
     Path certificate = v.get(TLS_CERTIFICATE);
     Path key = v.get(TLS_KEY);
     if (!v.get(ACME_DOMAIN).isEmpty()) {
       if (!certificate.toString().isEmpty()) {
-        v.refuse("http.acme-domain: http.tls-certificate is set too; one of them has to go");
+        v.reject("http.acme-domain: http.tls-certificate is set too; one of them has to go");
       }
       Path folder = dataDir.resolve("acme");
       return Optional.of(
@@ -164,7 +164,7 @@ final class HttpSettings {
     boolean withCertificate = !certificate.toString().isEmpty();
     boolean withKey = !key.toString().isEmpty();
     if (withCertificate != withKey) {
-      v.refuse(
+      v.reject(
           "%s: it is missing, and %s is of no use without it"
               .formatted(
                   (withKey ? TLS_CERTIFICATE : TLS_KEY).key(),

@@ -1,15 +1,15 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.bytes;
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.integer;
+import static io.kodama.platform.config.SettingType.bytes;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.integer;
 
 import java.time.Duration;
 
 /** Settings for the write path: the ingest log and the worker. */
 final class IngestSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Integer> INGEST_PARTITIONS =
       SECTION.add(
@@ -77,7 +77,7 @@ final class IngestSettings {
 
   private IngestSettings() {}
 
-  static IngestConfig read(Values v) {
+  static IngestConfig read(SettingValues v) {
     return new IngestConfig(
         v.get(INGEST_PARTITIONS),
         v.get(INGEST_WINDOW_DRAFTS),

@@ -1,15 +1,15 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.bytes;
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.integer;
+import static io.kodama.platform.config.SettingType.bytes;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.integer;
 
 import java.time.Duration;
 
 /** Settings that limit a user, an address, a connection or a process. */
 final class LimitSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Integer> LOGIN =
       SECTION.add(

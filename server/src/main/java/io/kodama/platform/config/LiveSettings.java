@@ -1,12 +1,12 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.bytes;
-import static io.kodama.platform.config.ValueType.integer;
+import static io.kodama.platform.config.SettingType.bytes;
+import static io.kodama.platform.config.SettingType.integer;
 
 /** Settings for live events, which are not stored. */
 final class LiveSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Integer> ROOMS =
       SECTION.add(
@@ -55,7 +55,7 @@ final class LiveSettings {
 
   private LiveSettings() {}
 
-  static LiveConfig read(Values v) {
+  static LiveConfig read(SettingValues v) {
     int events = v.get(EVENTS);
     int roomEvents = v.get(ROOM_EVENTS);
     int copies = v.get(COPIES);

@@ -1,10 +1,10 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.integer;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.maybe;
-import static io.kodama.platform.config.ValueType.oneOf;
-import static io.kodama.platform.config.ValueType.text;
+import static io.kodama.platform.config.SettingType.integer;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.oneOf;
+import static io.kodama.platform.config.SettingType.optional;
+import static io.kodama.platform.config.SettingType.text;
 
 import java.net.IDN;
 import java.net.URI;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Settings for outgoing email. */
 final class MailSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<String> HOST =
       SECTION.add(
@@ -55,7 +55,7 @@ final class MailSettings {
       SECTION.add(
           "mail.oauth.token-url",
           "",
-          maybe(tokenUrl()),
+          optional(tokenUrl()),
           "The OAuth 2.0 token endpoint. When set, the server authenticates with XOAUTH2 instead"
               + " of a password, as mail.username or, if that is empty, as mail.from.");
   static final Setting<String> CLIENT_ID =
@@ -74,8 +74,8 @@ final class MailSettings {
 
   private MailSettings() {}
 
-  private static ValueType<URI> tokenUrl() {
-    return new ValueType<>(
+  private static SettingType<URI> tokenUrl() {
+    return new SettingType<>(
         "an https URL",
         text -> {
           URI url = URI.create(text);
@@ -91,7 +91,7 @@ final class MailSettings {
         });
   }
 
-  static Optional<MailConfig> read(Values v) {
+  static Optional<MailConfig> read(SettingValues v) {
     String host = v.get(HOST);
     if (host.isEmpty()) {
       return Optional.empty();
@@ -111,23 +111,23 @@ final class MailSettings {
             oauth));
   }
 
-  private static Optional<MailConfig.OAuth> oauth(Values v) {
+  private static Optional<MailConfig.OAuth> oauth(SettingValues v) {
     if (v.get(TOKEN_URL).isEmpty()) {
       if (!v.get(CLIENT_ID).isEmpty() || !v.get(CLIENT_SECRET).isEmpty()) {
-        v.refuse(TOKEN_URL.key() + ": required when other mail.oauth settings are set");
+        v.reject(TOKEN_URL.key() + ": required when other mail.oauth settings are set");
       }
       return Optional.empty();
     }
     for (Setting<String> required : List.of(CLIENT_ID, CLIENT_SECRET)) {
       if (v.get(required).isBlank()) {
-        v.refuse(required.key() + ": required when " + TOKEN_URL.key() + " is set");
+        v.reject(required.key() + ": required when " + TOKEN_URL.key() + " is set");
       }
     }
     if (!v.get(PASSWORD).isEmpty()) {
-      v.refuse(PASSWORD.key() + ": cannot be combined with " + TOKEN_URL.key() + "; remove one");
+      v.reject(PASSWORD.key() + ": cannot be combined with " + TOKEN_URL.key() + "; remove one");
     }
     if (v.get(SECURITY) == MailConfig.Security.NONE && !LOOPBACK.matcher(v.get(HOST)).matches()) {
-      v.refuse(SECURITY.key() + ": none would expose the OAuth token; use starttls or tls");
+      v.reject(SECURITY.key() + ": none would expose the OAuth token; use starttls or tls");
     }
     return v.get(TOKEN_URL)
         .map(

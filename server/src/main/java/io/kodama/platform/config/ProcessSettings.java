@@ -1,12 +1,12 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.integer;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.oneOf;
-import static io.kodama.platform.config.ValueType.path;
-import static io.kodama.platform.config.ValueType.someOf;
-import static io.kodama.platform.config.ValueType.texts;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.integer;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.oneOf;
+import static io.kodama.platform.config.SettingType.path;
+import static io.kodama.platform.config.SettingType.someOf;
+import static io.kodama.platform.config.SettingType.stringList;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.List;
 /** Settings for the process: its mode and roles, its folders, and logging and tracing. */
 final class ProcessSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Composition> COMPOSITION =
       SECTION.add(
@@ -55,7 +55,7 @@ final class ProcessSettings {
       SECTION.add(
           "files.heif-decoder",
           "heif-dec,heif-convert",
-          texts(),
+          stringList(),
           "Programs that make a JPEG of an HEIC or AVIF, called with both files; the first that is"
               + " there is used. `off` for none.");
   static final Setting<Path> SEARCH_DIR =

@@ -22,7 +22,7 @@ public record PushConfig(
     Duration expiry,
     Contents contents,
     String contact,
-    List<Network> networks,
+    List<IpNetwork> networks,
     Optional<Fcm> fcm,
     Optional<Apns> apns,
     Optional<Webhook> webhook,

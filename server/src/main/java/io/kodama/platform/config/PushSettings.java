@@ -1,12 +1,12 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.flag;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.networks;
-import static io.kodama.platform.config.ValueType.oneOf;
-import static io.kodama.platform.config.ValueType.path;
-import static io.kodama.platform.config.ValueType.text;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.flag;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.networks;
+import static io.kodama.platform.config.SettingType.oneOf;
+import static io.kodama.platform.config.SettingType.path;
+import static io.kodama.platform.config.SettingType.text;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Settings for push notifications. */
 final class PushSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Duration> WAIT =
       SECTION.add(
@@ -48,7 +48,7 @@ final class PushSettings {
           "mailto:admin@example.com",
           matching("(mailto:|https://)[^\\s\"\\\\]+", "a mailto: or https: URL"),
           "Where the push services of browsers reach whoever runs this server; some want a real one.");
-  static final Setting<List<Network>> NETWORKS =
+  static final Setting<List<IpNetwork>> NETWORKS =
       SECTION.add(
           "push.private-networks",
           "",
@@ -104,7 +104,7 @@ final class PushSettings {
 
   private PushSettings() {}
 
-  static PushConfig read(Values v) {
+  static PushConfig read(SettingValues v) {
     Optional<Path> fcmKey = file(v.get(FCM_KEY_FILE));
     Optional<Path> apnsKey = file(v.get(APNS_KEY_FILE));
     String webhook = v.get(WEBHOOK_URL);

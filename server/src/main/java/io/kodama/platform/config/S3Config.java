@@ -58,7 +58,7 @@ public record S3Config(
   }
 
   /** Where new files are written when both a folder and a bucket are configured. */
-  public enum Place {
+  public enum PrimaryStorage {
     FOLDER,
     S3
   }
@@ -69,10 +69,10 @@ public record S3Config(
    */
   public Optional<String> publicOrigin() {
     return publicEndpoint.map(
-        place ->
+        url ->
             pathStyle
-                ? place.toString()
-                : place.getScheme() + "://" + bucket + "." + place.getAuthority());
+                ? url.toString()
+                : url.getScheme() + "://" + bucket + "." + url.getAuthority());
   }
 
   /** Omits the keys. */

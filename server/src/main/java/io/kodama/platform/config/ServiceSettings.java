@@ -1,10 +1,10 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.integer;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.text;
-import static io.kodama.platform.config.ValueType.texts;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.integer;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.stringList;
+import static io.kodama.platform.config.SettingType.text;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.List;
 /** Settings for a cluster's external services: PostgreSQL, Redis and RabbitMQ. */
 final class ServiceSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<String> DB_URL =
       SECTION.add(
@@ -74,7 +74,7 @@ final class ServiceSettings {
       SECTION.secret(
           "rabbit.urls",
           "",
-          texts(),
+          stringList(),
           "The cluster's RabbitMQ nodes: amqp://host:port, separated by commas; tried in turn.");
   static final Setting<String> RABBIT_USER =
       SECTION.add("rabbit.user", "kodama", text(), "RabbitMQ user, for URLs that name none.");
@@ -86,7 +86,7 @@ final class ServiceSettings {
 
   private ServiceSettings() {}
 
-  static DbConfig read(Values v, String url) {
+  static DbConfig read(SettingValues v, String url) {
     return new DbConfig(
         url, v.get(DB_USER), v.get(DB_PASSWORD), v.get(DB_POOL_SIZE), v.get(DB_TIMEOUT));
   }

@@ -1,6 +1,6 @@
 package io.kodama.platform.config;
 
-import io.kodama.platform.config.Quantity.Advice;
+import io.kodama.platform.config.QuantityParser.AmbiguousValueException;
 import java.util.Locale;
 
 /**
@@ -11,10 +11,10 @@ import java.util.Locale;
  * @param defaultText the default value, as it would be written
  * @param type its parser and allowed values
  * @param secret whether its value must never be shown
- * @param reason its purpose and the rationale for the default
+ * @param description its purpose and the rationale for the default
  */
 public record Setting<T>(
-    String key, String defaultText, ValueType<T> type, boolean secret, String reason) {
+    String key, String defaultText, SettingType<T> type, boolean secret, String description) {
 
   /** Returns the name of its environment variable. */
   public String variable() {
@@ -37,13 +37,13 @@ public record Setting<T>(
                   secret ? "the value" : "'" + text + "'",
                   source,
                   allowed(),
-                  e instanceof Advice ? "; " + e.getMessage() : ""),
+                  e instanceof AmbiguousValueException ? "; " + e.getMessage() : ""),
           e);
     }
   }
 
   /** Returns whether the text is a valid value, regardless of what it means in YAML. */
-  boolean takes(String text) {
+  boolean accepts(String text) {
     try {
       return type.parser().apply(text) != null;
     } catch (IllegalArgumentException e) {

@@ -21,15 +21,15 @@ public final class SettingFile {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw new ConfigException(setting + ": " + why(file, e), e);
+      throw new ConfigException(setting + ": " + describeFailure(file, e), e);
     }
   }
 
   /** Describes why the file could not be read and how to fix it. */
-  public static String why(Path file, IOException failure) {
+  public static String describeFailure(Path file, IOException failure) {
     return switch (failure) {
       case NoSuchFileException _ -> "there is no file " + file.toAbsolutePath();
-      case AccessDeniedException _ -> denied(file.toAbsolutePath());
+      case AccessDeniedException _ -> describeAccessDenied(file.toAbsolutePath());
       default ->
           Files.isDirectory(file)
               ? file.toAbsolutePath() + " is a folder, not a file"
@@ -38,22 +38,22 @@ public final class SettingFile {
   }
 
   /** The missing permission is often on a parent folder, not on the file itself. */
-  private static String denied(Path file) {
-    Path closed = file;
+  private static String describeAccessDenied(Path file) {
+    Path inaccessible = file;
     for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
       if (Files.isDirectory(folder) && !Files.isExecutable(folder)) {
-        closed = folder;
+        inaccessible = folder;
       }
     }
     return "%s cannot be read: the user %s has no permission for %s%s; use sudo, or for a service give its user read access"
         .formatted(
             file,
             System.getProperty("user.name"),
-            closed.equals(file) ? "it" : closed,
-            owner(closed));
+            inaccessible.equals(file) ? "it" : inaccessible,
+            ownerSuffix(inaccessible));
   }
 
-  private static String owner(Path path) {
+  private static String ownerSuffix(Path path) {
     try {
       return ", which belongs to " + Files.getOwner(path).getName();
     } catch (IOException | UnsupportedOperationException e) {

@@ -24,13 +24,13 @@ import java.util.regex.Pattern;
  */
 public record TeamConfig(
     String name,
-    Registration registration,
-    Circle invites,
-    Circle emoji,
+    RegistrationPolicy registration,
+    PermittedUsers invites,
+    PermittedUsers emoji,
     Duration editWindow,
     long maxFileSize,
     int retentionDays,
-    RuledBy roomRetention,
+    RoomOverridePolicy roomRetention,
     List<String> emailDomains,
     long fileQuota,
     long fileQuotaPerPerson) {
@@ -39,13 +39,13 @@ public record TeamConfig(
   public static final TeamConfig DEFAULT =
       new TeamConfig(
           "Kodama",
-          Registration.OPEN,
-          Circle.MEMBERS,
-          Circle.MEMBERS,
+          RegistrationPolicy.OPEN,
+          PermittedUsers.MEMBERS,
+          PermittedUsers.MEMBERS,
           Duration.ZERO,
           100L * 1024 * 1024,
           0,
-          RuledBy.ADMINS,
+          RoomOverridePolicy.ADMINS,
           List.of(),
           0,
           0);
@@ -54,7 +54,7 @@ public record TeamConfig(
       Pattern.compile("(?=.{3,253}$)[\\p{L}\\p{N}-]+([.][\\p{L}\\p{N}-]+)+");
 
   /** Who may register. */
-  public enum Registration {
+  public enum RegistrationPolicy {
     OPEN,
     /** Only users with an invitation. */
     INVITE,
@@ -63,45 +63,45 @@ public record TeamConfig(
   }
 
   /** The users who are permitted to perform an action. */
-  public enum Circle {
+  public enum PermittedUsers {
     ADMINS,
     MEMBERS
   }
 
   /** Who may override a setting for a room. */
-  public enum RuledBy {
+  public enum RoomOverridePolicy {
     ADMINS,
     /** Administrators and the room's owner. */
     OWNERS
   }
 
   /** Returns these settings with the overrides applied. */
-  public TeamConfig with(TeamChoices choices) {
+  public TeamConfig with(TeamOverrides overrides) {
     return new TeamConfig(
-        choices.name().orElse(name),
-        choices.registration().orElse(registration),
-        choices.invites().orElse(invites),
-        choices.emoji().orElse(emoji),
-        choices.editWindow().orElse(editWindow),
-        choices.maxFileSize().orElse(maxFileSize),
-        choices.retentionDays().orElse(retentionDays),
-        choices.roomRetention().orElse(roomRetention),
-        choices.emailDomains().orElse(emailDomains),
-        choices.fileQuota().orElse(fileQuota),
-        choices.fileQuotaPerPerson().orElse(fileQuotaPerPerson));
+        overrides.name().orElse(name),
+        overrides.registration().orElse(registration),
+        overrides.invites().orElse(invites),
+        overrides.emoji().orElse(emoji),
+        overrides.editWindow().orElse(editWindow),
+        overrides.maxFileSize().orElse(maxFileSize),
+        overrides.retentionDays().orElse(retentionDays),
+        overrides.roomRetention().orElse(roomRetention),
+        overrides.emailDomains().orElse(emailDomains),
+        overrides.fileQuota().orElse(fileQuota),
+        overrides.fileQuotaPerPerson().orElse(fileQuotaPerPerson));
   }
 
   /**
    * Normalizes an email domain, accepting the form {@code @example.com}. Returns empty if it is
    * invalid.
    */
-  public static Optional<String> emailDomain(String text) {
+  public static Optional<String> parseEmailDomain(String text) {
     String domain = text.strip().toLowerCase(Locale.ROOT).replaceFirst("^@", "");
     return DOMAIN.matcher(domain).matches() ? Optional.of(domain) : Optional.empty();
   }
 
   /** Returns whether the address is in one of the allowed domains. */
-  public boolean admits(String email) {
+  public boolean allowsEmail(String email) {
     return emailDomains.contains(
         email.substring(email.lastIndexOf('@') + 1).toLowerCase(Locale.ROOT));
   }

@@ -1,15 +1,15 @@
 package io.kodama.platform.config;
 
-import static io.kodama.platform.config.ValueType.duration;
-import static io.kodama.platform.config.ValueType.integer;
-import static io.kodama.platform.config.ValueType.matching;
-import static io.kodama.platform.config.ValueType.maybe;
-import static io.kodama.platform.config.ValueType.oneOf;
-import static io.kodama.platform.config.ValueType.size;
+import static io.kodama.platform.config.SettingType.duration;
+import static io.kodama.platform.config.SettingType.integer;
+import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.oneOf;
+import static io.kodama.platform.config.SettingType.optional;
+import static io.kodama.platform.config.SettingType.size;
 
-import io.kodama.platform.config.TeamConfig.Circle;
-import io.kodama.platform.config.TeamConfig.Registration;
-import io.kodama.platform.config.TeamConfig.RuledBy;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -21,83 +21,87 @@ import java.util.Optional;
  */
 final class TeamSettings {
 
-  static final Section SECTION = new Section();
+  static final SettingsSection SECTION = new SettingsSection();
 
-  private static final String LARGEST_QUOTA = "1024TiB";
+  private static final String MAX_QUOTA = "1024TiB";
 
   static final Setting<Optional<String>> NAME =
       SECTION.add(
           "team.name",
           "",
-          maybe(matching("[^\\p{Cntrl}]{1,100}", "1 to 100 characters")),
+          optional(matching("[^\\p{Cntrl}]{1,100}", "1 to 100 characters")),
           "What the server is called in invitations. This and the next ones, up to"
               + " team.email-domains, are chosen by administrators while the server runs, unless"
               + " they are set here.");
-  static final Setting<Optional<Registration>> REGISTRATION =
+  static final Setting<Optional<RegistrationPolicy>> REGISTRATION =
       SECTION.add(
           "team.registration",
           "",
-          maybe(oneOf(Registration.class)),
+          optional(oneOf(RegistrationPolicy.class)),
           "Who may make an account: anybody (unless an administrator chose otherwise), who is"
               + " invited, or nobody.");
-  static final Setting<Optional<Circle>> INVITES =
-      SECTION.add("team.invites", "", maybe(oneOf(Circle.class)), "Who may invite others.");
-  static final Setting<Optional<Circle>> EMOJI =
+  static final Setting<Optional<PermittedUsers>> INVITES =
       SECTION.add(
-          "team.emoji", "", maybe(oneOf(Circle.class)), "Who may add emoji of the server's own.");
+          "team.invites", "", optional(oneOf(PermittedUsers.class)), "Who may invite others.");
+  static final Setting<Optional<PermittedUsers>> EMOJI =
+      SECTION.add(
+          "team.emoji",
+          "",
+          optional(oneOf(PermittedUsers.class)),
+          "Who may add emoji of the server's own.");
   static final Setting<Optional<Duration>> EDIT_WINDOW =
       SECTION.add(
           "team.edit-window",
           "",
-          maybe(duration("0s", "3650d")),
+          optional(duration("0s", "3650d")),
           "How long messages can be edited; 0s, as when nobody chose: always.");
   static final Setting<Optional<Long>> MAX_FILE_SIZE =
       SECTION.add(
           "files.max-size",
           "",
-          maybe(size("1", "1024GiB")),
+          optional(size("1", "1024GiB")),
           "Largest file that people can send; 100MiB when nobody chose.");
 
   static final Setting<Optional<Long>> FILE_QUOTA =
       SECTION.add(
           "files.quota",
           "",
-          maybe(size("0", LARGEST_QUOTA)),
+          optional(size("0", MAX_QUOTA)),
           "How much room the files of everybody may take together; 0, as when nobody chose: as much"
               + " as there is.");
   static final Setting<Optional<Long>> FILE_QUOTA_PER_PERSON =
       SECTION.add(
           "files.quota-per-person",
           "",
-          maybe(size("0", LARGEST_QUOTA)),
+          optional(size("0", MAX_QUOTA)),
           "How much room the files that one person sent may take; 0, as when nobody chose: any.");
 
   static final Setting<Optional<Integer>> RETENTION_DAYS =
       SECTION.add(
           "team.retention-days",
           "",
-          maybe(integer(0, 36_500)),
+          optional(integer(0, 36_500)),
           "For how many days messages are kept; 0, as when nobody chose: for good. A room may have"
               + " a rule of its own.");
-  static final Setting<Optional<RuledBy>> ROOM_RETENTION =
+  static final Setting<Optional<RoomOverridePolicy>> ROOM_RETENTION =
       SECTION.add(
           "team.room-retention",
           "",
-          maybe(oneOf(RuledBy.class)),
+          optional(oneOf(RoomOverridePolicy.class)),
           "Who may give a room a rule of its own: administrators only, or its owner too.");
 
   static final Setting<Optional<List<String>>> EMAIL_DOMAINS =
       SECTION.add(
           "team.email-domains",
           "",
-          maybe(emailDomains()),
+          optional(emailDomains()),
           "Where anybody may register: whose e-mail addresses they have to prove, by a link that is"
               + " sent there; *, as when nobody chose: none. It needs mail.host.");
 
   private TeamSettings() {}
 
-  private static ValueType<List<String>> emailDomains() {
-    return new ValueType<>(
+  private static SettingType<List<String>> emailDomains() {
+    return new SettingType<>(
         "* or a list such as example.com",
         text ->
             text.strip().equals("*")
@@ -105,13 +109,14 @@ final class TeamSettings {
                 : Arrays.stream(text.split(","))
                     .map(
                         one ->
-                            TeamConfig.emailDomain(one).orElseThrow(IllegalArgumentException::new))
+                            TeamConfig.parseEmailDomain(one)
+                                .orElseThrow(IllegalArgumentException::new))
                     .distinct()
                     .toList());
   }
 
-  static TeamChoices read(Values v) {
-    return new TeamChoices(
+  static TeamOverrides read(SettingValues v) {
+    return new TeamOverrides(
         v.get(NAME),
         v.get(REGISTRATION),
         v.get(INVITES),

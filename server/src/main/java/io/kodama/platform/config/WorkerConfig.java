@@ -12,8 +12,8 @@ import java.time.Duration;
  */
 public record WorkerConfig(int batchDrafts, int prefetchFrames, Duration heartbeat) {
 
-  static final int LEAST_BATCH_FOR_CASSANDRA = 4_000;
-  static final int LEAST_FRAMES_FOR_CASSANDRA = 400;
+  static final int MIN_BATCH_FOR_CASSANDRA = 4_000;
+  static final int MIN_FRAMES_FOR_CASSANDRA = 400;
 
   /**
    * Cassandra writes many messages of a room almost as fast as one, so it benefits from larger
@@ -21,8 +21,8 @@ public record WorkerConfig(int batchDrafts, int prefetchFrames, Duration heartbe
    */
   WorkerConfig forCassandra() {
     return new WorkerConfig(
-        Math.max(batchDrafts, LEAST_BATCH_FOR_CASSANDRA),
-        Math.max(prefetchFrames, LEAST_FRAMES_FOR_CASSANDRA),
+        Math.max(batchDrafts, MIN_BATCH_FOR_CASSANDRA),
+        Math.max(prefetchFrames, MIN_FRAMES_FOR_CASSANDRA),
         heartbeat);
   }
 }

@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.runtime.HostLookup;
+import io.kodama.platform.runtime.HostResolver;
 import io.kodama.platform.telemetry.Metrics;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,14 +34,14 @@ import org.slf4j.LoggerFactory;
 public class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-  private static final Sql WRITTEN = Sql.of("database", "written_position");
-  private static final int ATTEMPTS = 5;
-  private static final Set<String> RACES = Set.of("40001", "40P01");
-  private static final Set<String> RACING_KEYS =
+  private static final Sql GET_WAL_POSITION = Sql.of("database", "written_position");
+  private static final int MAX_ATTEMPTS = 5;
+  private static final Set<String> RETRYABLE_SQL_STATES = Set.of("40001", "40P01");
+  private static final Set<String> RETRYABLE_CONSTRAINTS =
       Set.of("messages_message_id_key", "messages_client_key", "push_devices_address");
 
   private final DbConfig config;
-  private final PatientConnector connector;
+  private final RetryingDataSource dataSource;
   private final HikariDataSource pool;
   private final ReadinessProbe probe;
 
@@ -51,15 +51,16 @@ public class Database implements AutoCloseable {
   @SuppressWarnings("this-escape") // the probe uses only fields of this class
   public Database(DbConfig config) {
     this.config = config;
-    connector = new PatientConnector(config, "db.url");
-    pool = new HikariDataSource(connections(config, connector, "kodama"));
-    probe = new ReadinessProbe(this::answers);
+    dataSource = new RetryingDataSource(config, "db.url");
+    pool = new HikariDataSource(poolConfig(config, dataSource, "kodama"));
+    probe = new ReadinessProbe(this::isHealthy);
   }
 
   /** Returns the configuration for a pool. */
-  public static HikariConfig connections(DbConfig config, PatientConnector connector, String name) {
+  public static HikariConfig poolConfig(
+      DbConfig config, RetryingDataSource dataSource, String name) {
     HikariConfig hikari = new HikariConfig();
-    hikari.setDataSource(connector);
+    hikari.setDataSource(dataSource);
     hikari.setMaximumPoolSize(config.poolSize());
     hikari.setMinimumIdle(Math.min(2, config.poolSize()));
     hikari.setConnectionTimeout(config.timeout().toMillis());
@@ -75,15 +76,15 @@ public class Database implements AutoCloseable {
    *
    * @throws ConfigException if the standby is behind a pooler that shares sessions
    */
-  public void readFrom(DbConfig standbyConfig, Metrics metrics) {
-    standby = new Standby(standbyConfig, this::written, metrics);
+  public void useStandby(DbConfig standbyConfig, Metrics metrics) {
+    standby = new Standby(standbyConfig, this::currentWalPosition, metrics);
   }
 
-  private long written() {
+  private long currentWalPosition() {
     return autocommit(
         "read how much was written",
         connection -> {
-          try (Query statement = WRITTEN.on(connection)) {
+          try (Query statement = GET_WAL_POSITION.on(connection)) {
             return statement.one(row -> row.getLong(1)).orElseThrow();
           }
         });
@@ -110,22 +111,22 @@ public class Database implements AutoCloseable {
         Flyway.configure()
             // Use separate connections, because a migration may exceed the statement timeout.
             .dataSource(
-                new ReachableHosts(new HostLookup()).in(config.url()),
+                new JdbcHostFilter(new HostResolver()).filter(config.url()),
                 config.user(),
                 config.password())
             .locations("classpath:db/migration")
             .ignoreMigrationPatterns("*:future")
             .load();
     try {
-      connector.requireSessionPooling();
-      refuseNewerSchema(flyway);
+      dataSource.requireSessionPooling();
+      rejectNewerSchema(flyway);
       if (flyway.info().pending().length > 0) {
         if (!mayChangeSchema()) {
           throw new OutdatedSchemaException(config.user());
         }
-        MigrationInfo present = flyway.info().current();
-        if (present != null) {
-          before.accept(String.valueOf(present.getVersion()));
+        MigrationInfo current = flyway.info().current();
+        if (current != null) {
+          before.accept(String.valueOf(current.getVersion()));
         }
         flyway.migrate();
       }
@@ -145,7 +146,7 @@ public class Database implements AutoCloseable {
         });
   }
 
-  private static void refuseNewerSchema(Flyway flyway) {
+  private static void rejectNewerSchema(Flyway flyway) {
     for (MigrationInfo applied : flyway.info().applied()) {
       MigrationState state = applied.getState();
       if (state == MigrationState.FUTURE_SUCCESS || state == MigrationState.FUTURE_FAILED) {
@@ -155,7 +156,7 @@ public class Database implements AutoCloseable {
   }
 
   /** Stores a value for a key unless one exists, and returns the stored value. */
-  public String installationFact(String key, String value) {
+  public String getOrSetInstallationValue(String key, String value) {
     return autocommit(
         "installation fact",
         connection -> {
@@ -175,9 +176,9 @@ public class Database implements AutoCloseable {
   @Override
   public void close() {
 
-    Standby reading = standby;
-    if (reading != null) {
-      reading.close();
+    Standby currentStandby = standby;
+    if (currentStandby != null) {
+      currentStandby.close();
     }
 
     probe.close();
@@ -191,17 +192,17 @@ public class Database implements AutoCloseable {
 
   /** Binds the parameters of a statement. */
   @FunctionalInterface
-  public interface Values {
-    void set(Query statement) throws SQLException;
+  public interface ParameterBinder {
+    void bind(Query statement) throws SQLException;
   }
 
   /** Runs one statement and returns the number of changed rows. */
-  public int write(String what, Sql sql, Values values) {
+  public int write(String operation, Sql sql, ParameterBinder binder) {
     return transact(
-        what,
+        operation,
         connection -> {
           try (Query statement = sql.on(connection)) {
-            values.set(statement);
+            binder.bind(statement);
             return statement.update();
           }
         });
@@ -212,52 +213,52 @@ public class Database implements AutoCloseable {
    * standby costs the primary one short query for its WAL position, so use this for queries that
    * are more expensive than that.
    */
-  public <T> T read(String what, Work<T> question) {
-    Standby reading = standby;
-    return Optional.ofNullable(reading)
-        .flatMap(asked -> asked.askAsOfNow(what, question))
-        .orElseGet(() -> autocommit(what, question));
+  public <T> T read(String operation, Work<T> query) {
+    Standby currentStandby = standby;
+    return Optional.ofNullable(currentStandby)
+        .flatMap(replica -> replica.queryCurrent(operation, query))
+        .orElseGet(() -> autocommit(operation, query));
   }
 
   /**
    * Runs a single query, possibly on a standby. The standby's result is used only if the predicate
    * finds it recent enough.
    */
-  public <T> T read(String what, Work<T> question, Predicate<T> isNewEnough) {
-    Standby reading = standby;
-    return Optional.ofNullable(reading)
-        .flatMap(asked -> asked.ask(what, question, isNewEnough))
-        .orElseGet(() -> autocommit(what, question));
+  public <T> T read(String operation, Work<T> query, Predicate<T> isNewEnough) {
+    Standby currentStandby = standby;
+    return Optional.ofNullable(currentStandby)
+        .flatMap(replica -> replica.query(operation, query, isNewEnough))
+        .orElseGet(() -> autocommit(operation, query));
   }
 
   /** Runs work as one transaction: committed when it returns, rolled back when it throws. */
-  public <T> T transact(String what, Work<T> work) {
-    return unlessRaced(what, () -> inTransaction(work));
+  public <T> T transact(String operation, Work<T> work) {
+    return retryOnRace(operation, () -> inTransaction(work));
   }
 
   /** Runs a single statement in auto-commit mode, which takes one round trip instead of two. */
-  public <T> T autocommit(String what, Work<T> statement) {
-    return unlessRaced(what, () -> alone(statement));
+  public <T> T autocommit(String operation, Work<T> statement) {
+    return retryOnRace(operation, () -> inAutocommit(statement));
   }
 
   private interface Attempt<T> {
     T run() throws SQLException;
   }
 
-  private static <T> T unlessRaced(String what, Attempt<T> work) {
+  private static <T> T retryOnRace(String operation, Attempt<T> work) {
     for (int attempt = 1; ; attempt++) {
       try {
         return work.run();
       } catch (SQLException e) {
-        if (attempt == ATTEMPTS || !isRace(e)) {
-          throw translated(what, e);
+        if (attempt == MAX_ATTEMPTS || !isRace(e)) {
+          throw translate(operation, e);
         }
-        LOG.debug("{} lost a race, running it again: {}", what, e.getMessage());
+        LOG.debug("{} lost a race, running it again: {}", operation, e.getMessage());
       }
     }
   }
 
-  private <T> T alone(Work<T> statement) throws SQLException {
+  private <T> T inAutocommit(Work<T> statement) throws SQLException {
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(true); // reset when the connection returns to the pool
       return statement.run(connection);
@@ -291,36 +292,37 @@ public class Database implements AutoCloseable {
 
   private static boolean isRace(SQLException e) {
     String state = e.getSQLState();
-    return state != null && (RACES.contains(state) || (isUnique(e) && isRacingKey(e)));
+    return state != null
+        && (RETRYABLE_SQL_STATES.contains(state) || (isUniqueViolation(e) && isRacingKey(e)));
   }
 
-  private static boolean isUnique(SQLException e) {
+  private static boolean isUniqueViolation(SQLException e) {
     return "23505".equals(e.getSQLState());
   }
 
-  private static @Nullable String constraint(SQLException e) {
+  private static @Nullable String constraintName(SQLException e) {
     ServerErrorMessage detail = e instanceof PSQLException p ? p.getServerErrorMessage() : null;
     return detail == null ? null : detail.getConstraint();
   }
 
   private static boolean isRacingKey(SQLException e) {
-    String constraint = constraint(e);
-    return constraint != null && RACING_KEYS.contains(constraint);
+    String constraint = constraintName(e);
+    return constraint != null && RETRYABLE_CONSTRAINTS.contains(constraint);
   }
 
   /**
    * Returns whether a new message collided with a stored one. That is never caused by the message's
    * content, so it is not reported as bad data.
    */
-  private static boolean isBrokenOrder(SQLException e) {
-    String constraint = constraint(e);
-    return isUnique(e) && constraint != null && constraint.startsWith("messages_");
+  private static boolean isMessageKeyViolation(SQLException e) {
+    String constraint = constraintName(e);
+    return isUniqueViolation(e) && constraint != null && constraint.startsWith("messages_");
   }
 
-  private static RuntimeException translated(String what, SQLException e) {
+  private static RuntimeException translate(String operation, SQLException e) {
     String state = e.getSQLState() == null ? "08000" : e.getSQLState();
-    String message = what + ": " + e.getMessage();
-    if (isBrokenOrder(e)) {
+    String message = operation + ": " + e.getMessage();
+    if (isMessageKeyViolation(e)) {
       return new IllegalStateException(message, e);
     }
     if (isRace(e)) {
@@ -339,13 +341,13 @@ public class Database implements AutoCloseable {
     if (SessionPooling.hasOwnMark(connection)) {
       return true;
     }
-    LOG.error("db.url: {}", SessionPooling.REQUIRED);
-    connector.recheckPooling();
+    LOG.error("db.url: {}", SessionPooling.FAILURE_MESSAGE);
+    dataSource.recheckPooling();
     pool.getHikariPoolMXBean().softEvictConnections();
     return false;
   }
 
-  private boolean answers() {
+  private boolean isHealthy() {
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(true);
       return connection.isValid(2) && keepsItsSession(connection);

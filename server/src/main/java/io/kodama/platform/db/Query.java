@@ -27,56 +27,58 @@ public final class Query implements AutoCloseable {
   }
 
   /** Reads one row. */
-  public interface Reader<T> {
+  public interface RowMapper<T> {
     T read(ResultSet row) throws SQLException;
   }
 
   private interface Setter {
-    void at(int place) throws SQLException;
+    void setAt(int index) throws SQLException;
   }
 
   private void set(String name, Setter setter) throws SQLException {
-    List<Integer> places = sql.places().get(name);
-    if (places == null) {
+    List<Integer> indexes = sql.places().get(name);
+    if (indexes == null) {
       throw new IllegalStateException("no parameter :" + name + " in " + sql.text());
     }
-    for (int place : places) {
-      setter.at(place);
+    for (int index : indexes) {
+      setter.setAt(index);
     }
   }
 
   public void set(String name, long value) throws SQLException {
-    set(name, place -> statement.setLong(place, value));
+    set(name, index -> statement.setLong(index, value));
   }
 
   public void setOrNull(String name, @Nullable Long value) throws SQLException {
-    set(name, place -> statement.setObject(place, value, Types.BIGINT));
+    set(name, index -> statement.setObject(index, value, Types.BIGINT));
   }
 
   public void set(String name, int value) throws SQLException {
-    set(name, place -> statement.setInt(place, value));
+    set(name, index -> statement.setInt(index, value));
   }
 
   public void set(String name, boolean value) throws SQLException {
-    set(name, place -> statement.setBoolean(place, value));
+    set(name, index -> statement.setBoolean(index, value));
   }
 
   public void set(String name, @Nullable String value) throws SQLException {
-    set(name, place -> statement.setString(place, value));
+    set(name, index -> statement.setString(index, value));
   }
 
   public void set(String name, @Nullable Instant value) throws SQLException {
-    set(name, place -> statement.setObject(place, value == null ? null : SqlValues.time(value)));
+    set(
+        name,
+        index -> statement.setObject(index, value == null ? null : SqlValues.toTimestamp(value)));
   }
 
   public void set(String name, @Nullable LocalTime value) throws SQLException {
-    set(name, place -> statement.setObject(place, value));
+    set(name, index -> statement.setObject(index, value));
   }
 
   public void set(String name, ByteBuffer value) throws SQLException {
     byte[] bytes = new byte[value.remaining()];
     value.duplicate().get(bytes);
-    set(name, place -> statement.setBytes(place, bytes));
+    set(name, index -> statement.setBytes(index, bytes));
   }
 
   // The driver sends {@code Long[]} and {@code String[]} in binary, but {@code Object[]} as text
@@ -112,16 +114,16 @@ public final class Query implements AutoCloseable {
 
   private void setArray(String name, String type, @Nullable Object[] values) throws SQLException {
     var array = statement.getConnection().createArrayOf(type, values);
-    set(name, place -> statement.setArray(place, array));
+    set(name, index -> statement.setArray(index, array));
   }
 
-  public <T> List<T> all(Reader<T> reader) throws SQLException {
+  public <T> List<T> all(RowMapper<T> reader) throws SQLException {
     try (ResultSet rows = statement.executeQuery()) {
       return read(rows, reader);
     }
   }
 
-  public <T> Optional<T> one(Reader<T> reader) throws SQLException {
+  public <T> Optional<T> one(RowMapper<T> reader) throws SQLException {
     try (ResultSet rows = statement.executeQuery()) {
       return rows.next() ? Optional.of(reader.read(rows)) : Optional.empty();
     }
@@ -149,7 +151,7 @@ public final class Query implements AutoCloseable {
   /** The result sets of combined statements. Statements without a result set are skipped. */
   public final class Results {
 
-    public <T> List<T> next(Reader<T> reader) throws SQLException {
+    public <T> List<T> next(RowMapper<T> reader) throws SQLException {
       List<T> all;
       try (ResultSet rows = statement.getResultSet()) {
         all = read(rows, reader);
@@ -159,7 +161,7 @@ public final class Query implements AutoCloseable {
     }
   }
 
-  private static <T> List<T> read(ResultSet rows, Reader<T> reader) throws SQLException {
+  private static <T> List<T> read(ResultSet rows, RowMapper<T> reader) throws SQLException {
     List<T> all = new ArrayList<>();
     while (rows.next()) {
       all.add(reader.read(rows));

@@ -7,35 +7,35 @@ import java.util.function.BooleanSupplier;
 /** Checks the database every second on a dedicated virtual thread, so that callers never block. */
 public final class ReadinessProbe implements AutoCloseable {
 
-  private static final Duration PERIOD = Duration.ofSeconds(1);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /**
    * How long a successful check is valid. A probe that hangs must not leave the database reported
    * as ready.
    */
-  private static final Duration STALE = Duration.ofSeconds(4);
+  private static final Duration MAX_AGE = Duration.ofSeconds(4);
 
   private final Thread thread;
-  private volatile long answeredAt = System.nanoTime() - STALE.toNanos();
+  private volatile long lastSuccessNanos = System.nanoTime() - MAX_AGE.toNanos();
   private volatile boolean closed;
 
-  public ReadinessProbe(BooleanSupplier answers) {
+  public ReadinessProbe(BooleanSupplier check) {
     thread =
         Thread.ofVirtual()
             .name("database-probe")
             .start(
                 () -> {
                   while (!closed) {
-                    if (answers.getAsBoolean()) {
-                      answeredAt = System.nanoTime();
+                    if (check.getAsBoolean()) {
+                      lastSuccessNanos = System.nanoTime();
                     }
-                    LockSupport.parkNanos(PERIOD.toNanos());
+                    LockSupport.parkNanos(INTERVAL.toNanos());
                   }
                 });
   }
 
   public boolean isReady() {
-    return !closed && System.nanoTime() - answeredAt < STALE.toNanos();
+    return !closed && System.nanoTime() - lastSuccessNanos < MAX_AGE.toNanos();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.kodama.platform.db;
 
-import io.kodama.core.store.postgres.RemoteNumbers;
+import io.kodama.core.store.postgres.WriteNumberAllocator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -9,7 +9,7 @@ import org.postgresql.PGConnection;
 /**
  * Detects a connection pooler that moves a client between database sessions, as PgBouncer does in
  * transaction and statement mode. {@link SessionSettings}, prepared statements and {@link
- * RemoteNumbers} all require one session per connection.
+ * WriteNumberAllocator} all require one session per connection.
  *
  * <p>Poolers do not report their mode to clients, so each connection stores a mark in its session
  * and reads it back in later transactions. All connections must be in autocommit mode.
@@ -17,15 +17,15 @@ import org.postgresql.PGConnection;
 public final class SessionPooling {
 
   /** Explains a failed check, after the name of the setting that holds the URL. */
-  public static final String REQUIRED =
+  public static final String FAILURE_MESSAGE =
       "the connection pooler at this address shares database sessions between clients"
           + " (transaction or statement pooling), so durable commits and lock timeouts cannot be"
           + " guaranteed. Set pool_mode = session for Kodama's database or user, or connect to"
           + " PostgreSQL directly";
 
-  private static final Sql BACKEND_PID = Sql.of("database", "backend_pid");
+  private static final Sql GET_BACKEND_PID = Sql.of("database", "backend_pid");
   private static final Sql MARK = Sql.of("database", "mark_session");
-  private static final Sql READ_MARK = Sql.of("database", "session_mark");
+  private static final Sql GET_SESSION_MARK = Sql.of("database", "session_mark");
 
   /** An idle pooler fails the first round; a busy one may return the same session by chance. */
   private static final int ROUNDS = 16;
@@ -54,7 +54,7 @@ public final class SessionPooling {
    * opens.
    */
   private static boolean isDirect(Connection connection) throws SQLException {
-    try (Query query = BACKEND_PID.on(connection)) {
+    try (Query query = GET_BACKEND_PID.on(connection)) {
       return query.one(row -> row.getInt(1)).orElseThrow() == driver(connection).getBackendPID();
     }
   }
@@ -86,7 +86,7 @@ public final class SessionPooling {
     PGConnection driver = driver(connection);
     int threshold = driver.getPrepareThreshold();
     driver.setPrepareThreshold(0); // a named statement would be missing in another session
-    try (Query query = READ_MARK.on(connection)) {
+    try (Query query = GET_SESSION_MARK.on(connection)) {
       return query.one(row -> row.getString(1)).orElseThrow().equals(markOf(connection));
     } finally {
       driver.setPrepareThreshold(threshold);

@@ -14,7 +14,7 @@ public final class SessionSettings {
    * PostgreSQL ends a session that is idle in a transaction for this long, which releases the room
    * locks of a paused process.
    */
-  public static final Duration IDLE_IN_TRANSACTION = Duration.ofSeconds(5);
+  public static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Sql CONFIGURE = Sql.of("database", "configure_session");
 
@@ -24,7 +24,7 @@ public final class SessionSettings {
   static void apply(Connection connection, Duration statementTimeout) throws SQLException {
     try (Query query = CONFIGURE.on(connection)) {
       query.set("statement_timeout", String.valueOf(statementTimeout.toMillis()));
-      query.set("idle_timeout", String.valueOf(IDLE_IN_TRANSACTION.toMillis()));
+      query.set("idle_timeout", String.valueOf(IDLE_IN_TRANSACTION_TIMEOUT.toMillis()));
       query.run();
     }
   }

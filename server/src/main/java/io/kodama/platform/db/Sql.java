@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
  */
 public record Sql(String text, Map<String, List<Integer>> places) {
 
-  private static final String NAME = "-- name: ";
+  private static final String NAME_PREFIX = "-- name: ";
 
-  private static final Map<String, String> FRAGMENTS = all("fragments");
+  private static final Map<String, String> FRAGMENTS = loadAll("fragments");
 
   /** Matches {@code :name}, but not the cast {@code ::type}. */
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
@@ -38,7 +38,7 @@ public record Sql(String text, Map<String, List<Integer>> places) {
    *     at startup
    */
   public static Sql of(String file, String name) {
-    String text = all(file).get(name);
+    String text = loadAll(file).get(name);
     if (text == null) {
       throw new IllegalStateException("no statement " + name + " in sql/" + file + ".sql");
     }
@@ -46,29 +46,32 @@ public record Sql(String text, Map<String, List<Integer>> places) {
   }
 
   /** Combines statements so that they are sent in one round trip. */
-  public static Sql together(Sql... statements) {
-    Map<String, List<Integer>> places = new LinkedHashMap<>();
+  public static Sql combine(Sql... statements) {
+    Map<String, List<Integer>> parameterIndexes = new LinkedHashMap<>();
     int before = 0;
     for (Sql statement : statements) {
       int offset = before;
       statement.places.forEach(
-          (name, at) ->
-              at.forEach(
-                  place ->
-                      places.computeIfAbsent(name, _ -> new ArrayList<>()).add(offset + place)));
+          (name, indexes) ->
+              indexes.forEach(
+                  index ->
+                      parameterIndexes
+                          .computeIfAbsent(name, _ -> new ArrayList<>())
+                          .add(offset + index)));
       before += statement.places.values().stream().mapToInt(List::size).sum();
     }
     return new Sql(
-        Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(";\n")), places);
+        Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(";\n")),
+        parameterIndexes);
   }
 
   /** Returns the statements of a file by name, with their named parameters. */
-  static Map<String, String> all(String file) {
+  static Map<String, String> loadAll(String file) {
     Map<String, String> statements = new LinkedHashMap<>();
     String name = "";
     for (String line : read("/sql/" + file + ".sql").lines().toList()) {
-      if (line.startsWith(NAME)) {
-        name = line.substring(NAME.length());
+      if (line.startsWith(NAME_PREFIX)) {
+        name = line.substring(NAME_PREFIX.length());
         if (statements.put(name, "") != null) {
           throw new IllegalStateException("two statements " + name + " in sql/" + file + ".sql");
         }
@@ -90,12 +93,12 @@ public record Sql(String text, Map<String, List<Integer>> places) {
   }
 
   public static Sql parse(String text) {
-    Map<String, List<Integer>> places = new LinkedHashMap<>();
+    Map<String, List<Integer>> parameterIndexes = new LinkedHashMap<>();
     Matcher parameters = PARAMETER.matcher(text);
-    for (int place = 1; parameters.find(); place++) {
-      places.computeIfAbsent(parameters.group(1), _ -> new ArrayList<>(1)).add(place);
+    for (int index = 1; parameters.find(); index++) {
+      parameterIndexes.computeIfAbsent(parameters.group(1), _ -> new ArrayList<>(1)).add(index);
     }
-    return new Sql(parameters.replaceAll("?"), places);
+    return new Sql(parameters.replaceAll("?"), parameterIndexes);
   }
 
   private static String read(String path) {

@@ -13,12 +13,12 @@ public final class SqlValues {
 
   private SqlValues() {}
 
-  public static String word(Enum<?> value) {
+  public static String toColumnValue(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the case-insensitive comparison key of a name. */
-  public static String key(String name) {
+  public static String nameKey(String name) {
     return name.toLowerCase(Locale.ROOT);
   }
 
@@ -36,7 +36,7 @@ public final class SqlValues {
     return row.wasNull() ? null : value;
   }
 
-  public static OffsetDateTime time(Instant instant) {
+  public static OffsetDateTime toTimestamp(Instant instant) {
     return instant.atOffset(ZoneOffset.UTC);
   }
 }

@@ -15,11 +15,11 @@ final class StandbyLag {
    * One hour at one sample per second. A standby that is further behind has lagged for at least an
    * hour.
    */
-  private static final int MAX_LOOKS = 3_600;
+  private static final int MAX_SAMPLES = 3_600;
 
-  private record Look(long position, long nanos) {}
+  private record Sample(long position, long nanos) {}
 
-  private final Deque<Look> ahead = new ArrayDeque<>();
+  private final Deque<Sample> pendingSamples = new ArrayDeque<>();
   private final LongSupplier nanoTime;
   private long replayed;
   private boolean seen;
@@ -29,20 +29,20 @@ final class StandbyLag {
   }
 
   /** Records the primary's WAL position. */
-  synchronized void wrote(long position) {
-    Look last = ahead.peekLast();
+  synchronized void recordPrimaryPosition(long position) {
+    Sample last = pendingSamples.peekLast();
     long known = last == null ? replayed : last.position();
-    if (ahead.size() < MAX_LOOKS && position > known) {
-      ahead.add(new Look(position, nanoTime.getAsLong()));
+    if (pendingSamples.size() < MAX_SAMPLES && position > known) {
+      pendingSamples.add(new Sample(position, nanoTime.getAsLong()));
     }
   }
 
   /** Records the standby's replayed position. */
-  synchronized void replayed(long position) {
+  synchronized void recordReplayedPosition(long position) {
     replayed = position;
     seen = true;
-    while (!ahead.isEmpty() && ahead.getFirst().position() <= position) {
-      ahead.removeFirst();
+    while (!pendingSamples.isEmpty() && pendingSamples.getFirst().position() <= position) {
+      pendingSamples.removeFirst();
     }
   }
 
@@ -54,6 +54,8 @@ final class StandbyLag {
     if (!seen) {
       return Double.NaN;
     }
-    return ahead.isEmpty() ? 0 : (nanoTime.getAsLong() - ahead.getFirst().nanos()) / 1e9;
+    return pendingSamples.isEmpty()
+        ? 0
+        : (nanoTime.getAsLong() - pendingSamples.getFirst().nanos()) / 1e9;
   }
 }

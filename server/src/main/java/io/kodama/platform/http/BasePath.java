@@ -20,32 +20,32 @@ record BasePath(String text) {
     return !text.isEmpty() && text.equals(request.path());
   }
 
-  HttpServerRequest without(HttpServerRequest request) {
+  HttpServerRequest strip(HttpServerRequest request) {
     String path = request.path();
     return !text.isEmpty() && path != null && path.startsWith(text + "/")
-        ? new Inner(request, text.length())
+        ? new StrippedRequest(request, text.length())
         : request;
   }
 
   /** A request with the base path stripped. */
-  private static final class Inner extends HttpServerRequestWrapper {
+  private static final class StrippedRequest extends HttpServerRequestWrapper {
 
-    private final int skipped;
+    private final int prefixLength;
 
-    Inner(HttpServerRequest request, int skipped) {
+    StrippedRequest(HttpServerRequest request, int prefixLength) {
       super((HttpServerRequestInternal) request);
-      this.skipped = skipped;
+      this.prefixLength = prefixLength;
     }
 
     @Override
     public String uri() {
       String uri = super.uri();
-      return uri.startsWith("/") ? uri.substring(skipped) : uri;
+      return uri.startsWith("/") ? uri.substring(prefixLength) : uri;
     }
 
     @Override
     public String path() {
-      return super.path().substring(skipped);
+      return super.path().substring(prefixLength);
     }
   }
 }

@@ -29,18 +29,19 @@ final class ClassPathFolder {
   /**
    * Returns all files below a directory, by relative path.
    *
-   * @param known a file in the directory, used to locate it
+   * @param markerFile a file in the directory, used to locate it
    * @throws IllegalStateException if that file is missing, which indicates a broken build
    */
-  static Map<String, byte[]> read(String folder, String known) {
-    URL url = ClassPathFolder.class.getResource("/" + folder + "/" + known);
+  static Map<String, byte[]> read(String folder, String markerFile) {
+    URL url = ClassPathFolder.class.getResource("/" + folder + "/" + markerFile);
     if (url == null) {
-      throw new IllegalStateException("/" + folder + "/" + known + " is missing from the program");
+      throw new IllegalStateException(
+          "/" + folder + "/" + markerFile + " is missing from the program");
     }
     try {
       return url.openConnection() instanceof JarURLConnection jar
           ? readJar(jar.getJarFileURL().toURI(), folder + "/")
-          : readFolder(folderOf(url, known));
+          : readFolder(folderOf(url, markerFile));
     } catch (IOException e) {
       throw new UncheckedIOException("/" + folder + " cannot be read", e);
     } catch (URISyntaxException e) {
@@ -48,9 +49,9 @@ final class ClassPathFolder {
     }
   }
 
-  private static Path folderOf(URL url, String known) throws URISyntaxException {
+  private static Path folderOf(URL url, String markerFile) throws URISyntaxException {
     Path file = Path.of(url.toURI());
-    int up = Path.of(known).getNameCount();
+    int up = Path.of(markerFile).getNameCount();
     return file.getRoot().resolve(file.subpath(0, file.getNameCount() - up));
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientAddress {
 
-  private static final int MAX_CHARS = 64;
+  private static final int MAX_LENGTH = 64;
 
   private final Predicate<String> trustedProxy;
 
@@ -38,7 +38,7 @@ public final class ClientAddress {
    * Returns the server origin as the client sees it, such as {@code https://chat.example}. A
    * trusted proxy may report that it terminates TLS. Call on the request's event loop.
    */
-  public String serverOf(HttpServerRequest request) {
+  public String serverOrigin(HttpServerRequest request) {
     SocketAddress remote = request.remoteAddress();
     boolean proxied = remote != null && trustedProxy.test(String.valueOf(remote.hostAddress()));
     boolean secure =
@@ -60,10 +60,10 @@ public final class ClientAddress {
     for (String hop : hops.reversed()) {
       String address = hop.strip();
       if (!address.isEmpty() && !trustedProxy.test(address)) {
-        return bounded(address);
+        return truncate(address);
       }
     }
-    return realIp == null || realIp.isBlank() ? peer : bounded(realIp.strip());
+    return realIp == null || realIp.isBlank() ? peer : truncate(realIp.strip());
   }
 
   /**
@@ -82,10 +82,10 @@ public final class ClientAddress {
     return range(address, 24, 48);
   }
 
-  private static String range(String address, int bitsOf4, int bitsOf6) {
+  private static String range(String address, int ipv4PrefixLength, int ipv6PrefixLength) {
     try {
       byte[] bytes = InetAddress.ofLiteral(address).getAddress();
-      int bits = bytes.length == 4 ? bitsOf4 : bitsOf6;
+      int bits = bytes.length == 4 ? ipv4PrefixLength : ipv6PrefixLength;
       Arrays.fill(bytes, bits / Byte.SIZE, bytes.length, (byte) 0);
       String first = InetAddress.getByAddress(bytes).getHostAddress();
       return bits == bytes.length * Byte.SIZE ? first : first + "/" + bits;
@@ -94,7 +94,7 @@ public final class ClientAddress {
     }
   }
 
-  private static String bounded(String address) {
-    return address.length() <= MAX_CHARS ? address : address.substring(0, MAX_CHARS);
+  private static String truncate(String address) {
+    return address.length() <= MAX_LENGTH ? address : address.substring(0, MAX_LENGTH);
   }
 }

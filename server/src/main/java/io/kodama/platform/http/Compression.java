@@ -16,13 +16,13 @@ public enum Compression {
   GZIP("gzip", ".gz");
 
   private final String coding;
-  private final String ending;
-  private final Pattern taken;
+  private final String extension;
+  private final Pattern acceptPattern;
 
-  Compression(String coding, String ending) {
+  Compression(String coding, String extension) {
     this.coding = coding;
-    this.ending = ending;
-    taken =
+    this.extension = extension;
+    acceptPattern =
         Pattern.compile(
             "(^|[,\\s])" + coding + "(?=\\s*($|[,;]))(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))");
   }
@@ -37,8 +37,8 @@ public enum Compression {
    *
    * @param acceptEncoding the header as sent by the client
    */
-  public boolean isTaken(@Nullable String acceptEncoding) {
-    return acceptEncoding != null && taken.matcher(acceptEncoding).find();
+  public boolean isAccepted(@Nullable String acceptEncoding) {
+    return acceptEncoding != null && acceptPattern.matcher(acceptEncoding).find();
   }
 
   /** Compresses text with {@link #GZIP}. */
@@ -53,10 +53,10 @@ public enum Compression {
   }
 
   /** Returns true if a file is a precompressed variant of another file. */
-  static boolean isForm(String path, Map<String, byte[]> files) {
-    for (Compression one : values()) {
-      if (path.endsWith(one.ending)
-          && files.containsKey(path.substring(0, path.length() - one.ending.length()))) {
+  static boolean isVariant(String path, Map<String, byte[]> files) {
+    for (Compression compression : values()) {
+      if (path.endsWith(compression.extension)
+          && files.containsKey(path.substring(0, path.length() - compression.extension.length()))) {
         return true;
       }
     }
@@ -64,14 +64,14 @@ public enum Compression {
   }
 
   /** Returns the precompressed variants that the build produced for a file. */
-  static Map<Compression, byte[]> formsOf(String path, Map<String, byte[]> files) {
-    Map<Compression, byte[]> forms = new EnumMap<>(Compression.class);
-    for (Compression one : values()) {
-      byte[] form = files.get(path + one.ending);
-      if (form != null) {
-        forms.put(one, form);
+  static Map<Compression, byte[]> variantsOf(String path, Map<String, byte[]> files) {
+    Map<Compression, byte[]> variants = new EnumMap<>(Compression.class);
+    for (Compression compression : values()) {
+      byte[] variant = files.get(path + compression.extension);
+      if (variant != null) {
+        variants.put(compression, variant);
       }
     }
-    return forms;
+    return variants;
   }
 }

@@ -16,16 +16,17 @@ final class MetricsAccess {
 
   MetricsAccess(HttpConfig config) {
     this.config = config;
-    this.addresses = new ClientAddress(config::trusts);
+    this.addresses = new ClientAddress(config::isTrustedProxy);
   }
 
   boolean allows(HttpServerRequest request) {
     MultiMap headers = request.headers();
-    boolean told = headers.contains("X-Forwarded-For") || headers.contains("X-Real-IP");
-    boolean passedOn = told || headers.contains("Forwarded");
-    boolean believed = told && config.trusts(request.remoteAddress().hostAddress());
+    boolean hasClientHeader = headers.contains("X-Forwarded-For") || headers.contains("X-Real-IP");
+    boolean forwarded = hasClientHeader || headers.contains("Forwarded");
+    boolean trusted =
+        hasClientHeader && config.isTrustedProxy(request.remoteAddress().hostAddress());
     String client = addresses.of(request);
-    return (believed || !passedOn)
+    return (trusted || !forwarded)
         && config.metricsReaders().stream().anyMatch(network -> network.contains(client));
   }
 }

@@ -1,7 +1,7 @@
 package io.kodama.platform.http;
 
+import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.config.Origins;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -27,9 +27,9 @@ public final class WebUi implements Handler<HttpServerRequest> {
    * server and nothing runs inline, so content injected through a message cannot execute. {@code
    * 'self'} also covers the WebSocket (CSP level 3).
    *
-   * @param around the origins that may embed the page in a frame
+   * @param frameAncestors the origins that may embed the page in a frame
    */
-  private static String policy(String files, String around) {
+  private static String policy(String files, String frameAncestors) {
     return String.join(
         "; ",
         "default-src 'none'",
@@ -43,7 +43,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
         "worker-src 'self'",
         "base-uri 'none'",
         "form-action 'self'",
-        "frame-ancestors " + around);
+        "frame-ancestors " + frameAncestors);
   }
 
   private static final String PAGE = "/index.html";
@@ -52,8 +52,8 @@ public final class WebUi implements Handler<HttpServerRequest> {
   /** Resources that other sites embed: scripts, and a room in an iframe. */
   private static final String EMBED = "/embed/";
 
-  private final Map<String, WebFile> files = new HashMap<>();
-  private final Page page;
+  private final Map<String, StaticFile> files = new HashMap<>();
+  private final IndexPage page;
   private final String policy;
   private final String embedPolicy;
 
@@ -65,21 +65,23 @@ public final class WebUi implements Handler<HttpServerRequest> {
       Map<String, byte[]> contents,
       ClientAddress addresses,
       Optional<String> files,
-      Origins origins,
+      AllowedOrigins origins,
       String basePath) {
-    String others = files.map(origin -> " " + origin).orElse("");
-    policy = policy(others, "'none'");
+    String extraOrigin = files.map(origin -> " " + origin).orElse("");
+    policy = policy(extraOrigin, "'none'");
     embedPolicy =
-        policy(others, origins.all() ? "*" : "'self' " + String.join(" ", origins.allowed()));
+        policy(
+            extraOrigin,
+            origins.allowsAll() ? "*" : "'self' " + String.join(" ", origins.allowed()));
     contents.forEach(
         (path, bytes) -> {
-          if (!Compression.isForm(path, contents)) {
+          if (!Compression.isVariant(path, contents)) {
             this.files.put(
-                "/" + path, WebFile.of(path, bytes, Compression.formsOf(path, contents)));
+                "/" + path, StaticFile.of(path, bytes, Compression.variantsOf(path, contents)));
           }
         });
     page =
-        new Page(
+        new IndexPage(
             PAGE, Objects.requireNonNull(contents.get(PAGE.substring(1))), addresses, basePath);
   }
 
@@ -100,18 +102,18 @@ public final class WebUi implements Handler<HttpServerRequest> {
   }
 
   /** Sets the server name shown in link previews. Callable from any thread. */
-  public void rename(String name) {
-    page.rename(name);
+  public void setServerName(String name) {
+    page.setServerName(name);
   }
 
   @Override
   public void handle(HttpServerRequest request) {
     String path = request.path();
-    WebFile file = files.get(path);
+    StaticFile file = files.get(path);
     if (isPage(request, path, file)) {
       file = page.file(request);
     }
-    protect(request.response().headers(), path.startsWith(EMBED));
+    addSecurityHeaders(request.response().headers(), path.startsWith(EMBED));
     if (file == null) {
       request
           .response()
@@ -124,33 +126,33 @@ public final class WebUi implements Handler<HttpServerRequest> {
     }
   }
 
-  private static boolean isPage(HttpServerRequest request, String path, @Nullable WebFile file) {
+  private static boolean isPage(HttpServerRequest request, String path, @Nullable StaticFile file) {
     return path.equals("/")
         || path.equals(PAGE)
         || (file == null
             && !path.startsWith(ASSETS)
             && !path.startsWith(EMBED)
-            && has(request, "Accept", "text/html"));
+            && headerContains(request, "Accept", "text/html"));
   }
 
-  private static void send(HttpServerRequest request, WebFile file, boolean immutable) {
+  private static void send(HttpServerRequest request, StaticFile file, boolean immutable) {
     HttpServerResponse response = request.response();
     Buffer body = file.plain();
     response
-        .putHeader("ETag", file.tag())
+        .putHeader("ETag", file.etag())
         .putHeader("Cache-Control", immutable ? "public, max-age=31536000, immutable" : "no-cache");
     if (!file.compressed().isEmpty()) {
       response.putHeader("Vary", "Accept-Encoding");
     }
-    if (has(request, "If-None-Match", file.tag())) {
+    if (headerContains(request, "If-None-Match", file.etag())) {
       response.setStatusCode(304).end();
       return;
     }
     String accepted = request.getHeader("Accept-Encoding");
-    for (Map.Entry<Compression, Buffer> form : file.compressed().entrySet()) {
-      if (form.getKey().isTaken(accepted)) {
-        response.putHeader("Content-Encoding", form.getKey().coding());
-        body = form.getValue();
+    for (Map.Entry<Compression, Buffer> variant : file.compressed().entrySet()) {
+      if (variant.getKey().isAccepted(accepted)) {
+        response.putHeader("Content-Encoding", variant.getKey().coding());
+        body = variant.getValue();
         break;
       }
     }
@@ -162,17 +164,17 @@ public final class WebUi implements Handler<HttpServerRequest> {
     }
   }
 
-  private void protect(MultiMap headers, boolean isForOthers) {
+  private void addSecurityHeaders(MultiMap headers, boolean isEmbed) {
     headers
-        .set("Content-Security-Policy", isForOthers ? embedPolicy : policy)
+        .set("Content-Security-Policy", isEmbed ? embedPolicy : policy)
         .set("Referrer-Policy", "no-referrer")
         .set("Cross-Origin-Opener-Policy", "same-origin");
-    if (isForOthers) {
+    if (isEmbed) {
       headers.set("Access-Control-Allow-Origin", "*"); // these files are public
     }
   }
 
-  private static boolean has(HttpServerRequest request, String header, String text) {
+  private static boolean headerContains(HttpServerRequest request, String header, String text) {
     String value = request.getHeader(header);
     return value != null && value.contains(text);
   }

@@ -43,10 +43,10 @@ public final class IdGenerator implements LongSupplier {
   @Override
   public long getAsLong() {
     while (true) {
-      NodeNumber.Right right = node.current();
+      NodeNumber.Lease lease = node.current();
       long tick = nextTick();
-      if (right.isHeld()) {
-        return id(tick, right.number());
+      if (lease.isHeld()) {
+        return id(tick, lease.number());
       }
     }
   }

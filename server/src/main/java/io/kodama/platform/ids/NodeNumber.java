@@ -10,7 +10,7 @@ public interface NodeNumber extends AutoCloseable {
    * A lease on a node number. An id is unique if its timestamp was read while the lease was held:
    * that number and timestamp belong to this process alone, however long it pauses afterwards.
    */
-  interface Right {
+  interface Lease {
 
     int number();
 
@@ -23,7 +23,7 @@ public interface NodeNumber extends AutoCloseable {
    *
    * @throws IllegalStateException if no lease was acquired in time
    */
-  Right current();
+  Lease current();
 
   boolean isReady();
 
@@ -33,8 +33,8 @@ public interface NodeNumber extends AutoCloseable {
 
   /** Returns a fixed number, for single-process deployments. */
   static NodeNumber fixed(int number) {
-    Right always =
-        new Right() {
+    Lease permanent =
+        new Lease() {
           @Override
           public int number() {
             return number;
@@ -47,8 +47,8 @@ public interface NodeNumber extends AutoCloseable {
         };
     return new NodeNumber() {
       @Override
-      public Right current() {
-        return always;
+      public Lease current() {
+        return permanent;
       }
 
       @Override

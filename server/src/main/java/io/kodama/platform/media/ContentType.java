@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ContentType {
 
   /** The number of leading bytes used for detection. */
-  public static final int BEGINNING = 64 * 1024;
+  public static final int SNIFF_LENGTH = 64 * 1024;
 
   /** The type of unrecognized content. */
   public static final String UNKNOWN = "application/octet-stream";
@@ -27,7 +27,7 @@ public final class ContentType {
   private static final Set<String> DOCUMENTS = Set.of("application/pdf", "text/plain");
 
   /** Browsers play some formats only under their common type names. */
-  private static final Map<String, String> USUAL =
+  private static final Map<String, String> BROWSER_ALIASES =
       Map.of(
           "audio/vorbis", "audio/ogg",
           "audio/opus", "audio/ogg",
@@ -45,28 +45,28 @@ public final class ContentType {
    * Detects the media type of a file. The name distinguishes formats with the same signature, such
    * as office documents, but never turns a file into a type that a browser displays inline.
    *
-   * @param beginning the first bytes of the file, up to {@link #BEGINNING}
+   * @param head the first bytes of the file, up to {@link #SNIFF_LENGTH}
    */
-  public static String of(byte[] beginning, String name) {
-    String known = detect(beginning, null);
-    String named = detect(beginning, name);
+  public static String of(byte[] head, String name) {
+    String byContent = detect(head, null);
+    String byName = detect(head, name);
     boolean isSafe =
-        !opens(named)
-            || opens(known)
-            || (CONTAINERS.contains(known) && (isSound(named) || isFilm(named)));
-    String type = isSafe ? named : known;
-    return USUAL.getOrDefault(type, type);
+        !isSafeInline(byName)
+            || isSafeInline(byContent)
+            || (CONTAINERS.contains(byContent) && (isAudio(byName) || isVideo(byName)));
+    String type = isSafe ? byName : byContent;
+    return BROWSER_ALIASES.getOrDefault(type, type);
   }
 
-  private static String detect(byte[] beginning, @Nullable String name) {
-    Metadata about = new Metadata();
+  private static String detect(byte[] head, @Nullable String name) {
+    Metadata metadata = new Metadata();
     if (name != null) {
       // Tika parses the name as a URI, in which these characters would hide the extension.
-      about.set(TikaCoreProperties.RESOURCE_NAME_KEY, name.replaceAll("[:?#]", "_"));
+      metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, name.replaceAll("[:?#]", "_"));
     }
     try {
       return MimeTypes.getDefaultMimeTypes()
-          .detect(new ByteArrayInputStream(beginning), about)
+          .detect(new ByteArrayInputStream(head), metadata)
           .getBaseType()
           .toString()
           .toLowerCase(Locale.ROOT);
@@ -78,19 +78,19 @@ public final class ContentType {
   /**
    * Returns true if a browser may display the type inline. Types that can run code are excluded.
    */
-  public static boolean opens(String type) {
-    return isPicture(type) || isSound(type) || isFilm(type) || DOCUMENTS.contains(type);
+  public static boolean isSafeInline(String type) {
+    return isImage(type) || isAudio(type) || isVideo(type) || DOCUMENTS.contains(type);
   }
 
-  public static boolean isPicture(String type) {
+  public static boolean isImage(String type) {
     return type.startsWith("image/") && !type.equals(SVG);
   }
 
-  public static boolean isSound(String type) {
+  public static boolean isAudio(String type) {
     return type.startsWith("audio/");
   }
 
-  public static boolean isFilm(String type) {
+  public static boolean isVideo(String type) {
     return type.startsWith("video/");
   }
 }

@@ -18,7 +18,7 @@ public final class FileName {
   public static final int MAX_LENGTH = 255;
 
   private static final String DEFAULT = "file";
-  private static final int MAX_EXTENSION = 20;
+  private static final int MAX_EXTENSION_LENGTH = 20;
 
   /** Controls, unpaired surrogates, and the bidi controls that can disguise an extension. */
   private static final Pattern REMOVED =
@@ -64,7 +64,7 @@ public final class FileName {
     }
     int dot = name.lastIndexOf('.');
     String suffix =
-        "…" + (dot > 0 && name.length() - dot <= MAX_EXTENSION ? name.substring(dot) : "");
+        "…" + (dot > 0 && name.length() - dot <= MAX_EXTENSION_LENGTH ? name.substring(dot) : "");
     int end = 0;
     int next = name.offsetByCodePoints(0, 1);
     while (length.applyAsInt(name.substring(0, next) + suffix) <= MAX_LENGTH) {

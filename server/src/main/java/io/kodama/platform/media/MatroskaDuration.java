@@ -57,7 +57,7 @@ final class MatroskaDuration {
 
   /** The leading zero bits of a variable-length number state its length. */
   private static int numberLength(MediaBytes file, long at) {
-    return Integer.numberOfLeadingZeros(file.at(at)) - 23;
+    return Integer.numberOfLeadingZeros(file.byteAt(at)) - 23;
   }
 
   private static double floatingPoint(long bits, int bytes) {

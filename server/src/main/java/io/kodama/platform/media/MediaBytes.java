@@ -14,14 +14,14 @@ record MediaBytes(MemorySegment segment) {
     return segment.byteSize();
   }
 
-  int at(long position) {
+  int byteAt(long position) {
     return segment.get(ValueLayout.JAVA_BYTE, position) & 0xFF;
   }
 
   long bigEndian(long position, int length) {
     long number = 0;
     for (int i = 0; i < length; i++) {
-      number = (number << 8) | at(position + i);
+      number = (number << 8) | byteAt(position + i);
     }
     return number;
   }
@@ -31,12 +31,12 @@ record MediaBytes(MemorySegment segment) {
   }
 
   /** Returns whether these Latin-1 characters are at the position. */
-  boolean has(long position, String text) {
+  boolean matches(long position, String text) {
     if (position < 0 || position > size() - text.length()) {
       return false;
     }
     for (int i = 0; i < text.length(); i++) {
-      if (at(position + i) != text.charAt(i)) {
+      if (byteAt(position + i) != text.charAt(i)) {
         return false;
       }
     }

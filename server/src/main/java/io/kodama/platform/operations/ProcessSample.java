@@ -1,7 +1,7 @@
 package io.kodama.platform.operations;
 
-import io.kodama.platform.telemetry.Levels;
-import io.kodama.platform.telemetry.Reading;
+import io.kodama.platform.telemetry.GaugeSnapshot;
+import io.kodama.platform.telemetry.MetricsSnapshot;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The state of one process at one moment, and its activity during the preceding interval.
  *
  * @param slot the end of the interval by the process's clock, a multiple of {@link
- *     Samples#INTERVAL}; samples of the same slot are aggregated
+ *     SystemSampler#INTERVAL}; samples of the same slot are aggregated
  * @param seenAt when the sample was taken
  * @param upkeep null if the process runs an earlier version
  */
@@ -19,9 +19,9 @@ public record ProcessSample(
     Instant slot,
     Instant seenAt,
     Condition condition,
-    Levels levels,
-    Reading counted,
-    @Nullable Upkeep upkeep) {
+    GaugeSnapshot levels,
+    MetricsSnapshot counted,
+    @Nullable MaintenanceStatus upkeep) {
 
   /**
    * Identifies a process.

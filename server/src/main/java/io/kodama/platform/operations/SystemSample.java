@@ -1,16 +1,16 @@
 package io.kodama.platform.operations;
 
-import io.kodama.platform.telemetry.Levels;
-import io.kodama.platform.telemetry.Reading;
+import io.kodama.platform.telemetry.GaugeSnapshot;
+import io.kodama.platform.telemetry.MetricsSnapshot;
 import java.time.Instant;
 import java.util.List;
 
 /** The aggregate of all processes for one interval. */
-public record SystemSample(Instant slot, Levels levels, Reading counted) {
+public record SystemSample(Instant slot, GaugeSnapshot levels, MetricsSnapshot counted) {
 
   static SystemSample of(Instant slot, List<ProcessSample> samples) {
-    Levels levels = Levels.NONE;
-    Reading counted = Reading.NONE;
+    GaugeSnapshot levels = GaugeSnapshot.NONE;
+    MetricsSnapshot counted = MetricsSnapshot.NONE;
     for (ProcessSample sample : samples) {
       if (sample.slot().equals(slot)) {
         levels = levels.plus(sample.levels());

@@ -18,13 +18,13 @@ public sealed interface PushOutcome {
    */
   record Gone(String why, @Nullable Instant since) implements PushOutcome {
 
-    public Gone(String why) {
-      this(why, null);
+    public Gone(String reason) {
+      this(reason, null);
     }
   }
 
   /** The service permanently rejected this notification. It may accept others. */
-  record Refused(String why) implements PushOutcome {}
+  record Rejected(String why) implements PushOutcome {}
 
   /**
    * The service is temporarily unavailable.
@@ -32,17 +32,18 @@ public sealed interface PushOutcome {
    * @param first the minimum delay before the first retry; it doubles after each failure
    * @param retryAfter the delay that the service requested; null if none
    */
-  record Later(String why, Duration first, @Nullable Duration retryAfter) implements PushOutcome {
+  record RetryLater(String why, Duration first, @Nullable Duration retryAfter)
+      implements PushOutcome {
 
     /** The initial delay for services that specify none. */
-    public static final Duration SOON = Duration.ofSeconds(3);
+    public static final Duration DEFAULT_INITIAL_DELAY = Duration.ofSeconds(3);
 
-    public Later(String why, @Nullable Duration retryAfter) {
-      this(why, SOON, retryAfter);
+    public RetryLater(String reason, @Nullable Duration retryAfter) {
+      this(reason, DEFAULT_INITIAL_DELAY, retryAfter);
     }
 
-    public Later withFirst(Duration wait) {
-      return new Later(why, wait, retryAfter);
+    public RetryLater withInitialDelay(Duration wait) {
+      return new RetryLater(why, wait, retryAfter);
     }
   }
 
@@ -51,7 +52,7 @@ public sealed interface PushOutcome {
    *
    * @param rest the delay before this device is notified again
    */
-  record TooMany(String why, Duration rest) implements PushOutcome {}
+  record DeviceRateLimited(String why, Duration rest) implements PushOutcome {}
 
   /**
    * The address belongs to a different app, project or environment than this server is configured
@@ -60,7 +61,7 @@ public sealed interface PushOutcome {
    *
    * @param remedy what an administrator should check: one sentence, the same for all devices
    */
-  record Foreign(String why, String remedy) implements PushOutcome {}
+  record AddressMismatch(String why, String remedy) implements PushOutcome {}
 
   /**
    * The service rejects all requests from this server until a setting is fixed. This notification

@@ -19,7 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class StandardWebhook {
 
   /** The prefix of a secret in the standard's format. */
-  public static final String ENCODED_SECRET = "whsec_";
+  public static final String SECRET_PREFIX = "whsec_";
 
   private static final int SECRET_BYTES = 24;
 
@@ -29,13 +29,13 @@ public final class StandardWebhook {
   public static String newSecret() {
     byte[] secret = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(secret);
-    return ENCODED_SECRET + Base64.getEncoder().encodeToString(secret);
+    return SECRET_PREFIX + Base64.getEncoder().encodeToString(secret);
   }
 
   /** Returns the key of a secret in the standard's format, or the UTF-8 bytes of any other text. */
   public static byte[] key(String secret) {
-    return secret.startsWith(ENCODED_SECRET)
-        ? Base64.getDecoder().decode(secret.substring(ENCODED_SECRET.length()))
+    return secret.startsWith(SECRET_PREFIX)
+        ? Base64.getDecoder().decode(secret.substring(SECRET_PREFIX.length()))
         : secret.getBytes(StandardCharsets.UTF_8);
   }
 

@@ -15,25 +15,25 @@ import java.util.concurrent.TimeoutException;
 /**
  * Posts signed JSON to URLs that users configured: outgoing webhooks, bot commands and buttons.
  *
- * <p>The timeout of the {@link HttpService} covers the whole call, from the DNS lookup to the last
- * byte of the response. Calls use HTTP/1.1, so each has a connection to itself and a slow receiver
- * does not delay other receivers on the same host. Thread-safe; blocks.
+ * <p>The timeout of the {@link BoundedHttpClient} covers the whole call, from the DNS lookup to the
+ * last byte of the response. Calls use HTTP/1.1, so each has a connection to itself and a slow
+ * receiver does not delay other receivers on the same host. Thread-safe; blocks.
  */
 public final class WebhookClient implements AutoCloseable {
 
-  private final HttpService http;
-  private final Reach reach;
+  private final BoundedHttpClient http;
+  private final EgressPolicy egressPolicy;
   private final InstantSource clock;
   private final ExecutorService lookups =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("webhook-dns-", 0).factory());
 
   /**
    * @param http is closed with this client
-   * @param reach the addresses that may be called
+   * @param egressPolicy the addresses that may be called
    */
-  public WebhookClient(HttpService http, Reach reach, InstantSource clock) {
+  public WebhookClient(BoundedHttpClient http, EgressPolicy egressPolicy, InstantSource clock) {
     this.http = http;
-    this.reach = reach;
+    this.egressPolicy = egressPolicy;
     this.clock = clock;
   }
 
@@ -77,7 +77,7 @@ public final class WebhookClient implements AutoCloseable {
 
   /** A DNS lookup cannot be interrupted and would pin the carrier of a virtual thread. */
   private boolean isAllowed(URI target, long deadline) throws IOException, InterruptedException {
-    Future<Boolean> lookup = lookups.submit(() -> reach.allows(target));
+    Future<Boolean> lookup = lookups.submit(() -> egressPolicy.allows(target));
     try {
       return lookup.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {

@@ -17,7 +17,7 @@ import java.util.HexFormat;
 public record LuaScript(String name, String text, String sha1) {
 
   /** Loads a script from the class path. A missing file indicates a broken build. */
-  public static LuaScript named(String name) {
+  public static LuaScript load(String name) {
     try (InputStream file = LuaScript.class.getResourceAsStream("/lua/" + name + ".lua")) {
       if (file == null) {
         throw new IllegalStateException("no script /lua/" + name + ".lua");

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Startup checks for Redis setups that waiting cannot fix. */
 final class RedisChecks {
 
-  private static final LuaScript CLUSTER_PROBE = LuaScript.named("cluster_probe");
+  private static final LuaScript CLUSTER_PROBE = LuaScript.load("cluster_probe");
   private static final List<String> CLUSTER_ERRORS = List.of("CROSSSLOT", "CLUSTERDOWN", "MOVED");
   private static final List<String> AUTHENTICATION_ERRORS = List.of("NOAUTH", "WRONGPASS");
 

@@ -1,7 +1,7 @@
 package io.kodama.platform.redis;
 
 import io.kodama.platform.config.ConfigException;
-import io.kodama.platform.config.Credentials;
+import io.kodama.platform.config.ServiceCredentials;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
@@ -64,33 +64,33 @@ public final class RedisClients implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RedisClients.class);
   private static final RedisCodec<String, byte[]> CODEC =
       RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration UNACKNOWLEDGED = Duration.ofSeconds(10);
-  private static final long PULSE_MILLIS = 1000;
+  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TCP_USER_TIMEOUT = Duration.ofSeconds(10);
+  private static final long PING_INTERVAL_MILLIS = 1000;
   private static final int MAX_QUEUED_COMMANDS = 100_000;
 
   /** With Sentinels, connections are closed after Redis has been unresponsive for this long. */
-  private static final Duration SILENCE = Duration.ofSeconds(5);
+  private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
 
   private final ClientResources resources;
   private final RedisClient client;
-  private final Sockets sockets;
+  private final FailoverSockets sockets;
   private final StatefulRedisConnection<String, byte[]> connection;
   private final RedisTiming timing;
   private final BackgroundJob timerJob = new BackgroundJob("redis-timer");
-  private volatile long lastPulseNanos;
+  private volatile long lastPongNanos;
   private volatile boolean closed;
 
   private RedisClients(
-      ClientResources resources, RedisClient client, Sockets sockets, RedisTiming timing) {
+      ClientResources resources, RedisClient client, FailoverSockets sockets, RedisTiming timing) {
     this.resources = resources;
     this.timing = timing;
     this.client = client;
     this.sockets = sockets;
-    this.connection = patiently(() -> firstConnection(client, sockets.replaceable));
+    this.connection = connectWithRetry(() -> firstConnection(client, sockets.replaceable));
     RedisChecks.rejectClusterMode(connection);
-    this.lastPulseNanos = timing.nanoTime();
-    every(Duration.ofMillis(PULSE_MILLIS), this::pulse);
+    this.lastPongNanos = timing.nanoTime();
+    every(Duration.ofMillis(PING_INTERVAL_MILLIS), this::healthCheck);
   }
 
   private static StatefulRedisConnection<String, byte[]> firstConnection(
@@ -109,7 +109,7 @@ public final class RedisClients implements AutoCloseable {
 
   /** Connects to a Redis without Sentinels, or through Sentinels that require no password. */
   public static RedisClients connect(String url) {
-    return connect(url, new Credentials("", ""));
+    return connect(url, new ServiceCredentials("", ""));
   }
 
   /**
@@ -122,12 +122,12 @@ public final class RedisClients implements AutoCloseable {
    * @throws RedisException if Redis is not reachable in time
    * @throws ConfigException if Redis is in cluster mode, or the Sentinels reject the credentials
    */
-  public static RedisClients connect(String url, Credentials sentinels) {
-    return connect(url, sentinels, new SystemTiming());
+  public static RedisClients connect(String url, ServiceCredentials sentinels) {
+    return connect(url, sentinels, new SystemRedisTiming());
   }
 
   /** Connects with the given timing, which {@link #close} closes. */
-  static RedisClients connect(String url, Credentials sentinels, RedisTiming timing) {
+  static RedisClients connect(String url, ServiceCredentials sentinels, RedisTiming timing) {
     RedisURI uri = RedisURI.create(url);
     uri.setTimeout(timing.commandTimeout());
     for (RedisURI sentinel : uri.getSentinels()) {
@@ -136,11 +136,11 @@ public final class RedisClients implements AutoCloseable {
         sentinel.setAuthentication(sentinels.user(), sentinels.password().toCharArray());
       }
     }
-    Sockets sockets = new Sockets(!uri.getSentinels().isEmpty(), timing.nanoTime());
+    FailoverSockets sockets = new FailoverSockets(!uri.getSentinels().isEmpty(), timing.nanoTime());
     ClientResources resources =
         ClientResources.builder()
             .nettyCustomizer(sockets)
-            .addressResolverGroup(RedisHosts.lookup())
+            .addressResolverGroup(RedisDnsResolver.create())
             .ioThreadPoolSize(2)
             .computationThreadPoolSize(2)
             .reconnectDelay(
@@ -202,7 +202,7 @@ public final class RedisClients implements AutoCloseable {
                     .build());
     if (EpollProvider.isAvailable()) {
       options.tcpUserTimeout(
-          TcpUserTimeoutOptions.builder().enable().tcpUserTimeout(UNACKNOWLEDGED).build());
+          TcpUserTimeoutOptions.builder().enable().tcpUserTimeout(TCP_USER_TIMEOUT).build());
     }
     return options.build();
   }
@@ -235,12 +235,12 @@ public final class RedisClients implements AutoCloseable {
   public CompletableFuture<List<Object>> run(LuaScript script, List<String> keys, List<?> args) {
     String[] keyArray = keys.toArray(String[]::new);
     byte[][] argArray = args.stream().map(RedisClients::bytes).toArray(byte[][]::new);
-    CompletableFuture<List<Object>> known =
+    CompletableFuture<List<Object>> cachedRun =
         send(
             redis ->
                 redis.<List<Object>>evalsha(
                     script.sha1(), ScriptOutputType.MULTI, keyArray, argArray));
-    return known.exceptionallyCompose(
+    return cachedRun.exceptionallyCompose(
         failure ->
             cause(failure) instanceof RedisNoScriptException
                 ? send(
@@ -267,8 +267,8 @@ public final class RedisClients implements AutoCloseable {
    * Opens a dedicated pub/sub connection, which the caller must close. Blocks until connected, with
    * the same timeout as {@link #connect}.
    */
-  public StatefulRedisPubSubConnection<String, byte[]> subscriptions() {
-    return patiently(() -> client.connectPubSub(CODEC));
+  public StatefulRedisPubSubConnection<String, byte[]> openPubSubConnection() {
+    return connectWithRetry(() -> client.connectPubSub(CODEC));
   }
 
   /**
@@ -295,7 +295,7 @@ public final class RedisClients implements AutoCloseable {
   public boolean isReady() {
     return !closed
         && connection.isOpen()
-        && timing.nanoTime() - lastPulseNanos < 3 * PULSE_MILLIS * 1_000_000;
+        && timing.nanoTime() - lastPongNanos < 3 * PING_INTERVAL_MILLIS * 1_000_000;
   }
 
   /** Closes all connections. Close the adapters first. Idempotent. */
@@ -313,26 +313,26 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /** Decodes a bulk string reply. */
-  public static String text(Object answer) {
-    return new String((byte[]) answer, StandardCharsets.UTF_8);
+  public static String text(Object reply) {
+    return new String((byte[]) reply, StandardCharsets.UTF_8);
   }
 
-  private void pulse() {
-    send(RedisAsyncCommands::ping).thenAccept(pong -> lastPulseNanos = timing.nanoTime());
-    if (timing.nanoTime() - lastPulseNanos > SILENCE.toNanos()) {
-      sockets.leave(timing.nanoTime());
+  private void healthCheck() {
+    send(RedisAsyncCommands::ping).thenAccept(pong -> lastPongNanos = timing.nanoTime());
+    if (timing.nanoTime() - lastPongNanos > FAILOVER_TIMEOUT.toNanos()) {
+      sockets.reconnectAll(timing.nanoTime());
     }
   }
 
   /** Tracks the open sockets to a Redis that a failover may replace while they stay open. */
-  private static final class Sockets implements NettyCustomizer {
+  private static final class FailoverSockets implements NettyCustomizer {
     private final boolean replaceable;
     private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
-    private long leftNanos;
+    private long lastReconnectNanos;
 
-    Sockets(boolean replaceable, long nowNanos) {
+    FailoverSockets(boolean replaceable, long nowNanos) {
       this.replaceable = replaceable;
-      this.leftNanos = nowNanos;
+      this.lastReconnectNanos = nowNanos;
     }
 
     @Override
@@ -346,9 +346,9 @@ public final class RedisClients implements AutoCloseable {
      * Closes all connections so that they reconnect to the current primary, unless a previous
      * reconnect may still be in progress. Runs on the timer thread.
      */
-    void leave(long nowNanos) {
-      if (!open.isEmpty() && nowNanos - leftNanos > SILENCE.toNanos()) {
-        leftNanos = nowNanos;
+    void reconnectAll(long nowNanos) {
+      if (!open.isEmpty() && nowNanos - lastReconnectNanos > FAILOVER_TIMEOUT.toNanos()) {
+        lastReconnectNanos = nowNanos;
         LOG.atWarn().log("Redis is silent: asking the Sentinels which one to use");
         open.close();
       }
@@ -364,19 +364,19 @@ public final class RedisClients implements AutoCloseable {
     return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
-  private static <T> T patiently(Supplier<T> connect) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    boolean told = false;
+  private static <T> T connectWithRetry(Supplier<T> connect) {
+    long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
+    boolean logged = false;
     while (true) {
       try {
         return connect.get();
       } catch (RedisException e) {
-        if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
+        if (System.nanoTime() > deadline || Thread.currentThread().isInterrupted()) {
           throw e;
         }
-        if (!told) {
+        if (!logged) {
           LOG.atInfo().log("waiting for Redis");
-          told = true;
+          logged = true;
         }
         LockSupport.parkNanos(250_000_000);
       }

@@ -28,20 +28,20 @@ public final class BackgroundJob {
   private final String name;
   private final Counters counters = COUNTERS.orElse(_ -> () -> {});
   private final Runnable counter;
-  private final Reminder reminder;
+  private final LogThrottle logThrottle;
   private final AtomicLong unlogged = new AtomicLong();
 
   /**
    * @param name identifies the job in the log and the metric; spaces become hyphens
    */
   public BackgroundJob(String name) {
-    this(name, new Reminder());
+    this(name, new LogThrottle());
   }
 
-  BackgroundJob(String name, Reminder reminder) {
+  BackgroundJob(String name, LogThrottle logThrottle) {
     this.name = name.replace(' ', '-');
     this.counter = counters.of(this.name);
-    this.reminder = reminder;
+    this.logThrottle = logThrottle;
   }
 
   /** Calls {@code startup}. The jobs that it creates on this thread use these counters. */
@@ -72,7 +72,7 @@ public final class BackgroundJob {
   public void failed(Throwable failure) {
     counter.run();
     unlogged.incrementAndGet();
-    if (reminder.isDue()) {
+    if (logThrottle.isDue()) {
       LOG.warn(
           "background job {} failed; failures since its last warning: {}",
           name,

@@ -17,8 +17,8 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  */
 public final class CarrierThreads {
 
-  private static final int WHILE_STARTING = 8;
-  private static final Duration STARTING = Duration.ofMinutes(1);
+  private static final int MIN_STARTUP_PARALLELISM = 8;
+  private static final Duration STARTUP_PERIOD = Duration.ofMinutes(1);
 
   private CarrierThreads() {}
 
@@ -27,25 +27,25 @@ public final class CarrierThreads {
    *
    * @param properties the system properties
    */
-  public static void prepare(Properties properties) {
+  public static void configure(Properties properties) {
     // Saves one thread wake-up between a socket and the virtual thread that waits for it.
     properties.putIfAbsent("jdk.pollerMode", "1");
     properties.putIfAbsent(
-        "jdk.virtualThreadScheduler.parallelism", String.valueOf(whileStarting()));
+        "jdk.virtualThreadScheduler.parallelism", String.valueOf(startupParallelism()));
   }
 
   /** Waits for the startup period to end, then reduces the carriers to one per core. */
-  public static void settle() throws InterruptedException {
-    Thread.sleep(STARTING);
+  public static void reduceAfterStartup() throws InterruptedException {
+    Thread.sleep(STARTUP_PERIOD);
     VirtualThreadSchedulerMXBean scheduler =
         ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-    if (scheduler.getParallelism() == whileStarting()) {
+    if (scheduler.getParallelism() == startupParallelism()) {
       scheduler.setParallelism(cores());
     }
   }
 
-  private static int whileStarting() {
-    return Math.max(WHILE_STARTING, cores());
+  private static int startupParallelism() {
+    return Math.max(MIN_STARTUP_PARALLELISM, cores());
   }
 
   private static int cores() {

@@ -34,24 +34,24 @@ public record FileOwner(int user, int group) {
    *
    * @throws IOException if that is not permitted; only root may change owners
    */
-  public void take(Path file) throws IOException {
-    FileOwner present = of(file);
-    if (present.group != group) {
+  public void chown(Path file) throws IOException {
+    FileOwner current = of(file);
+    if (current.group != group) {
       Files.setAttribute(file, GROUP, group, NOFOLLOW_LINKS);
     }
-    if (present.user != user) {
+    if (current.user != user) {
       Files.setAttribute(file, USER, user, NOFOLLOW_LINKS);
     }
   }
 
   /** Changes the owner of a directory and its contents recursively. Requires root. */
-  public void takeAll(Path folder) throws IOException {
+  public void chownRecursively(Path folder) throws IOException {
     List<Path> files;
     try (Stream<Path> walk = Files.walk(folder)) {
       files = walk.toList();
     }
     for (Path file : files) {
-      take(file);
+      chown(file);
     }
   }
 }

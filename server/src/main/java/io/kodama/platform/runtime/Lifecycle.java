@@ -15,23 +15,23 @@ public final class Lifecycle implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
   /** Slower stops are logged. They indicate a problem or a large amount of in-flight work. */
-  private static final Duration WORTH_A_LINE = Duration.ofSeconds(1);
+  private static final Duration SLOW_STOP_THRESHOLD = Duration.ofSeconds(1);
 
-  private final Deque<Part> started = new ArrayDeque<>();
+  private final Deque<Component> started = new ArrayDeque<>();
 
   /** Stops a component. */
-  public interface Stop {
+  public interface StopAction {
     void run() throws Exception;
   }
 
-  private record Part(String name, Stop stop) {}
+  private record Component(String name, StopAction stop) {}
 
   /**
    * Registers a stop action. Call it after starting the component, or before if a partial start
    * needs cleanup.
    */
-  public synchronized void onStop(String name, Stop stop) {
-    started.push(new Part(name, stop));
+  public synchronized void onStop(String name, StopAction stop) {
+    started.push(new Component(name, stop));
   }
 
   @Override
@@ -41,19 +41,19 @@ public final class Lifecycle implements AutoCloseable {
     }
   }
 
-  private static void stop(Part part) {
-    long began = System.nanoTime();
+  private static void stop(Component component) {
+    long startNanos = System.nanoTime();
     try {
-      part.stop().run();
+      component.stop().run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      LOG.warn("interrupted while {} was stopped", part.name());
+      LOG.warn("interrupted while {} was stopped", component.name());
     } catch (Exception e) {
-      LOG.atWarn().setCause(e).log("{} did not stop cleanly", part.name());
+      LOG.atWarn().setCause(e).log("{} did not stop cleanly", component.name());
     }
-    Duration took = Duration.ofNanos(System.nanoTime() - began);
-    if (took.compareTo(WORTH_A_LINE) > 0) {
-      LOG.info("{} took {} ms to stop", part.name(), took.toMillis());
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+    if (elapsed.compareTo(SLOW_STOP_THRESHOLD) > 0) {
+      LOG.info("{} took {} ms to stop", component.name(), elapsed.toMillis());
     }
   }
 }

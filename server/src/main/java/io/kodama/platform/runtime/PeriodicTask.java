@@ -35,12 +35,12 @@ public final class PeriodicTask implements AutoCloseable {
   }
 
   /** Starts the task, running it first after one period. */
-  public void startLater() {
+  public void startDelayed() {
     Thread.ofVirtual().name(job.name()).start(() -> repeat(period));
   }
 
-  private void repeat(Duration first) {
-    Duration pause = first;
+  private void repeat(Duration initialDelay) {
+    Duration pause = initialDelay;
     try {
       while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
         job.run(this::runOnce);

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Like {@link ScratchFile}, but for files that need a name. A lock marks the directory as in use,
- * and {@link #sweep} removes directories left by killed processes. Not thread-safe.
+ * and {@link #deleteAbandoned} removes directories left by killed processes. Not thread-safe.
  */
 public final class ScratchFolder implements AutoCloseable {
 
@@ -31,10 +31,10 @@ public final class ScratchFolder implements AutoCloseable {
   }
 
   /**
-   * @param place the parent directory
+   * @param parent the parent directory
    */
-  public static ScratchFolder in(Path place) throws IOException {
-    Path folder = Files.createTempDirectory(place, PREFIX);
+  public static ScratchFolder create(Path parent) throws IOException {
+    Path folder = Files.createTempDirectory(parent, PREFIX);
     FileChannel lock =
         FileChannel.open(
             folder.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -48,17 +48,17 @@ public final class ScratchFolder implements AutoCloseable {
   }
 
   /** Removes the scratch directories that terminated processes left in a directory. */
-  public static void sweep(Path place) {
-    try (DirectoryStream<Path> folders = Files.newDirectoryStream(place, PREFIX + "*")) {
+  public static void deleteAbandoned(Path parent) {
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "*")) {
       for (Path folder : folders) {
-        sweepIfLeft(folder);
+        deleteIfAbandoned(folder);
       }
     } catch (IOException e) {
-      LOG.debug("cannot look for what was left in {}: {}", place, e.toString());
+      LOG.debug("cannot look for what was left in {}: {}", parent, e.toString());
     }
   }
 
-  private static void sweepIfLeft(Path folder) {
+  private static void deleteIfAbandoned(Path folder) {
     try (FileChannel channel = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock()) {
       if (lock != null) {

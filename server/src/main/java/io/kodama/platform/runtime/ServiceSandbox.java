@@ -31,9 +31,9 @@ public record ServiceSandbox(Map<String, String> properties) {
         .filter(sandbox -> sandbox.property("LoadState").equals("loaded"));
   }
 
-  static ServiceSandbox parse(String shown) {
+  static ServiceSandbox parse(String output) {
     return new ServiceSandbox(
-        shown
+        output
             .lines()
             .map(line -> line.split("=", 2))
             .filter(pair -> pair.length == 2)
@@ -42,25 +42,25 @@ public record ServiceSandbox(Map<String, String> properties) {
 
   /** Returns each reason why the service cannot keep files in a directory, with its remedy. */
   public List<String> problems(Path directory) {
-    Path wanted = directory.toAbsolutePath().normalize();
-    if (property("ProtectHome").equals("yes") && isIn(wanted, "/home", "/root", "/run/user")) {
+    Path absolute = directory.toAbsolutePath().normalize();
+    if (property("ProtectHome").equals("yes") && isIn(absolute, "/home", "/root", "/run/user")) {
       return List.of(
           "The service cannot use %s: its unit hides home directories (ProtectHome). Choose another directory."
-              .formatted(wanted));
+              .formatted(absolute));
     }
-    if (property("PrivateTmp").equals("yes") && isIn(wanted, "/tmp", "/var/tmp")) {
+    if (property("PrivateTmp").equals("yes") && isIn(absolute, "/tmp", "/var/tmp")) {
       return List.of(
           "The service has a private %s, which is deleted when it stops (PrivateTmp). Choose another directory."
-              .formatted(wanted));
+              .formatted(absolute));
     }
     List<String> problems = new ArrayList<>();
-    if (isDenied(WritableDirectory.nearestExisting(wanted))) {
-      problems.add(WritableDirectory.denied(wanted, property("User")));
+    if (isDenied(WritableDirectory.nearestExisting(absolute))) {
+      problems.add(WritableDirectory.permissionDeniedMessage(absolute, property("User")));
     }
-    if (property("ProtectSystem").equals("strict") && !isListed(wanted)) {
+    if (property("ProtectSystem").equals("strict") && !isListed(absolute)) {
       problems.add(
           "The systemd unit makes %s read-only. %s"
-              .formatted(wanted, WritableDirectory.allowInUnit(wanted)));
+              .formatted(absolute, WritableDirectory.systemdUnitHint(absolute)));
     }
     return problems;
   }

@@ -35,7 +35,7 @@ public final class TokenBucket {
    *
    * @param permits from 1 to the burst size; more are never available at once
    */
-  public Duration until(int permits, long nowNanos) {
+  public Duration timeUntilAvailable(int permits, long nowNanos) {
     refill(nowNanos);
     return available >= permits
         ? Duration.ZERO

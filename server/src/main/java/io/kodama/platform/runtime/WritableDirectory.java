@@ -18,9 +18,9 @@ public final class WritableDirectory {
    * Returns the cause and the fix, or empty if this process can write to the directory or create
    * it.
    */
-  public static Optional<String> problem(Path directory) {
-    Path wanted = directory.toAbsolutePath().normalize();
-    Path existing = nearestExisting(wanted);
+  public static Optional<String> findProblem(Path directory) {
+    Path target = directory.toAbsolutePath().normalize();
+    Path existing = nearestExisting(target);
     if (!Files.isDirectory(existing)) {
       return Optional.of(existing + " is a file, not a directory. Choose another path.");
     }
@@ -29,38 +29,41 @@ public final class WritableDirectory {
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
-          explain(wanted, e, System.getProperty("user.name"), SystemdService.isThisProcess()));
+          explain(target, e, System.getProperty("user.name"), SystemdService.isThisProcess()));
     }
   }
 
   static String explain(Path directory, IOException failure, String user, boolean isService) {
     if (failure instanceof AccessDeniedException) {
       // The kernel reports a missing permission first, which hides a read-only mount.
-      return denied(directory, user)
-          + (isService ? " The systemd unit must allow it too. " + allowInUnit(directory) : "");
+      return permissionDeniedMessage(directory, user)
+          + (isService ? " The systemd unit must allow it too. " + systemdUnitHint(directory) : "");
     }
     // The failure message is localized and cannot be parsed. After missing permissions, a read-only
     // mount is the most common cause.
-    String reason = "Cannot write to %s (%s). ".formatted(directory, StartFailure.root(failure));
+    String reason =
+        "Cannot write to %s (%s). ".formatted(directory, StartupException.rootMessage(failure));
     return isService
-        ? reason + "The systemd unit makes most directories read-only. " + allowInUnit(directory)
+        ? reason
+            + "The systemd unit makes most directories read-only. "
+            + systemdUnitHint(directory)
         : reason + "Mount its file system read-write, or choose another directory.";
   }
 
-  static String denied(Path directory, String user) {
+  static String permissionDeniedMessage(Path directory, String user) {
     Path existing = nearestExisting(directory);
     return "The user %s has no permission to write to %s%s. Choose another directory or, if only Kodama uses this one, run: %ssudo chown %s %s"
             .formatted(
                 user,
                 existing,
-                owner(existing),
+                describeOwner(existing),
                 existing.equals(directory) ? "" : "sudo mkdir -p " + directory + " && ",
                 user,
                 directory)
         + " (the user must also be able to enter its parent directories).";
   }
 
-  static String allowInUnit(Path directory) {
+  static String systemdUnitHint(Path directory) {
     return "Run \"sudo systemctl edit %s\", add ReadWritePaths=-%s under [Service], and restart the service."
         .formatted(SystemdService.ofPackage().orElse("UNIT"), directory);
   }
@@ -73,7 +76,7 @@ public final class WritableDirectory {
     return existing;
   }
 
-  private static String owner(Path path) {
+  private static String describeOwner(Path path) {
     try {
       return ", which belongs to " + Files.getOwner(path).getName();
     } catch (IOException e) {

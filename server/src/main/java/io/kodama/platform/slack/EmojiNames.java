@@ -34,11 +34,11 @@ public final class EmojiNames {
    * @param name without the enclosing colons; may end in a skin tone, as in {@code +1::skin-tone-2}
    *     (Slack) or {@code +1_light_skin_tone} (Mattermost)
    */
-  public static Optional<String> emoji(String name) {
+  public static Optional<String> findEmoji(String name) {
     if (name.length() > MAX_LENGTH) {
       return Optional.empty();
     }
-    return toned(name).or(() -> lookUp(name));
+    return findWithSkinTone(name).or(() -> lookUp(name));
   }
 
   private static Optional<String> lookUp(String name) {
@@ -49,25 +49,25 @@ public final class EmojiNames {
             .map(Emoji::getEmoji);
   }
 
-  private static Optional<String> toned(String name) {
+  private static Optional<String> findWithSkinTone(String name) {
     Matcher slack = SLACK_TONES.matcher(name);
     if (slack.find()) {
       int first = Integer.parseInt(slack.group(1)) - FIRST_TONE_NUMBER;
       int second =
           slack.group(2) == null ? first : Integer.parseInt(slack.group(2)) - FIRST_TONE_NUMBER;
-      return toned(name.substring(0, slack.start()), first, second);
+      return findWithSkinTone(name.substring(0, slack.start()), first, second);
     }
     Matcher mattermost = MATTERMOST_TONES.matcher(name);
     if (mattermost.find()) {
       int first = TONES.indexOf(mattermost.group(1));
       int second = mattermost.group(2) == null ? first : TONES.indexOf(mattermost.group(2));
-      return toned(name.substring(0, mattermost.start()), first, second);
+      return findWithSkinTone(name.substring(0, mattermost.start()), first, second);
     }
     return Optional.empty();
   }
 
   /** Tones count from 0. The second one is that of the second person, if the emoji has two. */
-  private static Optional<String> toned(String base, int first, int second) {
+  private static Optional<String> findWithSkinTone(String base, int first, int second) {
     Optional<String> plain = lookUp(base);
     if (plain.isEmpty() || !Character.isEmojiModifierBase(plain.get().codePointAt(0))) {
       return plain;
@@ -75,7 +75,7 @@ public final class EmojiNames {
     Optional<String> single = withTone(plain.get(), first);
     return first == second && single.isPresent()
         ? single
-        : ofTwo(base, first, second).or(() -> single).or(() -> plain);
+        : findWithTwoTones(base, first, second).or(() -> single).or(() -> plain);
   }
 
   /** The modifier follows the first code point, before a gender or a profession. */
@@ -90,8 +90,8 @@ public final class EmojiNames {
    * Finds an emoji of two people by its modifiers among all toned variants of a name, because
    * jemoji has some variants under the number of another tone.
    */
-  private static Optional<String> ofTwo(String base, int first, int second) {
-    List<Integer> wanted = List.of(FIRST_TONE_MODIFIER + first, FIRST_TONE_MODIFIER + second);
+  private static Optional<String> findWithTwoTones(String base, int first, int second) {
+    List<Integer> modifiers = List.of(FIRST_TONE_MODIFIER + first, FIRST_TONE_MODIFIER + second);
     for (int a = FIRST_TONE_NUMBER; a < FIRST_TONE_NUMBER + TONES.size(); a++) {
       for (int b = FIRST_TONE_NUMBER; b < FIRST_TONE_NUMBER + TONES.size(); b++) {
         String variant = lookUp(base + "::skin-tone-" + a + (a == b ? "" : "-" + b)).orElse("");
@@ -100,7 +100,7 @@ public final class EmojiNames {
             .filter(Character::isEmojiModifier)
             .boxed()
             .toList()
-            .equals(wanted)) {
+            .equals(modifiers)) {
           return Optional.of(variant);
         }
       }
@@ -109,7 +109,7 @@ public final class EmojiNames {
   }
 
   /** Returns the name of an emoji, or of a custom emoji that is written between colons. */
-  public static Optional<String> name(String emoji) {
+  public static Optional<String> findName(String emoji) {
     return emoji.startsWith(":") && emoji.endsWith(":") && emoji.length() > 2
         ? Optional.of(emoji.substring(1, emoji.length() - 1))
         : EmojiManager.getEmoji(emoji)
@@ -118,7 +118,7 @@ public final class EmojiNames {
   }
 
   /** Returns the emoji with this name, or the name between colons for a custom emoji. */
-  public static String inText(String name) {
-    return emoji(name).orElse(":" + name + ":");
+  public static String toText(String name) {
+    return findEmoji(name).orElse(":" + name + ":");
   }
 }

@@ -31,7 +31,7 @@ import java.util.function.ToDoubleFunction;
 public final class Metrics implements AutoCloseable {
 
   /** The reason why a client's frame or request was rejected. */
-  public enum RefusedFor {
+  public enum RejectionReason {
     BAD_REQUEST,
     NOT_MEMBER,
     TOO_LARGE,
@@ -41,7 +41,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** The reason why a gateway reconciled its rooms with the store. */
-  public enum ReconciledFor {
+  public enum ReconciliationReason {
     /** A delivery hint skipped a {@code seq}. */
     GAP,
     /** The delivery bus reported that hints may have been lost. */
@@ -49,7 +49,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** The outcome of a query to a database standby. */
-  public enum AskedStandby {
+  public enum StandbyOutcome {
     ANSWERED,
     /** The standby was behind the caller's known position, so the primary served the query. */
     BEHIND,
@@ -58,7 +58,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** The outcome of a call to the blob store. */
-  public enum AskedFiles {
+  public enum BlobStoreOutcome {
     ANSWERED,
     /** The call timed out or was rejected. */
     AWAY,
@@ -67,7 +67,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** The type of a call to the external message store. */
-  public enum AskedRemote {
+  public enum RemoteOperation {
     WRITE,
     READ,
     /** A duplicate check. */
@@ -77,7 +77,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** The stage that a push notification has reached. */
-  public enum PushHop {
+  public enum PushStage {
     /** A user is to be notified. */
     DECIDED,
     QUEUED,
@@ -97,7 +97,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** The outcome of sending an email. */
-  public enum Mailed {
+  public enum EmailOutcome {
     SENT,
     /** The mail server failed temporarily. */
     POSTPONED,
@@ -123,11 +123,13 @@ public final class Metrics implements AutoCloseable {
       counter(
           "kodama.messages.parked",
           "Drafts parked in the dead-letter queue, and frames that nobody can read");
-  private final Map<RefusedFor, Counter> refused = new EnumMap<>(RefusedFor.class);
-  private final Map<ReconciledFor, Counter> reconciled = new EnumMap<>(ReconciledFor.class);
-  private final Map<AskedStandby, Counter> askedStandby = new EnumMap<>(AskedStandby.class);
-  private final Map<AskedFiles, Counter> askedFiles = new EnumMap<>(AskedFiles.class);
-  private final Map<Mailed, Counter> mailed = new EnumMap<>(Mailed.class);
+  private final Map<RejectionReason, Counter> rejected = new EnumMap<>(RejectionReason.class);
+  private final Map<ReconciliationReason, Counter> reconciled =
+      new EnumMap<>(ReconciliationReason.class);
+  private final Map<StandbyOutcome, Counter> standbyReads = new EnumMap<>(StandbyOutcome.class);
+  private final Map<BlobStoreOutcome, Counter> blobStoreCalls =
+      new EnumMap<>(BlobStoreOutcome.class);
+  private final Map<EmailOutcome, Counter> emails = new EnumMap<>(EmailOutcome.class);
   private final Counter slowCloses =
       counter(
           "kodama.gateway.slow.closes", "Connections closed because their client read too slowly");
@@ -143,15 +145,15 @@ public final class Metrics implements AutoCloseable {
   private final Timer historyPage =
       timer("kodama.history.page", "Finding a page of a room's messages");
   private final DistributionSummary batch =
-      sizes("kodama.worker.batch.drafts", "Drafts in one transaction");
+      sizeSummary("kodama.worker.batch.drafts", "Drafts in one transaction");
   private final DistributionSummary frame =
-      sizes("kodama.ingest.frame.drafts", "Drafts in one ingest frame");
+      sizeSummary("kodama.ingest.frame.drafts", "Drafts in one ingest frame");
 
-  private final Traces traces;
+  private final MessageTracer traces;
 
   /** Creates metrics with tracing disabled. */
   public Metrics() {
-    this(Traces.off());
+    this(MessageTracer.disabled());
   }
 
   /**
@@ -159,20 +161,22 @@ public final class Metrics implements AutoCloseable {
    *
    * @param traces closed together with this object
    */
-  public Metrics(Traces traces) {
+  public Metrics(MessageTracer traces) {
     this.traces = traces;
-    for (RefusedFor reason : RefusedFor.values()) {
-      refused.put(
+    for (RejectionReason reason : RejectionReason.values()) {
+      rejected.put(
           reason,
-          tagged("kodama.messages.refused", "Frames and requests refused", "reason", reason));
+          taggedCounter(
+              "kodama.messages.refused", "Frames and requests refused", "reason", reason));
     }
-    for (ReconciledFor reason : ReconciledFor.values()) {
+    for (ReconciliationReason reason : ReconciliationReason.values()) {
       reconciled.put(
           reason,
-          tagged("kodama.gateway.reconciliations", "Comparisons with the store", "reason", reason));
+          taggedCounter(
+              "kodama.gateway.reconciliations", "Comparisons with the store", "reason", reason));
     }
-    for (Mailed outcome : Mailed.values()) {
-      mailed.put(outcome, tagged("kodama.mail.letters", "E-mails", "outcome", outcome));
+    for (EmailOutcome outcome : EmailOutcome.values()) {
+      emails.put(outcome, taggedCounter("kodama.mail.letters", "E-mails", "outcome", outcome));
     }
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
@@ -185,25 +189,26 @@ public final class Metrics implements AutoCloseable {
    * Returns the tracer. It follows individual messages across processes, while the metrics count
    * all messages.
    */
-  public Traces traces() {
+  public MessageTracer traces() {
     return traces;
   }
 
-  public void accepted(Duration ingestToAckTime) {
+  public void recordAccepted(Duration ingestToAckTime) {
     accepted.increment();
     ingestToAck.record(ingestToAckTime);
   }
 
-  public void mailed(Mailed outcome) {
-    Objects.requireNonNull(mailed.get(outcome)).increment();
+  public void recordEmail(EmailOutcome outcome) {
+    Objects.requireNonNull(emails.get(outcome)).increment();
   }
 
-  public void refused(RefusedFor reason) {
-    Objects.requireNonNull(refused.get(reason)).increment();
+  public void recordRejected(RejectionReason reason) {
+    Objects.requireNonNull(rejected.get(reason)).increment();
   }
 
   /** Records a committed batch. */
-  public void committed(int drafts, int storedMessages, int duplicates, Duration transactionTime) {
+  public void recordCommit(
+      int drafts, int storedMessages, int duplicates, Duration transactionTime) {
     batch.record(drafts);
     stored.increment(storedMessages);
     duplicate.increment(duplicates);
@@ -211,15 +216,15 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** Records a message's time from acceptance to commit. */
-  public void ackToCommit(Duration time) {
-    ackToCommit.record(positive(time));
+  public void recordAckToCommit(Duration time) {
+    ackToCommit.record(nonNegative(time));
   }
 
   /**
    * Registers the failure counter of a background job and returns the action that increments it.
    * The label is not called {@code job}, because Prometheus uses that label for the scrape target.
    */
-  public Runnable jobFailures(String job) {
+  public Runnable registerJobFailures(String job) {
     Counter failures =
         Counter.builder("kodama.job.failures")
             .description("Failures of background jobs")
@@ -228,74 +233,78 @@ public final class Metrics implements AutoCloseable {
     return failures::increment;
   }
 
-  public void parked() {
+  public void recordParked() {
     parked.increment();
   }
 
   /** Records a frame that was appended to the ingest log. */
-  public void frame(int drafts) {
+  public void recordIngestFrame(int drafts) {
     frame.record(drafts);
   }
 
   /** Counts delivered live events, once for each receiving connection. */
-  public void eventsDelivered(long copies) {
+  public void recordEventsDelivered(long copies) {
     eventsDelivered.increment((double) copies);
   }
 
   /** Counts messages added to outboxes, once for each receiving connection. */
-  public void delivered(long copies) {
+  public void recordDelivered(long copies) {
     delivered.increment((double) copies);
   }
 
-  public void commitToDelivery(Duration time) {
-    commitToDelivery.record(positive(time));
+  public void recordCommitToDelivery(Duration time) {
+    commitToDelivery.record(nonNegative(time));
   }
 
-  public void slowClose() {
+  public void recordSlowClose() {
     slowCloses.increment();
   }
 
-  public void reconciled(ReconciledFor reason) {
+  public void recordReconciliation(ReconciliationReason reason) {
     Objects.requireNonNull(reconciled.get(reason)).increment();
   }
 
   /** Counts a query to a database standby. */
-  public void asked(AskedStandby outcome) {
-    Objects.requireNonNull(askedStandby.get(outcome)).increment();
+  public void recordCall(StandbyOutcome outcome) {
+    Objects.requireNonNull(standbyReads.get(outcome)).increment();
   }
 
-  /** Counts a call to the blob store. Does nothing before {@link #fileStore} has been called. */
-  public void asked(AskedFiles outcome) {
-    Counter counter = askedFiles.get(outcome);
+  /**
+   * Counts a call to the blob store. Does nothing before {@link #registerBlobStore} has been
+   * called.
+   */
+  public void recordCall(BlobStoreOutcome outcome) {
+    Counter counter = blobStoreCalls.get(outcome);
     if (counter != null) {
       counter.increment();
     }
   }
 
   /** Records a call to the external message store, including its retries. */
-  public void asked(AskedRemote question, Duration time) {
+  public void recordCall(RemoteOperation operation, Duration time) {
     Timer.builder("kodama.remote.store")
         .description("Questions to the remote store")
-        .tags(Tags.of("question", word(question)))
+        .tags(Tags.of("question", tagValue(operation)))
         .register(registry)
         .record(time);
   }
 
   /** Registers the counters for blob store calls. */
-  public void fileStore() {
-    for (AskedFiles outcome : AskedFiles.values()) {
-      askedFiles.put(
+  public void registerBlobStore() {
+    for (BlobStoreOutcome outcome : BlobStoreOutcome.values()) {
+      blobStoreCalls.put(
           outcome,
-          tagged("kodama.files.calls", "Questions to the store of files", "outcome", outcome));
+          taggedCounter(
+              "kodama.files.calls", "Questions to the store of files", "outcome", outcome));
     }
   }
 
   /** Registers the standby's read counters and its replication lag as seen by this process. */
-  public <T> void standbyLag(T source, ToDoubleFunction<T> seconds) {
-    for (AskedStandby outcome : AskedStandby.values()) {
-      askedStandby.put(
+  public <T> void registerStandbyLag(T source, ToDoubleFunction<T> seconds) {
+    for (StandbyOutcome outcome : StandbyOutcome.values()) {
+      standbyReads.put(
           outcome,
-          tagged(
+          taggedCounter(
               "kodama.standby.reads",
               "Questions to a standby; those that were not answered went to the primary",
               "outcome",
@@ -305,27 +314,27 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** Counts a notification that reached a stage, by the kind of push service. */
-  public void push(PushHop hop, Enum<?> kind) {
-    push(hop, kind, 1);
+  public void recordPush(PushStage stage, Enum<?> kind) {
+    recordPush(stage, kind, 1);
   }
 
-  public void push(PushHop hop, Enum<?> kind, int notifications) {
+  public void recordPush(PushStage stage, Enum<?> kind, int notifications) {
     Counter.builder("kodama.push.notifications")
         .description("Notifications by how far they got")
-        .tags(Tags.of("hop", word(hop), "kind", word(kind)))
+        .tags(Tags.of("hop", tagValue(stage), "kind", tagValue(kind)))
         .register(registry)
         .increment(notifications);
   }
 
   /** Records the time from a notification's oldest message to the first attempt to send it. */
-  public void messageToPush(Duration time) {
-    messageToPush.record(positive(time));
+  public void recordMessageToPush(Duration time) {
+    messageToPush.record(nonNegative(time));
   }
 
   /**
    * Records the time to load a history page, from the membership check until the messages are read.
    */
-  public void historyPage(Duration time) {
+  public void recordHistoryPage(Duration time) {
     historyPage.record(time);
   }
 
@@ -333,7 +342,7 @@ public final class Metrics implements AutoCloseable {
    * Registers the number of drafts waiting for their receipt in this process, and the age of the
    * oldest in seconds.
    */
-  public <T> void ingestWindow(
+  public <T> void registerIngestWindow(
       T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
     gauge("kodama.ingest.window.drafts", "Drafts waiting for their receipt", source, depth);
     gauge(
@@ -347,7 +356,8 @@ public final class Metrics implements AutoCloseable {
    * Registers the number of drafts waiting to be stored, as seen by this process, and the age of
    * the oldest in seconds.
    */
-  public <T> void ingestQueue(T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
+  public <T> void registerIngestQueue(
+      T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
     gauge(
         "kodama.ingest.queue.drafts",
         "Drafts taken from the log or waiting in it, not stored yet",
@@ -365,7 +375,7 @@ public final class Metrics implements AutoCloseable {
    * to a few hundred drafts. The value covers the whole log in every process that reports it and is
    * refreshed every few seconds. It is NaN while the broker is unreachable.
    */
-  public <T> void ingestFrames(T source, ToDoubleFunction<T> waiting) {
+  public <T> void registerIngestFrames(T source, ToDoubleFunction<T> waiting) {
     gauge(
         "kodama.ingest.queue.frames",
         "Frames waiting in the broker, given to no worker yet (of the whole log)",
@@ -377,7 +387,7 @@ public final class Metrics implements AutoCloseable {
    * Registers the open connections, the total connections opened, the bytes in their outboxes, and
    * the rooms with a local connection.
    */
-  public <T> void connections(
+  public <T> void registerConnections(
       T source,
       ToDoubleFunction<T> open,
       ToDoubleFunction<T> opened,
@@ -396,7 +406,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** Registers the number of partitions that this worker currently reads. */
-  public <T> void partitions(T source, ToDoubleFunction<T> owned) {
+  public <T> void registerPartitions(T source, ToDoubleFunction<T> owned) {
     gauge("kodama.worker.partitions", "Partitions this worker has a reader for", source, owned);
   }
 
@@ -404,22 +414,23 @@ public final class Metrics implements AutoCloseable {
    * Registers a consumer's lag: the unprocessed messages and changes in all of its rooms. Every
    * process reports the same value.
    */
-  public <T> void follower(Enum<?> purpose, T source, ToDoubleFunction<T> left) {
-    Gauge.builder("kodama.follower.behind", source, left)
+  public <T> void registerConsumerLag(Enum<?> purpose, T source, ToDoubleFunction<T> lag) {
+    Gauge.builder("kodama.follower.behind", source, lag)
         .description("Messages and changes that a follower of the store has not dealt with yet")
-        .tags(Tags.of("follower", word(purpose)))
+        .tags(Tags.of("follower", tagValue(purpose)))
         .strongReference(true)
         .register(registry);
   }
 
   /** Registers the message count and disk size of this process's search index. */
-  public <T> void searchIndex(T source, ToDoubleFunction<T> messages, ToDoubleFunction<T> bytes) {
+  public <T> void registerSearchIndex(
+      T source, ToDoubleFunction<T> messages, ToDoubleFunction<T> bytes) {
     gauge("kodama.search.messages", "Messages in the search index", source, messages);
     gauge("kodama.search.bytes", "Size of the search index on the disk", source, bytes);
   }
 
   /** Registers how long the most overdue message has been expired, or 0 if none is overdue. */
-  public <T> void retention(T source, ToDoubleFunction<T> seconds) {
+  public <T> void registerRetentionLag(T source, ToDoubleFunction<T> seconds) {
     gauge(
         "kodama.retention.behind.seconds",
         "How long ago the oldest expired message should have been deleted",
@@ -428,7 +439,8 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** Registers the free and total space of this process's data disk. */
-  public <T> void disk(T source, ToDoubleFunction<T> freeBytes, ToDoubleFunction<T> totalBytes) {
+  public <T> void registerDisk(
+      T source, ToDoubleFunction<T> freeBytes, ToDoubleFunction<T> totalBytes) {
     gauge("kodama.disk.free.bytes", "Free on the disk of the data folder", source, freeBytes);
     gauge("kodama.disk.total.bytes", "Size of the disk of the data folder", source, totalBytes);
   }
@@ -437,7 +449,7 @@ public final class Metrics implements AutoCloseable {
    * Registers the server-wide file count, their total size and the storage quota, which is 0 for
    * unlimited.
    */
-  public <T> void files(
+  public <T> void registerFileStorage(
       T source,
       ToDoubleFunction<T> number,
       ToDoubleFunction<T> bytes,
@@ -454,29 +466,29 @@ public final class Metrics implements AutoCloseable {
   /**
    * Registers the time of the newest backup in seconds since the epoch, or NaN if there is none.
    */
-  public <T> void backup(T source, ToDoubleFunction<T> madeAt) {
-    gauge("kodama.backup.timestamp.seconds", "When the newest backup was made", source, madeAt);
+  public <T> void registerBackupTime(T source, ToDoubleFunction<T> createdAt) {
+    gauge("kodama.backup.timestamp.seconds", "When the newest backup was made", source, createdAt);
   }
 
   /** Registers the expiry time of the TLS certificate in seconds since the epoch. */
-  public <T> void certificate(T source, ToDoubleFunction<T> endsAt) {
+  public <T> void registerCertificateExpiry(T source, ToDoubleFunction<T> expiresAt) {
     gauge(
         "kodama.certificate.end.timestamp.seconds",
         "Last moment of the port's own certificate",
         source,
-        endsAt);
+        expiresAt);
   }
 
   /** Returns all counters and histograms since this process started. */
-  public Reading read() {
+  public MetricsSnapshot snapshot() {
     Map<String, Long> reasons = new TreeMap<>();
-    refused.forEach(
+    rejected.forEach(
         (reason, counter) -> {
           if (counter.count() > 0) {
-            reasons.put(Reading.reason(reason), (long) counter.count());
+            reasons.put(MetricsSnapshot.reasonTag(reason), (long) counter.count());
           }
         });
-    return new Reading(
+    return new MetricsSnapshot(
         (long) accepted.count(),
         (long) stored.count(),
         (long) duplicate.count(),
@@ -485,12 +497,12 @@ public final class Metrics implements AutoCloseable {
         (long) slowCloses.count(),
         (long) reconciled.values().stream().mapToDouble(Counter::count).sum(),
         reasons,
-        share(batch),
-        share(frame),
-        latency(ingestToAck),
-        latency(ackToCommit),
-        latency(commitToDelivery),
-        latency(commit));
+        toBatchStats(batch),
+        toBatchStats(frame),
+        toHistogram(ingestToAck),
+        toHistogram(ackToCommit),
+        toHistogram(commitToDelivery),
+        toHistogram(commit));
   }
 
   /** Returns the current value of a gauge, or 0 if this process has no such gauge. */
@@ -501,8 +513,8 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** Returns the current gauge values of this process. */
-  public Levels levels() {
-    return new Levels(
+  public GaugeSnapshot gaugeSnapshot() {
+    return new GaugeSnapshot(
         (long) gauge(CONNECTIONS),
         (long) gauge("kodama.gateway.rooms"),
         (long) gauge("kodama.gateway.outbox.bytes"),
@@ -512,12 +524,12 @@ public final class Metrics implements AutoCloseable {
         (long) (1000 * gauge("kodama.ingest.queue.age.seconds")));
   }
 
-  private static Reading.Share share(DistributionSummary summary) {
-    return new Reading.Share(summary.count(), (long) summary.totalAmount());
+  private static MetricsSnapshot.BatchStats toBatchStats(DistributionSummary summary) {
+    return new MetricsSnapshot.BatchStats(summary.count(), (long) summary.totalAmount());
   }
 
   /** Converts the registry's cumulative buckets to non-cumulative ones. */
-  private static Latency latency(Timer timer) {
+  private static LatencyHistogram toHistogram(Timer timer) {
     NavigableMap<Long, Long> buckets = new TreeMap<>();
     long below = 0;
     for (CountAtBucket bucket : timer.takeSnapshot().histogramCounts()) {
@@ -527,7 +539,7 @@ public final class Metrics implements AutoCloseable {
         below = upTo;
       }
     }
-    return new Latency(buckets);
+    return new LatencyHistogram(buckets);
   }
 
   /** Returns all metrics in the Prometheus text format, version 0.0.4. */
@@ -542,7 +554,7 @@ public final class Metrics implements AutoCloseable {
     registry.close();
   }
 
-  private static Duration positive(Duration time) {
+  private static Duration nonNegative(Duration time) {
     return time.isNegative() ? Duration.ZERO : time;
   }
 
@@ -550,14 +562,14 @@ public final class Metrics implements AutoCloseable {
     return Counter.builder(name).description(description).register(registry);
   }
 
-  private Counter tagged(String name, String description, String tag, Enum<?> value) {
+  private Counter taggedCounter(String name, String description, String tag, Enum<?> value) {
     return Counter.builder(name)
         .description(description)
-        .tags(Tags.of(tag, word(value)))
+        .tags(Tags.of(tag, tagValue(value)))
         .register(registry);
   }
 
-  private static String word(Enum<?> value) {
+  private static String tagValue(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
@@ -570,7 +582,7 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
-  private DistributionSummary sizes(String name, String description) {
+  private DistributionSummary sizeSummary(String name, String description) {
     return DistributionSummary.builder(name)
         .description(description)
         .serviceLevelObjectives(1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000)

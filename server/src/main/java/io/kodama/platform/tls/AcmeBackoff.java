@@ -1,7 +1,7 @@
 package io.kodama.platform.tls;
 
 import io.kodama.platform.config.AcmeConfig;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -70,7 +70,7 @@ final class AcmeBackoff {
    *
    * @throws IOException if the directory is not writable, so a certificate could not be stored
    */
-  void starting(Instant now) throws IOException {
+  void recordStart(Instant now) throws IOException {
     State before = read();
     write(
         new State(
@@ -81,11 +81,11 @@ final class AcmeBackoff {
             false));
   }
 
-  void succeeded() throws IOException {
+  void recordSuccess() throws IOException {
     Files.deleteIfExists(file);
   }
 
-  State failed(Exception failure, Instant now) throws IOException {
+  State recordFailure(Exception failure, Instant now) throws IOException {
     State before = read();
     int failures = before.failures() + 1;
     Instant retryAt =
@@ -93,7 +93,7 @@ final class AcmeBackoff {
     // The library wraps network errors in a generic message; other messages are the specific ones.
     String error =
         failure instanceof AcmeNetworkException || failure.getMessage() == null
-            ? StartFailure.root(failure)
+            ? StartupException.rootMessage(failure)
             : failure.getMessage().replaceAll("\\s+", " ");
     State after =
         switch (failure) {

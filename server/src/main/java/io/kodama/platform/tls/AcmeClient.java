@@ -34,7 +34,7 @@ final class AcmeClient {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** A certificate chain and its private key, in PEM. */
-  record Issued(String certificate, String key) {
+  record IssuedCertificate(String certificate, String key) {
 
     /** Omits the key. */
     @Override
@@ -52,9 +52,9 @@ final class AcmeClient {
 
   private final AcmeConfig config;
   private final Path accountKeyFile;
-  private final ChallengeServer challenges;
+  private final AcmeChallengeServer challenges;
 
-  AcmeClient(AcmeConfig config, Path accountKeyFile, ChallengeServer challenges) {
+  AcmeClient(AcmeConfig config, Path accountKeyFile, AcmeChallengeServer challenges) {
     this.config = config;
     this.accountKeyFile = accountKeyFile;
     this.challenges = challenges;
@@ -70,7 +70,7 @@ final class AcmeClient {
     // The library requires a login, but the request is unauthenticated and uses no account URL.
     RenewalInfo info =
         session
-            .login(config.directory().toURL(), AcmeKeys.account(accountKeyFile))
+            .login(config.directory().toURL(), AcmeKeys.loadAccountKey(accountKeyFile))
             .bindRenewalInfo(certificate);
     Optional<Instant> retryAfter = info.fetch();
     if (!info.getSuggestedWindowStart().isBefore(info.getSuggestedWindowEnd())) {
@@ -86,10 +86,12 @@ final class AcmeClient {
    *
    * @param replaced the certificate being renewed, if the authority has renewal information for it
    */
-  Issued order(@Nullable X509Certificate replaced)
+  IssuedCertificate order(@Nullable X509Certificate replaced)
       throws AcmeException, IOException, InterruptedException {
     AccountBuilder builder =
-        new AccountBuilder().agreeToTermsOfService().useKeyPair(AcmeKeys.account(accountKeyFile));
+        new AccountBuilder()
+            .agreeToTermsOfService()
+            .useKeyPair(AcmeKeys.loadAccountKey(accountKeyFile));
     if (!config.email().isEmpty()) {
       builder.addEmail(config.email());
     }
@@ -106,7 +108,7 @@ final class AcmeClient {
       }
       StringWriter certificate = new StringWriter();
       order.getCertificate().writeCertificate(certificate);
-      return new Issued(certificate.toString(), AcmeKeys.pem(key));
+      return new IssuedCertificate(certificate.toString(), AcmeKeys.toPem(key));
     } catch (AcmeLazyLoadingException e) {
       if (e.getCause() instanceof AcmeException cause) {
         throw cause; // Its type decides the delay before the next order.
@@ -136,14 +138,14 @@ final class AcmeClient {
         authorization
             .findChallenge(Http01Challenge.class)
             .orElseThrow(() -> new AcmeException("the authority offers no http-01 challenge"));
-    challenges.answer(challenge.getToken(), challenge.getAuthorization());
+    challenges.addChallenge(challenge.getToken(), challenge.getAuthorization());
     try {
       challenge.trigger();
       if (awaitResult(challenge) != Status.VALID) {
         throw new AcmeException("validation failed: " + describe(challenge.getError()));
       }
     } finally {
-      challenges.forget(challenge.getToken());
+      challenges.removeChallenge(challenge.getToken());
     }
   }
 

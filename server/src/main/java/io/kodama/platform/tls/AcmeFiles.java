@@ -14,12 +14,13 @@ final class AcmeFiles {
   /** Replaces the file atomically. Only the owner can read it. */
   static void write(Path file, String text) throws IOException {
     Path folder = Files.createDirectories(file.resolveSibling(""));
-    Path draft = Files.createTempFile(folder, "", ".tmp"); // mode 0600
+    Path temporary = Files.createTempFile(folder, "", ".tmp"); // mode 0600
     try {
-      Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      Files.move(
+          temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } finally {
-      Files.deleteIfExists(draft);
+      Files.deleteIfExists(temporary);
     }
   }
 }

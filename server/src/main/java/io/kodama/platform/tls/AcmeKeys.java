@@ -35,12 +35,12 @@ final class AcmeKeys {
   }
 
   /** Returns the private key as PKCS #8 in PEM. */
-  static String pem(KeyPair key) {
-    return pem("PRIVATE KEY", key.getPrivate().getEncoded());
+  static String toPem(KeyPair key) {
+    return toPem("PRIVATE KEY", key.getPrivate().getEncoded());
   }
 
   /** Reads the account key, creating it on first use. */
-  static KeyPair account(Path file) throws IOException {
+  static KeyPair loadAccountKey(Path file) throws IOException {
     if (!Files.exists(file)) {
       AcmeFiles.write(
           file,
@@ -48,7 +48,7 @@ final class AcmeKeys {
     }
     String text = Files.readString(file);
     try {
-      for (Pem part : Pem.parts(text)) {
+      for (PemBlock part : PemBlock.parseAll(text)) {
         ECPrivateKey key =
             part.label().equals(SEC1) ? ECPrivateKey.getInstance(part.content()) : null;
         if (key != null && key.getPublicKey() == null) {
@@ -67,10 +67,10 @@ final class AcmeKeys {
     byte[] point = SECNamedCurves.getByName(CURVE).getG().multiply(secret).getEncoded(false);
     ECPrivateKey key =
         new ECPrivateKey(256, secret, new DERBitString(point), SECObjectIdentifiers.secp256r1);
-    return pem(SEC1, key.getEncoded());
+    return toPem(SEC1, key.getEncoded());
   }
 
-  private static String pem(String label, byte[] der) {
+  private static String toPem(String label, byte[] der) {
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
         .formatted(label, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der), label);
   }

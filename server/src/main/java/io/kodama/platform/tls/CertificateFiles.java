@@ -15,8 +15,8 @@ import java.util.List;
  */
 record CertificateFiles(HttpConfig.Tls files, String certificate, String key) {
 
-  static final String CERTIFICATE = "http.tls-certificate";
-  static final String KEY = "http.tls-key";
+  static final String CERTIFICATE_SETTING = "http.tls-certificate";
+  static final String KEY_SETTING = "http.tls-key";
 
   /**
    * Reads both files.
@@ -25,8 +25,8 @@ record CertificateFiles(HttpConfig.Tls files, String certificate, String key) {
    */
   static CertificateFiles read(HttpConfig.Tls files) {
     List<String> problems = new ArrayList<>();
-    String certificate = read(CERTIFICATE, files.certificate(), problems);
-    String key = read(KEY, files.key(), problems);
+    String certificate = read(CERTIFICATE_SETTING, files.certificate(), problems);
+    String key = read(KEY_SETTING, files.key(), problems);
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
     }

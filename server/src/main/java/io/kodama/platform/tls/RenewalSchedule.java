@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 final class RenewalSchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(RenewalSchedule.class);
-  private static final Duration DEFAULT_POLL = Duration.ofHours(6);
-  private static final Duration MIN_POLL = Duration.ofHours(1);
-  private static final Duration MAX_POLL = Duration.ofDays(1);
+  private static final Duration DEFAULT_POLL_INTERVAL = Duration.ofHours(6);
+  private static final Duration MIN_POLL_INTERVAL = Duration.ofHours(1);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofDays(1);
 
   private final AcmeClient client;
   private final ServerCertificate certificate;
@@ -47,7 +47,7 @@ final class RenewalSchedule {
     if (!now.isBefore(nextPoll)) {
       poll(now);
     }
-    Instant regular = certificate.end().minus(certificate.lifetime().dividedBy(3));
+    Instant regular = certificate.expiresAt().minus(certificate.lifetime().dividedBy(3));
     return !now.isBefore(window.map(this::timeIn).orElse(regular));
   }
 
@@ -74,8 +74,11 @@ final class RenewalSchedule {
         retryAfter = limit.getRetryAfter();
       }
     }
-    Duration delay = retryAfter.map(time -> Duration.between(now, time)).orElse(DEFAULT_POLL);
+    Duration delay =
+        retryAfter.map(time -> Duration.between(now, time)).orElse(DEFAULT_POLL_INTERVAL);
     nextPoll =
-        now.plusSeconds(Math.clamp(delay.toSeconds(), MIN_POLL.toSeconds(), MAX_POLL.toSeconds()));
+        now.plusSeconds(
+            Math.clamp(
+                delay.toSeconds(), MIN_POLL_INTERVAL.toSeconds(), MAX_POLL_INTERVAL.toSeconds()));
   }
 }

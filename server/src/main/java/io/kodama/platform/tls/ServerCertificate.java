@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
 
-  private static final Duration MAX_NOTICE = Duration.ofDays(30);
+  private static final Duration MAX_WARNING_PERIOD = Duration.ofDays(30);
 
   /** The type of a DNS name among the subject alternative names (RFC 5280). */
   private static final Integer DNS_NAME = 2;
@@ -45,58 +45,61 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
   static ServerCertificate of(CertificateFiles read) {
     Path certificateFile = read.files().certificate();
     Path keyFile = read.files().key();
-    List<X509Certificate> chain = certificates(read.certificate(), certificateFile);
-    Pem key =
-        Pem.parts(read.key()).stream()
-            .filter(Pem::isKey)
+    List<X509Certificate> chain = parseChain(read.certificate(), certificateFile);
+    PemBlock key =
+        PemBlock.parseAll(read.key()).stream()
+            .filter(PemBlock::isKey)
             .findFirst()
             .orElseThrow(
-                () -> refusal(CertificateFiles.KEY, keyFile, "holds no private key in PEM"));
+                () ->
+                    invalid(CertificateFiles.KEY_SETTING, keyFile, "holds no private key in PEM"));
     if (key.encrypted()) {
-      throw refusal(
-          CertificateFiles.KEY,
+      throw invalid(
+          CertificateFiles.KEY_SETTING,
           keyFile,
           "is encrypted: write it without its password (openssl pkey -in OLD -out NEW) and let only the server's user read it");
     }
     try {
-      return PrivateKeys.of(key, chain.getFirst().getPublicKey())
+      return PrivateKeyParser.parse(key, chain.getFirst().getPublicKey())
           .map(own -> new ServerCertificate(chain, own))
           .orElseThrow(
               () ->
-                  refusal(
-                      CertificateFiles.KEY,
+                  invalid(
+                      CertificateFiles.KEY_SETTING,
                       keyFile,
                       "does not belong to the first certificate in " + certificateFile));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw refusal(CertificateFiles.KEY, keyFile, "cannot be used (" + e.getMessage() + ")");
+      throw invalid(
+          CertificateFiles.KEY_SETTING, keyFile, "cannot be used (" + e.getMessage() + ")");
     }
   }
 
-  private static List<X509Certificate> certificates(String file, Path path) {
+  private static List<X509Certificate> parseChain(String file, Path path) {
     List<X509Certificate> chain = new ArrayList<>();
     try {
       CertificateFactory x509 = CertificateFactory.getInstance("X.509");
-      for (Pem part : Pem.parts(file)) {
+      for (PemBlock part : PemBlock.parseAll(file)) {
         if (part.isCertificate()) {
           chain.add(
               (X509Certificate) x509.generateCertificate(new ByteArrayInputStream(part.content())));
         }
       }
     } catch (CertificateException | IllegalArgumentException e) {
-      throw refusal(CertificateFiles.CERTIFICATE, path, "is damaged (" + e.getMessage() + ")");
+      throw invalid(
+          CertificateFiles.CERTIFICATE_SETTING, path, "is damaged (" + e.getMessage() + ")");
     }
     if (chain.isEmpty()) {
-      throw refusal(CertificateFiles.CERTIFICATE, path, "holds no certificate in PEM");
+      throw invalid(CertificateFiles.CERTIFICATE_SETTING, path, "holds no certificate in PEM");
     }
     return chain;
   }
 
-  private static ConfigException refusal(String setting, Path file, String what) {
-    return new ConfigException(List.of("%s: %s %s".formatted(setting, file, what)));
+  private static ConfigException invalid(String setting, Path file, String problem) {
+    return new ConfigException(List.of("%s: %s %s".formatted(setting, file, problem)));
   }
 
   Duration lifetime() {
-    return Duration.between(chain.getFirst().getNotBefore().toInstant(), end());
+    return Duration.between(chain.getFirst().getNotBefore().toInstant(), expiresAt());
   }
 
   /**
@@ -105,7 +108,8 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
    */
   Instant overdueAt() {
     Duration quarter = lifetime().dividedBy(4);
-    return end().minus(quarter.compareTo(MAX_NOTICE) < 0 ? quarter : MAX_NOTICE);
+    return expiresAt()
+        .minus(quarter.compareTo(MAX_WARNING_PERIOD) < 0 ? quarter : MAX_WARNING_PERIOD);
   }
 
   /** Returns whether the certificate lists exactly this DNS name. */
@@ -124,7 +128,7 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /** Returns the time at which the certificate expires. */
-  public Instant end() {
+  public Instant expiresAt() {
     return chain.getFirst().getNotAfter().toInstant();
   }
 
@@ -134,8 +138,8 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
    */
   public Optional<String> warning(Instant now) {
     Instant begin = chain.getFirst().getNotBefore().toInstant();
-    String day = end().atZone(ZoneOffset.UTC).toLocalDate().toString();
-    if (now.isAfter(end())) {
+    String day = expiresAt().atZone(ZoneOffset.UTC).toLocalDate().toString();
+    if (now.isAfter(expiresAt())) {
       return Optional.of("the certificate ended on " + day + ": clients refuse it; renew it");
     }
     if (now.isBefore(begin)) {

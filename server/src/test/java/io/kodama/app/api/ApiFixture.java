@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.Features;
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.api.ServerFacts;
+import io.kodama.core.api.ServerStatus;
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.auth.ApiKeyWatch;
-import io.kodama.core.auth.ApiKeys;
-import io.kodama.core.auth.Origin;
-import io.kodama.core.auth.Revocations;
+import io.kodama.core.auth.ApiKeyMonitor;
+import io.kodama.core.auth.ApiKeyService;
+import io.kodama.core.auth.RevocationCache;
+import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.auth.SigningKeys;
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.balance.memory.OnlyWorker;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.balance.memory.SingleWorkerRegistry;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.feature.Adapters;
@@ -20,12 +20,12 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
-import io.kodama.core.live.LiveBus;
-import io.kodama.core.live.memory.MemoryLiveBus;
+import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.memory.MemoryLiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
-import io.kodama.core.receipts.memory.MemoryReceipts;
+import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.rest.Endpoint;
@@ -34,7 +34,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.TokenStore;
@@ -42,66 +42,66 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.core.worker.Worker;
+import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
-import io.kodama.feature.attachments.FileFigureStore;
-import io.kodama.feature.attachments.FileLinks;
-import io.kodama.feature.attachments.FilePorts;
+import io.kodama.feature.attachments.FileLinkSigner;
+import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileStore;
-import io.kodama.feature.attachments.Quotas;
-import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.attachments.ResumableUploads;
+import io.kodama.feature.attachments.StorageQuotas;
+import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.attachments.UploadStore;
-import io.kodama.feature.attachments.Uploads;
 import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.email.Mailer;
 import io.kodama.feature.importexport.ImportExportFeature;
-import io.kodama.feature.importexport.NoMoves;
+import io.kodama.feature.importexport.StubImportExportService;
 import io.kodama.feature.integrations.IntegrationsFeature;
-import io.kodama.feature.integrations.bots.Programs;
-import io.kodama.feature.integrations.bots.TestPrograms;
-import io.kodama.feature.search.Finder;
-import io.kodama.feature.search.Indexes;
+import io.kodama.feature.integrations.bots.BotClient;
+import io.kodama.feature.integrations.bots.TestBotClients;
 import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.search.SearchFeature;
+import io.kodama.feature.search.SearchIndexManager;
+import io.kodama.feature.search.SearchService;
 import io.kodama.feature.search.SearchStore;
-import io.kodama.feature.search.index.lucene.LuceneShelf;
-import io.kodama.feature.signin.Accounts;
-import io.kodama.feature.signin.Accounts.SignUp;
+import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
+import io.kodama.feature.signin.AccountService;
+import io.kodama.feature.signin.AccountService.RegistrationResult;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.feature.signin.session.CredentialRegistry;
-import io.kodama.feature.signin.session.CredentialRegistry.Issue;
-import io.kodama.feature.signin.session.Grant;
+import io.kodama.feature.signin.session.CredentialRegistry.IssueResult;
+import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.FileVault;
-import io.kodama.platform.blob.UploadParts;
-import io.kodama.platform.blob.folder.FolderVault;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.blob.UploadPartStore;
+import io.kodama.platform.blob.folder.FolderBlobStore;
+import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.IngestConfig;
-import io.kodama.platform.config.Network;
-import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.IpNetwork;
+import io.kodama.platform.config.OpenIdProviderConfig;
 import io.kodama.platform.config.PresenceConfig;
-import io.kodama.platform.config.ProviderConfig;
 import io.kodama.platform.config.Rate;
-import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamOverrides;
 import io.kodama.platform.config.WorkerConfig;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
-import io.kodama.platform.image.Previews;
-import io.kodama.platform.mail.Carrier;
+import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.operations.MaintenanceStatus;
 import io.kodama.platform.operations.ProcessSample;
-import io.kodama.platform.operations.Samples;
-import io.kodama.platform.operations.Upkeep;
-import io.kodama.platform.operations.memory.MemorySampleBoard;
-import io.kodama.platform.outbound.Reach;
+import io.kodama.platform.operations.SystemSampler;
+import io.kodama.platform.operations.memory.MemoryProcessSampleRegistry;
+import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -152,10 +152,11 @@ public final class ApiFixture {
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The addresses at which bots may be called. */
-  public static final Reach LOOPBACK = new Reach(List.of(Network.parse("127.0.0.1")));
+  public static final EgressPolicy LOOPBACK =
+      new EgressPolicy(List.of(IpNetwork.parse("127.0.0.1")));
 
   private static final InstantSource CLOCK = InstantSource.system();
-  private static final Rate HARDLY_LIMITED = Rate.perSecond(1_000_000, 1_000_000);
+  private static final Rate UNLIMITED = Rate.perSecond(1_000_000, 1_000_000);
 
   private static final Map<String, String> SETTINGS =
       Map.of(
@@ -174,48 +175,51 @@ public final class ApiFixture {
 
   private final PasswordHasher hasher = TestPasswords.fastHasher();
   private final AtomicInteger names = new AtomicInteger();
-  private final ApiDescription description = new ApiDescription();
+  private final OpenApiValidator description = new OpenApiValidator();
   private final Metrics metrics = new Metrics();
   private final Vertx vertx = Vertx.vertx();
   private final ExecutorService virtualThreads = Executors.newVirtualThreadPerTaskExecutor();
-  public final PostgresDatabase database = TestPostgres.migrated();
+  public final ChatDatabase database = TestPostgres.migrated();
   private final IdGenerator ids = new IdGenerator(NodeNumber.fixed(1), CLOCK);
   private final TokenStore tokenStore = new TokenStore(database);
   private final MemoryDelivery delivery = new MemoryDelivery("test");
   private final MemoryIngestLog ingest =
       new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
-  private final Accounts accounts;
+  private final AccountService accounts;
   private final CredentialRegistry credentials;
   private final EmailFeature email;
-  private final Person admin;
-  private final Programs programs = TestPrograms.withTimeout(TIMEOUT, LOOPBACK);
+  private final ApiUser admin;
+  private final BotClient botClient = TestBotClients.withTimeout(TIMEOUT, LOOPBACK);
   private volatile @Nullable Instant twoFactorTime;
 
   public final UserStore users = new UserStore(database);
   public final PostgresRoomStore rooms = new PostgresRoomStore(database);
   public final PostgresMessageStore messages = new PostgresMessageStore(database, ids);
-  public final Revocations revocations = new Revocations(Duration.ofHours(1), CLOCK);
+  public final RevocationCache revocations = new RevocationCache(Duration.ofHours(1), CLOCK);
 
   public final AccessTokens tokens = new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK);
-  public final ApiKeys apiKeys = new ApiKeys(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
-  public final ApiKeyWatch apiKeyWatch = new ApiKeyWatch(tokenStore);
-  public final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
+  public final ApiKeyService apiKeys =
+      new ApiKeyService(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
+  public final ApiKeyMonitor apiKeyWatch = new ApiKeyMonitor(tokenStore);
+  public final MemoryLiveEventBus live =
+      new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
   public final MemoryPresence presence =
       new MemoryPresence(new PresenceConfig(Duration.ofHours(1), Duration.ZERO), 20, CLOCK);
-  public final Heard heard = new Heard();
+  public final RecordingDeliveryReceiver deliveries = new RecordingDeliveryReceiver();
   private final Path fileFolder = fileFolder();
-  public final FolderVault vault = vault(fileFolder);
-  private final UploadParts parts = parts(vault);
-  private final Previews previews = new Previews(List.of("heif-dec", "heif-convert"));
-  private final Samples samples =
-      new Samples(
+  public final FolderBlobStore blobStore = createBlobStore(fileFolder);
+  private final UploadPartStore parts = parts(blobStore);
+  private final ThumbnailGenerator previews =
+      new ThumbnailGenerator(List.of("heif-dec", "heif-convert"));
+  private final SystemSampler samples =
+      new SystemSampler(
           new ProcessSample.Identity("test", "here", List.of("api"), "test", CLOCK.instant()),
           List::of,
-          () -> Upkeep.NONE,
+          () -> MaintenanceStatus.NONE,
           metrics,
-          new MemorySampleBoard(),
+          new MemoryProcessSampleRegistry(),
           CLOCK);
-  public final ApiClient client;
+  public final ValidatingApiClient client;
 
   private static final class Shared {
     static final ApiFixture FIXTURE = new ApiFixture();
@@ -230,7 +234,7 @@ public final class ApiFixture {
     return Shared.FIXTURE;
   }
 
-  private final Finder finder = finder();
+  private final SearchService searchService = createSearchService();
 
   private ApiFixture() {
     Options defaults = new Options();
@@ -239,13 +243,13 @@ public final class ApiFixture {
     credentials = features.get(SignInFeature.class).credentials();
     email = features.get(EmailFeature.class);
     tokens.addVerifier(features.get(IntegrationsFeature.class).bots());
-    delivery.open(heard);
+    delivery.open(deliveries);
     Worker worker =
         new Worker(
             ingest,
             messages,
             delivery,
-            new OnlyWorker(),
+            new SingleWorkerRegistry(),
             new WorkerConfig(500, 32, Duration.ofSeconds(1)),
             metrics);
     worker.start();
@@ -257,19 +261,20 @@ public final class ApiFixture {
     admin = firstUser();
   }
 
-  private Person firstUser() {
-    SignUp signUp = accounts.register("root", "Root", "only root has this", Origin.HERE);
-    if (!(signUp instanceof SignUp.Granted(Grant grant, _))) {
+  private ApiUser firstUser() {
+    RegistrationResult signUp =
+        accounts.register("root", "Root", "only root has this", SignInOrigin.LOCAL);
+    if (!(signUp instanceof RegistrationResult.Granted(SessionTokens grant, _))) {
       throw new AssertionError(signUp);
     }
-    return new Person(client, grant.user().userId(), "root", grant.accessToken());
+    return new ApiUser(client, grant.user().userId(), "root", grant.accessToken());
   }
 
   public static ApiSettings settings(Rate login, Rate rooms, Rate messages, int maxRequests) {
     return new ApiSettings(
         maxRequests,
         "127.0.0.1"::equals,
-        new Origins(List.of("https://shop.example")),
+        new AllowedOrigins(List.of("https://shop.example")),
         Optional.empty(),
         "",
         TIMEOUT,
@@ -284,44 +289,44 @@ public final class ApiFixture {
 
   /** The parts in which servers differ. Each field starts with the value of the shared server. */
   public final class Options {
-    ApiSettings settings = settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 256);
+    ApiSettings settings = settings(UNLIMITED, UNLIMITED, UNLIMITED, 256);
     IngestLog log = ingest;
     Duration maxQueueDelay = TIMEOUT;
-    TeamChoices fixed = TeamChoices.NONE;
-    List<ProviderConfig> providers = List.of();
-    FileVault vault = ApiFixture.this.vault;
-    public Programs programs = ApiFixture.this.programs;
+    TeamOverrides fixed = TeamOverrides.NONE;
+    List<OpenIdProviderConfig> providers = List.of();
+    BlobStore blobStore = ApiFixture.this.blobStore;
+    public BotClient botClient = ApiFixture.this.botClient;
     public Executor handlerThreads = virtualThreads;
     LongSupplier rateLimitNanos = System::nanoTime;
     public Duration linger = TIMEOUT;
   }
 
   /** Serves the same backend with changed options on a separate port. */
-  public ApiClient serveWith(Consumer<Options> change) {
+  public ValidatingApiClient serveWith(Consumer<Options> change) {
     Options options = new Options();
     change.accept(options);
     return serve(api(options));
   }
 
   /** Serves the same backend with other settings on a separate port. */
-  public ApiClient serve(ApiSettings settings) {
+  public ValidatingApiClient serve(ApiSettings settings) {
     return serve(settings, ingest);
   }
 
   /** Serves the backend with other settings and another ingest log. */
-  public ApiClient serve(ApiSettings settings, IngestLog log) {
+  public ValidatingApiClient serve(ApiSettings settings, IngestLog log) {
     return serve(settings, _ -> log, TIMEOUT);
   }
 
   /** Serves the backend with a decorated ingest log and another maximum queue delay. */
-  public ApiClient serve(
-      ApiSettings settings, UnaryOperator<IngestLog> front, Duration maxQueueDelay) {
+  public ValidatingApiClient serve(
+      ApiSettings settings, UnaryOperator<IngestLog> decorator, Duration maxQueueDelay) {
     // Rate limits do not refill while a test runs: their clock advances a microsecond per reading.
     AtomicLong nanos = new AtomicLong();
     return serveWith(
         options -> {
           options.settings = settings;
-          options.log = front.apply(ingest);
+          options.log = decorator.apply(ingest);
           options.maxQueueDelay = maxQueueDelay;
           options.rateLimitNanos = () -> nanos.addAndGet(1_000);
         });
@@ -330,7 +335,7 @@ public final class ApiFixture {
   /**
    * Serves the backend with settings that are fixed by configuration, and with identity providers.
    */
-  public ApiClient serve(TeamChoices fixed, ProviderConfig... providers) {
+  public ValidatingApiClient serve(TeamOverrides fixed, OpenIdProviderConfig... providers) {
     return serveWith(
         options -> {
           options.fixed = fixed;
@@ -339,8 +344,8 @@ public final class ApiFixture {
   }
 
   /** Serves the backend with another blob store. */
-  public ApiClient serve(FileVault elsewhere) {
-    return serveWith(options -> options.vault = elsewhere);
+  public ValidatingApiClient serve(BlobStore otherBlobStore) {
+    return serveWith(options -> options.blobStore = otherBlobStore);
   }
 
   /** Stops the clock of two-factor authentication at the given time; null lets it run again. */
@@ -348,7 +353,7 @@ public final class ApiFixture {
     twoFactorTime = time;
   }
 
-  private ApiClient serve(Api api) {
+  private ValidatingApiClient serve(Api api) {
     try {
       int port =
           vertx
@@ -364,7 +369,7 @@ public final class ApiFixture {
               .toCompletableFuture()
               .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .actualPort();
-      return new ApiClient(URI.create("http://127.0.0.1:" + port), description);
+      return new ValidatingApiClient(URI.create("http://127.0.0.1:" + port), description);
     } catch (Exception e) {
       throw new AssertionError("the API cannot be served", e);
     }
@@ -395,7 +400,7 @@ public final class ApiFixture {
           settings,
           new Facts(samples),
           options.handlerThreads);
-    } catch (StartFailure e) {
+    } catch (StartupException e) {
       throw new AssertionError(e);
     }
   }
@@ -411,11 +416,11 @@ public final class ApiFixture {
             delivery,
             presence,
             live,
-            new MemoryReceipts(System::nanoTime),
+            new MemoryDeliveryReceipts(System::nanoTime),
             new MemoryRateLimiter(options.rateLimitNanos)),
         tokens,
         revocations,
-        new TeamRules(stores.settings(), options.fixed, CLOCK),
+        new TeamSettingsService(stores.settings(), options.fixed, CLOCK),
         ids,
         CLOCK,
         metrics,
@@ -429,7 +434,7 @@ public final class ApiFixture {
    */
   private Features features(CoreServices core, Options options) {
     AttachmentsFeature attachments =
-        new AttachmentsFeature(core, () -> files(core.rules(), options.vault));
+        new AttachmentsFeature(core, () -> files(core.teamSettings(), options.blobStore));
     return new Features(
         core,
         attachments,
@@ -439,25 +444,27 @@ public final class ApiFixture {
             options.providers,
             hasher,
             () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant)),
-        new SearchFeature(core, () -> Optional.of(finder)),
-        new IntegrationsFeature(core, () -> options.programs),
-        new ImportExportFeature(core, attachments, NoMoves::new));
+        new SearchFeature(core, () -> Optional.of(searchService)),
+        new IntegrationsFeature(core, () -> options.botClient),
+        new ImportExportFeature(core, attachments, StubImportExportService::new));
   }
 
   private record MemoryAdapters(
       IngestLog ingest,
       Delivery delivery,
       Presence presence,
-      LiveBus live,
+      LiveEventBus live,
       DeliveryReceipts receipts,
       RateLimiter limiter)
       implements Adapters {}
 
-  private Finder finder() {
+  private SearchService createSearchService() {
     try {
       SearchStore store = new PostgresSearchStore(database);
-      Indexes indexes = Indexes.open(new LuceneShelf(folder("kodama-search")), store, metrics);
-      return new Finder(store, indexes::answering);
+      SearchIndexManager indexes =
+          SearchIndexManager.open(
+              new LuceneIndexDirectory(folder("kodama-search")), store, metrics);
+      return new SearchService(store, indexes::activeIndex);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -477,17 +484,17 @@ public final class ApiFixture {
     }
   }
 
-  private static FolderVault vault(Path folder) {
+  private static FolderBlobStore createBlobStore(Path folder) {
     try {
-      return new FolderVault(folder);
+      return new FolderBlobStore(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static UploadParts parts(FolderVault vault) {
+  private static UploadPartStore parts(FolderBlobStore blobStore) {
     try {
-      return vault.parts();
+      return blobStore.parts();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -501,21 +508,24 @@ public final class ApiFixture {
     }
   }
 
-  private FilePorts files(TeamRules rules, FileVault place) {
+  private AttachmentServices files(TeamSettingsService rules, BlobStore place) {
     FileStore store = new FileStore(database);
-    FileLinks links = new FileLinks(FileLinks.newKey(), CLOCK);
-    FileFigureStore figures = new FileFigureStore(database);
-    Quotas quotas = new Quotas(figures, rules::now, CLOCK);
-    Receiver receiver = new Receiver(place, store, quotas, previews, ids, CLOCK);
-    Uploads uploads =
-        new Uploads(place, parts, new UploadStore(database), store, receiver, ids, CLOCK);
-    return new FilePorts(
-        store, figures, links, Optional.of(new FilePorts.Kept(place, receiver, uploads)));
+    FileLinkSigner links = new FileLinkSigner(FileLinkSigner.newKey(), CLOCK);
+    StorageUsageStore figures = new StorageUsageStore(database);
+    StorageQuotas quotas = new StorageQuotas(figures, rules::current, CLOCK);
+    FileReceiver receiver = new FileReceiver(place, store, quotas, previews, ids, CLOCK);
+    ResumableUploads uploads =
+        new ResumableUploads(place, parts, new UploadStore(database), store, receiver, ids, CLOCK);
+    return new AttachmentServices(
+        store,
+        figures,
+        links,
+        Optional.of(new AttachmentServices.Storage(place, receiver, uploads)));
   }
 
   /** Returns the number of files that a user has uploaded. */
-  public long filesSentBy(Person person) {
-    return new FileFigureStore(database).ofPerson(person.userId()).files();
+  public long countFilesOf(ApiUser person) {
+    return new StorageUsageStore(database).userUsage(person.userId()).files();
   }
 
   /** Returns all endpoints of the API. */
@@ -524,13 +534,13 @@ public final class ApiFixture {
   }
 
   /** Starts a mailer for the queued email. The caller must close it. */
-  public Mailer mailer(Carrier carrier, InstantSource clock) {
-    Mailer mailer = email.mailer(carrier, clock);
+  public Mailer startMailer(MailTransport transport, InstantSource clock) {
+    Mailer mailer = email.mailer(transport, clock);
     mailer.start();
     return mailer;
   }
 
-  private record Facts(Samples samples) implements ServerFacts {
+  private record Facts(SystemSampler samples) implements ServerStatus {
     @Override
     public String service() {
       return "kodama";
@@ -547,53 +557,53 @@ public final class ApiFixture {
     }
 
     @Override
-    public void historyRead(Duration took) {}
+    public void recordHistoryRead(Duration took) {}
   }
 
-  public ApiDescription description() {
+  public OpenApiValidator description() {
     return description;
   }
 
   /** Returns the server's administrator. */
-  public Person admin() {
+  public ApiUser admin() {
     return admin;
   }
 
-  public Person person() {
-    return people(1).getFirst();
+  public ApiUser createUser() {
+    return createUsers(1).getFirst();
   }
 
   /** Creates users without passwords, which is fast. */
-  public List<Person> people(int count) {
-    List<User> made =
+  public List<ApiUser> createUsers(int count) {
+    List<User> created =
         users.createAll(
             IntStream.range(0, count)
-                .mapToObj(i -> newName())
+                .mapToObj(i -> newUsername())
                 .map(name -> new NewUser(new UserId(ids.getAsLong()), name, name, null, now()))
                 .toList());
-    Issue issue =
+    IssueResult issue =
         credentials.issue(
-            made.stream().map(User::userId).toList(), Duration.ofMinutes(30), Actor.OPERATOR);
-    if (!(issue instanceof Issue.Issued(List<CredentialRegistry.Token> issued))) {
+            created.stream().map(User::userId).toList(), Duration.ofMinutes(30), Actor.OPERATOR);
+    if (!(issue instanceof IssueResult.Issued(List<CredentialRegistry.Token> issued))) {
       throw new AssertionError(issue);
     }
     return IntStream.range(0, count)
         .mapToObj(
             i ->
-                new Person(
+                new ApiUser(
                     client,
-                    made.get(i).userId(),
-                    made.get(i).username(),
+                    created.get(i).userId(),
+                    created.get(i).username(),
                     issued.get(i).accessToken()))
         .toList();
   }
 
   /** Registers and signs in a user with {@link #PASSWORD}. */
-  public Person registered() {
-    String name = newName();
-    if (accounts.register(name, name, PASSWORD, Origin.HERE)
-        instanceof SignUp.Granted(Grant grant, _)) {
-      return new Person(client, grant.user().userId(), name, grant.accessToken());
+  public ApiUser registerUser() {
+    String name = newUsername();
+    if (accounts.register(name, name, PASSWORD, SignInOrigin.LOCAL)
+        instanceof RegistrationResult.Granted(SessionTokens grant, _)) {
+      return new ApiUser(client, grant.user().userId(), name, grant.accessToken());
     }
     throw new AssertionError(name);
   }
@@ -605,7 +615,7 @@ public final class ApiFixture {
 
   /** Returns an access token that has been revoked. */
   String revokedToken() {
-    Person person = registered();
+    ApiUser person = registerUser();
     assertThat(person.delete("/auth/sign-ins").status()).isEqualTo(204);
     assertThat(person.get("/users/me").status()).isEqualTo(200);
     credentials.revokeAll(person.userId(), Credential.NONE, Actor.OPERATOR);
@@ -616,8 +626,8 @@ public final class ApiFixture {
 
   /** Returns an API key that has been revoked. */
   String revokedApiKey() {
-    String name = "revoked-" + newName();
-    if (!(apiKeys.create(name) instanceof ApiKeys.Creation.Created(String key))) {
+    String name = "revoked-" + newUsername();
+    if (!(apiKeys.create(name) instanceof ApiKeyService.CreationResult.Created(String key))) {
       throw new AssertionError(name);
     }
     apiKeys.revoke(name);
@@ -625,37 +635,37 @@ public final class ApiFixture {
   }
 
   /** Returns an unused username. */
-  public String newName() {
+  public String newUsername() {
     return "user" + names.incrementAndGet();
   }
 
   /** Creates a group that the first user owns. */
-  public RoomId group(Person owner, Person... others) {
-    return room(RoomType.GROUP, "group", owner, others);
+  public RoomId createGroup(ApiUser owner, ApiUser... others) {
+    return createRoom(RoomType.GROUP, "group", owner, others);
   }
 
   /** Creates a channel that the first user owns. */
-  public RoomId channel(String name, Person owner, Person... others) {
-    return room(RoomType.CHANNEL, name, owner, others);
+  public RoomId createChannel(String name, ApiUser owner, ApiUser... others) {
+    return createRoom(RoomType.CHANNEL, name, owner, others);
   }
 
-  private RoomId room(RoomType type, String name, Person owner, Person... others) {
+  private RoomId createRoom(RoomType type, String name, ApiUser owner, ApiUser... others) {
     RoomId id = new RoomId(ids.getAsLong());
-    List<UserId> members = Arrays.stream(others).map(Person::userId).toList();
+    List<UserId> members = Arrays.stream(others).map(ApiUser::userId).toList();
     rooms.create(new NewRoom(id, type, name, owner.userId(), members, CLOCK.instant()));
     return id;
   }
 
-  public RoomId direct(Person one, Person other) {
+  public RoomId createDirectRoom(ApiUser one, ApiUser other) {
     RoomId id = new RoomId(ids.getAsLong());
-    rooms.direct(id, one.userId(), other.userId(), CLOCK.instant());
+    rooms.getOrCreateDirect(id, one.userId(), other.userId(), CLOCK.instant());
     return id;
   }
 
   /** Sends the messages {@code m1}, {@code m2} and so on, in order. */
-  public static void say(Person sender, RoomId room, int count) {
+  public static void sendMessages(ApiUser sender, RoomId room, int count) {
     for (int i = 1; i <= count; i++) {
-      Reply reply = sender.post("/rooms/" + room + "/messages", message("m" + i));
+      TestResponse reply = sender.post("/rooms/" + room + "/messages", newMessage("m" + i));
       if (reply.status() != 202) {
         throw new AssertionError(reply.toString());
       }
@@ -663,7 +673,7 @@ public final class ApiFixture {
   }
 
   /** Returns a message body with a new client ID. */
-  public static Map<String, Object> message(String content) {
+  public static Map<String, Object> newMessage(String content) {
     return Map.of("client_id", UUID.randomUUID().toString(), "content", content);
   }
 
@@ -672,36 +682,37 @@ public final class ApiFixture {
   }
 
   /** Creates an API key with these permissions. */
-  public String apiKey(String name, Right... rights) {
-    if (apiKeys.create(name, Set.of(rights)) instanceof ApiKeys.Creation.Created(String key)) {
+  public String createApiKey(String name, Right... rights) {
+    if (apiKeys.create(name, Set.of(rights))
+        instanceof ApiKeyService.CreationResult.Created(String key)) {
       return key;
     }
     throw new AssertionError(name);
   }
 
   /** Creates a bot with these permissions. */
-  public Person newBot(String... rights) {
-    String name = newName();
-    Reply bot =
+  public ApiUser createBot(String... rights) {
+    String name = newUsername();
+    TestResponse bot =
         admin.post(
             "/admin/bots",
             Map.of("username", name, "display_name", name, "rights", List.of(rights)));
     UserId id = UserId.parse(bot.text("user_id")).orElseThrow();
-    return new Person(client, id, name, bot.text("token"));
+    return new ApiUser(client, id, name, bot.text("token"));
   }
 
   /** Returns the same user with a 30-day token that an administrator or an API key issued. */
-  public Person withTokenFrom(String issuer, Person user) {
+  public ApiUser withTokenFrom(String issuer, ApiUser user) {
     Map<String, Object> body = Map.of("user_ids", List.of(user.id()), "expires_in", 30 * 86_400);
-    Reply reply = client.call(issuer, "POST", "/admin/tokens", body);
+    TestResponse reply = client.call(issuer, "POST", "/admin/tokens", body);
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
-    String token = reply.each("tokens", "access_token").getFirst();
-    return new Person(client, user.userId(), user.username(), token);
+    String token = reply.fieldValues("tokens", "access_token").getFirst();
+    return new ApiUser(client, user.userId(), user.username(), token);
   }
 
   /** Changes one field of an account as the administrator. */
-  public void change(Person user, String field, Object value) {
-    Reply reply = admin.patch("/admin/users/" + user.id(), Map.of(field, value));
+  public void updateUser(ApiUser user, String field, Object value) {
+    TestResponse reply = admin.patch("/admin/users/" + user.id(), Map.of(field, value));
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
   }
 }

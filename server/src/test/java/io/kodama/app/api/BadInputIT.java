@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.app.api.ApiDescription.Operation;
+import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RawRequest;
 import io.kodama.feature.attachments.FilesIT;
 import io.kodama.feature.attachments.UploadsIT;
-import io.kodama.feature.integrations.incoming.WebhooksIT;
-import io.kodama.feature.mcp.AssistantsIT;
-import io.kodama.feature.users.PictureRoutes;
+import io.kodama.feature.integrations.incoming.IncomingWebhooksIT;
+import io.kodama.feature.mcp.McpIT;
+import io.kodama.feature.users.AvatarRoutes;
 import io.kodama.model.RoomId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 class BadInputIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
-  private final RoomId room = api.group(ann);
+  private final ApiUser ann = api.createUser();
+  private final RoomId room = api.createGroup(ann);
 
-  private Reply call(Operation operation, Object body) {
+  private TestResponse call(Operation operation, Object body) {
     String path =
         operation
             .path()
@@ -45,38 +45,39 @@ class BadInputIT {
             .replace("{invite}", "none")
             .replaceAll("\\{[a-z_]+\\}", "1");
     String token = operation.path().contains("/admin/") ? api.admin().token() : ann.token();
-    return api.client.exchange(operation.method(), path, body, ApiClient.authorization(token));
+    return api.client.exchange(
+        operation.method(), path, body, ValidatingApiClient.authorization(token));
   }
 
-  private List<Operation> operationsThatMayAnswer(int status) {
+  private List<Operation> operationsWithStatus(int status) {
     return api.description().operations().stream()
         .filter(o -> api.description().statuses(o).contains(Integer.toString(status)))
-        .filter(o -> !takesAnything(o))
+        .filter(o -> !acceptsAnyBody(o))
         .toList();
   }
 
   private List<Operation> operationsWithBody() {
     return api.description().operations().stream()
-        .filter(api.description()::takesBody)
-        .filter(o -> !takesAnything(o))
+        .filter(api.description()::hasRequestBody)
+        .filter(o -> !acceptsAnyBody(o))
         .toList();
   }
 
   /**
    * File and image uploads accept any body; see {@link FilesIT} and {@link UploadsIT}. Webhooks and
-   * MCP check their own secret first; see {@link WebhooksIT} and {@link AssistantsIT}.
+   * MCP check their own secret first; see {@link IncomingWebhooksIT} and {@link McpIT}.
    */
-  private boolean takesAnything(Operation operation) {
+  private boolean acceptsAnyBody(Operation operation) {
     return operation.name().endsWith("POST " + Api.BASE + "/rooms/{room_id}/files")
         || operation.name().endsWith("PUT " + Api.BASE + "/emoji/{name}")
         || operation.name().endsWith("POST " + Api.BASE + "/admin/imports")
         || operation.name().endsWith("POST " + Api.BASE + "/mcp")
         || operation.name().endsWith("POST " + Api.BASE + "/webhooks/{secret}")
-        || (operation.path().contains("/uploads") && api.description().takesBody(operation));
+        || (operation.path().contains("/uploads") && api.description().hasRequestBody(operation));
   }
 
   @Test
-  void shouldRefuseABodyThatIsNoJsonObject() {
+  void shouldRejectBodyThatIsNotJsonObject() {
     List<Object> bodies =
         List.of(
             "",
@@ -104,25 +105,25 @@ class BadInputIT {
     assertThat(operations).hasSizeGreaterThan(12);
     for (Operation operation : operations) {
       for (Object body : bodies) {
-        Reply reply = call(operation, body);
+        TestResponse reply = call(operation, body);
         assertThat(reply.status()).as(operation.name() + " " + body).isEqualTo(422);
       }
     }
   }
 
   @Test
-  void shouldRefuseABodyThatIsTooLarge() {
-    for (Operation operation : operationsThatMayAnswer(413)) {
+  void shouldRejectOversizedBody() {
+    for (Operation operation : operationsWithStatus(413)) {
       boolean administration = operation.path().contains("/admin/");
-      int most =
+      int maxBytes =
           administration
-              ? Endpoint.ADMIN_BODY
+              ? Endpoint.ADMIN_MAX_BODY_BYTES
               : operation.path().endsWith("/picture")
-                  ? PictureRoutes.MAX_BODY
-                  : Endpoint.ORDINARY_BODY;
+                  ? AvatarRoutes.MAX_BODY_BYTES
+                  : Endpoint.DEFAULT_MAX_BODY_BYTES;
 
-      Reply fits = call(operation, "{\"x\":\"" + "x".repeat(most - 8) + "\"}");
-      Reply tooLarge = call(operation, " ".repeat(most + 1));
+      TestResponse fits = call(operation, "{\"x\":\"" + "x".repeat(maxBytes - 8) + "\"}");
+      TestResponse tooLarge = call(operation, " ".repeat(maxBytes + 1));
 
       assertThat(fits.status()).as(operation.name()).isNotEqualTo(413);
       assertThat(tooLarge.status()).as(operation.name()).isEqualTo(413);
@@ -131,7 +132,7 @@ class BadInputIT {
 
   /** Returns valid request bodies whose string fields can each be replaced. */
   private Map<String, Map<String, Object>> bodies() {
-    String name = api.newName();
+    String name = api.newUsername();
     Map<String, Map<String, Object>> bodies = new LinkedHashMap<>();
     bodies.put(
         "POST /auth/register",
@@ -151,26 +152,26 @@ class BadInputIT {
     return bodies;
   }
 
-  private Reply send(String call, Object body) {
+  private TestResponse send(String call, Object body) {
     String[] parts = call.split(" ", 2);
     return ann.client().call(ann.token(), parts[0], parts[1], body);
   }
 
   @Test
-  void shouldRefuseTextThatCannotBeStoredInEveryField() {
-    int refused = 0;
+  void shouldRejectUnstorableTextInEveryField() {
+    int rejected = 0;
     for (Map.Entry<String, Map<String, Object>> call : bodies().entrySet()) {
       for (String field : call.getValue().keySet()) {
         for (String bad : List.of("\\u0000", "\\ud800", "\\udc00x", "x\\ud83c", "\\udf38\\ud83c")) {
           String body = json(call.getValue(), field).replace("MARK", bad);
-          Reply reply = send(call.getKey(), body);
+          TestResponse reply = send(call.getKey(), body);
           assertThat(reply.status()).as(call.getKey() + " " + body).isEqualTo(422);
-          refused++;
+          rejected++;
         }
       }
     }
-    assertThat(refused).isGreaterThan(80);
-    assertThat(ann.get("/rooms/" + room + "/messages").each("messages", "seq")).isEmpty();
+    assertThat(rejected).isGreaterThan(80);
+    assertThat(ann.get("/rooms/" + room + "/messages").fieldValues("messages", "seq")).isEmpty();
   }
 
   private static String json(Map<String, Object> body, String marked) {
@@ -191,13 +192,13 @@ class BadInputIT {
   }
 
   @Test
-  void shouldConvertNothingFromOneTypeIntoAnother() {
+  void shouldNotCoerceJsonTypes() {
     for (Map.Entry<String, Map<String, Object>> call : bodies().entrySet()) {
       for (String field : call.getValue().keySet()) {
         for (Object other : List.of(1, 1.5, true, List.of(1), Map.of("a", "b"))) {
           Map<String, Object> body = new LinkedHashMap<>(call.getValue());
           body.put(field, other);
-          Reply reply = send(call.getKey(), body);
+          TestResponse reply = send(call.getKey(), body);
           assertThat(reply.status()).as(call.getKey() + " " + body).isEqualTo(422);
           assertThat(reply.text("detail")).contains(field);
         }
@@ -206,17 +207,18 @@ class BadInputIT {
   }
 
   @Test
-  void shouldIgnoreFieldsThatItDoesNotKnow() {
+  void shouldIgnoreUnknownFields() {
     String deep = "{\"a\":[".repeat(20) + "]}".repeat(20);
 
-    Reply reply = ann.patch("/users/me", "{\"future\":" + deep + ",\"display_name\":\"Ann\"}");
+    TestResponse reply =
+        ann.patch("/users/me", "{\"future\":" + deep + ",\"display_name\":\"Ann\"}");
 
     assertThat(reply.text("display_name")).isEqualTo("Ann");
     assertThat(reply.headers().firstValue("Cache-Control")).contains("no-store");
   }
 
   @Test
-  void shouldNotKnowRoomsUnderIdsThatNoRoomCanHave() {
+  void shouldReturnNotFoundForInvalidIds() {
     for (String id :
         List.of(
             "1",
@@ -243,7 +245,7 @@ class BadInputIT {
   }
 
   @Test
-  void shouldKeepToItsPaths() {
+  void shouldReturnNotFoundForUnknownPaths() {
     for (String target :
         List.of(
             "/api/v1",
@@ -255,13 +257,14 @@ class BadInputIT {
             "/api/v1/%2e%2e/%2e%2e/etc/passwd",
             "/..%2f..%2fopenapi.yaml",
             "/admin/users")) {
-      Reply reply = api.client.exchange("GET", target, null, ApiClient.authorization(ann.token()));
+      TestResponse reply =
+          api.client.exchange("GET", target, null, ValidatingApiClient.authorization(ann.token()));
       assertThat(reply.status()).as(target).isEqualTo(404);
     }
   }
 
   @Test
-  void shouldSayWhichMethodsAPathTakes() {
+  void shouldListAllowedMethods() {
     Map<String, String> allowed =
         Map.of(
             "/api/v1/users/me",
@@ -279,50 +282,51 @@ class BadInputIT {
     allowed.forEach(
         (target, methods) -> {
           for (String method : List.of("TRACE", "BREW")) {
-            Reply reply = api.client.exchange(method, target, null, Map.of());
+            TestResponse reply = api.client.exchange(method, target, null, Map.of());
             assertThat(reply.status()).as(method + " " + target).isEqualTo(405);
             assertThat(reply.headers().firstValue("Allow")).contains(methods);
           }
-          Reply asked = raw("OPTIONS " + target + " HTTP/1.1");
-          assertThat(asked.status()).as(target).isEqualTo(204);
-          assertThat(asked.headers().firstValue("Allow")).contains(methods);
+          TestResponse preflight = sendRaw("OPTIONS " + target + " HTTP/1.1");
+          assertThat(preflight.status()).as(target).isEqualTo(204);
+          assertThat(preflight.headers().firstValue("Allow")).contains(methods);
         });
   }
 
   @Test
-  void shouldAnswerHeadAsGetWithoutABody() {
+  void shouldHandleHeadLikeGetWithoutBody() {
     String auth = " HTTP/1.1\r\nAuthorization: Bearer " + ann.token();
     for (String target : List.of("/api/v1/users/me", "/api/v1/rooms/" + room, "/openapi.yaml")) {
-      Reply got = raw("GET " + target + auth);
-      Reply head = raw("HEAD " + target + auth);
+      TestResponse got = sendRaw("GET " + target + auth);
+      TestResponse head = sendRaw("HEAD " + target + auth);
       assertThat(head.status()).as(target).isEqualTo(200);
       assertThat(head.body()).as(target).isEmpty();
       assertThat(head.headers().firstValue("Content-Type"))
           .isEqualTo(got.headers().firstValue("Content-Type"));
     }
-    assertThat(raw("HEAD /api/v1/users/me HTTP/1.1").status()).isEqualTo(401);
+    assertThat(sendRaw("HEAD /api/v1/users/me HTTP/1.1").status()).isEqualTo(401);
   }
 
   @Test
-  void shouldRefuseAQueryThatIsNone() {
+  void shouldRejectInvalidQueryParameter() {
     for (String query :
         List.of("query=%00", "query=%ED%A0%80x%00", "query=" + "x".repeat(257), "query=%zz")) {
-      Reply reply =
-          raw("GET /api/v1/users?" + query + " HTTP/1.1\r\nAuthorization: Bearer " + ann.token());
+      TestResponse reply =
+          sendRaw(
+              "GET /api/v1/users?" + query + " HTTP/1.1\r\nAuthorization: Bearer " + ann.token());
       assertThat(reply.status()).as(query).isEqualTo(422);
     }
   }
 
-  private Reply raw(String head) {
+  private TestResponse sendRaw(String head) {
     return RawRequest.to(api.client.base(), head + "\r\nHost: kodama\r\nConnection: close\r\n\r\n")
-        .reply();
+        .readResponse();
   }
 
   @Test
-  void shouldAnswerAMalformedPathAsAbsent() {
+  void shouldReturnProblemForMalformedPath() {
     String auth = " HTTP/1.1\r\nAuthorization: Bearer " + ann.token();
     for (String path : List.of("/api/v1/rooms/%zz", "/api/v1/rooms/%", "/%c3%28", "//", "/a//b")) {
-      Reply reply = raw("GET " + path + auth);
+      TestResponse reply = sendRaw("GET " + path + auth);
       assertThat(reply.status()).as(path).isIn(404, 422);
       assertThat(reply.headers().firstValue("Content-Type")).contains("application/problem+json");
     }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.app.api.ApiDescription.Operation;
+import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
-import io.kodama.docs.Description;
+import io.kodama.docs.ApiSpecification;
 import io.kodama.model.RoomId;
-import io.kodama.releases.Calls;
+import io.kodama.releases.PlainApiClient;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -55,23 +55,23 @@ class ExtremeValuesIT {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Description description = Description.open("openapi.yaml");
+  private final ApiSpecification description = ApiSpecification.lenient("openapi.yaml");
   private final HttpClient http = HttpClient.newHttpClient();
-  private final Calls calls = new Calls(http, api.client.base());
-  private final Person ann = api.person();
-  private final RoomId room = api.group(ann);
+  private final PlainApiClient calls = new PlainApiClient(http, api.client.base());
+  private final ApiUser ann = api.createUser();
+  private final RoomId room = api.createGroup(ann);
   private final List<String> errors = new ArrayList<>();
 
   /** Creates a followed thread, so that the queries have rows to work on. */
   ExtremeValuesIT() {
-    ApiFixture.say(ann, room, 1);
+    ApiFixture.sendMessages(ann, room, 1);
     String messages = "/rooms/" + room + "/messages";
     ann.post(messages, Map.of("client_id", UUID.randomUUID(), "content", "x", "thread_seq", 1));
     ann.put(messages + "/1/reactions/x", "");
   }
 
   @AfterEach
-  void shouldHaveHadNoServerError() {
+  void assertNoServerErrors() {
     http.close();
     assertThat(errors).isEmpty();
   }
@@ -198,7 +198,7 @@ class ExtremeValuesIT {
    * tests.
    */
   @Test
-  void shouldRefuseExtremeSettings() {
+  void shouldRejectExtremeSettings() {
     for (String setting :
         List.of(
             "edit_window_s",
@@ -213,7 +213,7 @@ class ExtremeValuesIT {
   }
 
   @Test
-  void shouldRefuseAnAuditTimeBeyondTheYear9999() {
+  void shouldRejectAuditTimeAfterYear9999() {
     assertThat(call("GET", "/admin/audit?since=%2B10000-01-01T00:00:00Z", null)).isEqualTo(422);
     assertThat(call("GET", "/admin/audit?until=9999-12-31T23:59:59Z", null)).isEqualTo(200);
   }

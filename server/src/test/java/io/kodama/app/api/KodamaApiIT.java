@@ -28,17 +28,17 @@ class KodamaApiIT {
 
   private final ApiFixture fixture = ApiFixture.shared();
   private final KodamaApi server = KodamaApi.at(fixture.client.base());
-  private final KodamaApi ann = as(fixture.person());
-  private final KodamaApi bob = as(fixture.person());
+  private final KodamaApi ann = as(fixture.createUser());
+  private final KodamaApi bob = as(fixture.createUser());
   private final String bobsId = bob.me().userId();
 
-  private KodamaApi as(Person person) {
+  private KodamaApi as(ApiUser person) {
     return server.as(person.token());
   }
 
   @Test
-  void shouldSignUpInOnAndOut() {
-    String name = fixture.newName();
+  void shouldRegisterSignInRefreshAndSignOut() {
+    String name = fixture.newUsername();
     Session first = server.register(name, PASSWORD, "Name");
     Session second = server.login(name, PASSWORD, "phone");
 
@@ -57,7 +57,7 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldKnowUsers() {
+  void shouldUpdateAndFindUsers() {
     User renamed = ann.rename("Ann");
 
     assertThat(ann.me()).isEqualTo(renamed);
@@ -67,7 +67,7 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldMakeAndKeepRooms() {
+  void shouldCreateAndManageRooms() {
     Room direct = ann.createDirect(bobsId);
     Room group = ann.createGroup("group", List.of(bobsId));
     Room channel = ann.createChannel("channel-" + bobsId);
@@ -93,7 +93,7 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldSendAndRead() {
+  void shouldSendAndReadMessages() {
     String room = ann.createGroup("group", List.of(bobsId)).roomId();
     UUID clientId = UUID.randomUUID();
 
@@ -113,9 +113,9 @@ class KodamaApiIT {
   }
 
   @Test
-  void shouldAdminister() {
+  void shouldProvisionUsersTokensAndRooms() {
     var admin = server.as(ApiFixture.CONFIGURED_KEY).admin();
-    List<User> users = admin.createUsers(List.of(new NewUser(fixture.newName(), "Name")));
+    List<User> users = admin.createUsers(List.of(new NewUser(fixture.newUsername(), "Name")));
     String id = users.getFirst().userId();
 
     String token = admin.createTokens(List.of(id), Duration.ofMinutes(5)).getFirst().accessToken();

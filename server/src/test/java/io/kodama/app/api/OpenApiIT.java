@@ -2,7 +2,7 @@ package io.kodama.app.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.app.api.ApiDescription.Operation;
+import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.Endpoint;
 import java.io.IOException;
@@ -15,39 +15,40 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the server implements exactly the operations in the OpenAPI specification. {@link
- * ApiClient} validates responses against the specification in every API test.
+ * ValidatingApiClient} validates responses against the specification in every API test.
  */
 class OpenApiIT {
 
   /** Operations that other components of the process serve on the same port. */
-  private static final List<String> OF_OTHERS =
+  private static final List<String> NON_API_OPERATIONS =
       List.of("GET /health/live", "GET /health/ready", "GET /metrics", "GET /");
 
   private final ApiFixture api = ApiFixture.shared();
 
   @Test
-  void shouldDescribeEveryCallAndNoOther() {
-    List<String> served = api.endpoints().stream().map(OpenApiIT::described).toList();
+  void shouldDocumentExactlyTheServedOperations() {
+    List<String> served = api.endpoints().stream().map(OpenApiIT::operationName).toList();
     List<String> described =
         api.description().operations().stream()
             .map(Operation::name)
-            .filter(name -> !OF_OTHERS.contains(name) && !name.equals("GET /openapi.yaml"))
+            .filter(name -> !NON_API_OPERATIONS.contains(name) && !name.equals("GET /openapi.yaml"))
             .toList();
 
     assertThat(described).containsExactlyInAnyOrderElementsOf(served);
-    assertThat(api.description().operations().stream().map(Operation::name)).containsAll(OF_OTHERS);
+    assertThat(api.description().operations().stream().map(Operation::name))
+        .containsAll(NON_API_OPERATIONS);
   }
 
-  private static String described(Endpoint endpoint) {
+  private static String operationName(Endpoint endpoint) {
     return endpoint.method() + " " + Api.BASE + endpoint.path().replaceAll(":([a-z_]+)", "{$1}");
   }
 
   @Test
-  void shouldDescribeWhoMayMakeEachCall() {
+  void shouldDocumentPermissionsOfEachOperation() {
     for (Endpoint endpoint : api.endpoints()) {
       Operation operation =
           api.description().operations().stream()
-              .filter(o -> o.name().equals(described(endpoint)))
+              .filter(o -> o.name().equals(operationName(endpoint)))
               .findFirst()
               .orElseThrow();
       List<String> expected =
@@ -56,7 +57,7 @@ class OpenApiIT {
             case USERS, USERS_AND_BOTS -> List.of("access_token");
             case ADMINISTRATORS -> List.of("access_token", "api_key");
           };
-      assertThat(api.description().schemes(operation))
+      assertThat(api.description().securitySchemes(operation))
           .as(operation.name())
           .containsExactlyElementsOf(expected);
       assertThat(api.description().permission(operation))
@@ -70,8 +71,8 @@ class OpenApiIT {
   }
 
   @Test
-  void shouldServeItsDescription() throws IOException {
-    Reply reply = api.client.exchange("GET", "/openapi.yaml", null, Map.of());
+  void shouldServeOpenApiSpecification() throws IOException {
+    TestResponse reply = api.client.exchange("GET", "/openapi.yaml", null, Map.of());
 
     assertThat(reply.body()).isEqualTo(Files.readString(Path.of("..", "docs", "openapi.yaml")));
   }

@@ -3,8 +3,8 @@ package io.kodama.app.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.core.rest.Problem;
-import io.kodama.docs.Description;
+import io.kodama.core.rest.ApiException;
+import io.kodama.docs.ApiSpecification;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
  */
 class OpenApiTest {
 
-  private final Description description = Description.closed("openapi.yaml");
+  private final ApiSpecification description = ApiSpecification.strict("openapi.yaml");
 
   @Test
-  void shouldReferToNothingThatIsNotThere() {
+  void shouldResolveAllReferences() {
     assertThat(description.references()).hasSizeGreaterThan(50);
     for (String reference : description.references()) {
       JsonNode target = description.at(reference.substring(reference.indexOf('#') + 1));
@@ -30,7 +30,7 @@ class OpenApiTest {
 
   /** Generated Go clients name the constructor of a type {@code X} {@code NewX}. */
   @Test
-  void shouldCallNoSchemaWhatTheBuilderOfAnotherIsCalled() {
+  void shouldAvoidSchemaNamesThatClashWithGoConstructors() {
     Set<String> names = new HashSet<>();
     Set<String> builders = new HashSet<>();
     for (var schema : description.at("/components/schemas").properties()) {
@@ -44,14 +44,16 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldHaveExamplesThatFitTheirSchemas() {
+  void shouldHaveExamplesThatMatchTheirSchemas() {
     List<JsonNode> described = new ArrayList<>();
     collect(description.at(""), described);
     int examples = 0;
     for (JsonNode content : described) {
       for (JsonNode example : content.get("examples")) {
         JsonNode value = description.resolve(example).get("value");
-        assertThat(description.faults(content.get("schema"), value)).as(value.toString()).isEmpty();
+        assertThat(description.validate(content.get("schema"), value))
+            .as(value.toString())
+            .isEmpty();
         examples++;
       }
     }
@@ -66,7 +68,7 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldHaveAnExampleOfEachBody() {
+  void shouldHaveExampleForEachRequestBody() {
     description
         .at("/paths")
         .forEach(
@@ -83,7 +85,7 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldKnowEveryCodeWithItsStatusAndNoOther() {
+  void shouldDocumentEveryErrorCodeWithItsStatus() {
     Set<String> described = new HashSet<>();
     description
         .at("/components/schemas/Problem/properties/code/enum")
@@ -99,17 +101,19 @@ class OpenApiTest {
         code.get("enum").forEach(word -> withStatus.add(word.textValue() + " " + status));
       }
     }
-    List<Problem.Code> codes = Arrays.asList(Problem.Code.values());
+    List<ApiException.Code> codes = Arrays.asList(ApiException.Code.values());
 
     assertThat(described)
-        .containsExactlyInAnyOrderElementsOf(codes.stream().map(Problem.Code::wire).toList());
+        .containsExactlyInAnyOrderElementsOf(
+            codes.stream().map(ApiException.Code::wireName).toList());
     assertThat(withStatus)
         .containsExactlyInAnyOrderElementsOf(
-            codes.stream().map(code -> code.wire() + " " + code.status()).toList());
+            codes.stream().map(code -> code.wireName() + " " + code.status()).toList());
     String prose = description.at("/info/description").textValue();
     assertThat(codes)
         .allSatisfy(
             code ->
-                assertThat(prose).contains("| " + code.status() + " | `" + code.wire() + "` |"));
+                assertThat(prose)
+                    .contains("| " + code.status() + " | `" + code.wireName() + "` |"));
   }
 }

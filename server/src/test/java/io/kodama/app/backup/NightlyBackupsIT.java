@@ -52,26 +52,26 @@ class NightlyBackupsIT {
   }
 
   /** A destination whose disk fails when the finished backup is moved to it. */
-  private record AwayPlace(FolderPlace place) implements BackupPlace {
+  private record FailingDestination(FolderBackupStorage destination) implements BackupStorage {
 
     @Override
-    public Path draft(String name) throws IOException {
-      return place.draft(name);
+    public Path temporaryPath(String name) throws IOException {
+      return destination.temporaryPath(name);
     }
 
     @Override
-    public void keep(Path draft, String name) throws IOException {
+    public void store(Path draft, String name) throws IOException {
       throw new IOException("the disk is gone");
     }
 
     @Override
-    public List<Kept> all() throws IOException {
-      return place.all();
+    public List<StoredBackup> list() throws IOException {
+      return destination.list();
     }
 
     @Override
-    public void remove(String name) throws IOException {
-      place.remove(name);
+    public void delete(String name) throws IOException {
+      destination.delete(name);
     }
 
     @Override
@@ -79,20 +79,20 @@ class NightlyBackupsIT {
   }
 
   /** Creates the backup job with the test clock, which determines the age of the files. */
-  private NightlyBackups backups(Config config, BackupPlace place) {
-    return new NightlyBackups(config, place, () -> now, TOKYO);
+  private NightlyBackups backups(Config config, BackupStorage destination) {
+    return new NightlyBackups(config, destination, () -> now, TOKYO);
   }
 
-  private List<String> kept() throws IOException {
+  private List<String> backupFiles() throws IOException {
     try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }
   }
 
-  private void makeIfDue(NightlyBackups backups) throws IOException {
-    List<String> before = Files.exists(folder.resolve("backups")) ? kept() : List.of();
-    backups.makeIfDue();
-    for (String name : kept()) {
+  private void runIfDue(NightlyBackups backups) throws IOException {
+    List<String> before = Files.exists(folder.resolve("backups")) ? backupFiles() : List.of();
+    backups.backUpIfDue();
+    for (String name : backupFiles()) {
       if (!before.contains(name)) {
         Files.setLastModifiedTime(folder.resolve("backups").resolve(name), FileTime.from(now));
       }
@@ -100,7 +100,7 @@ class NightlyBackupsIT {
   }
 
   @Test
-  void shouldKeepOneADayForAsLongAsWantedThatWasBroughtBackAsATrial() throws Exception {
+  void shouldKeepOneVerifiedBackupPerDayForRetentionPeriod() throws Exception {
 
     Config config =
         TestServers.config(
@@ -109,22 +109,22 @@ class NightlyBackupsIT {
                 "backup.at", "03:30",
                 "backup.keep", "2d",
                 "backup.dir", folder.resolve("backups").toString()));
-    try (NightlyBackups backups = backups(config, new FolderPlace(config.backup().dir()))) {
+    try (NightlyBackups backups = backups(config, new FolderBackupStorage(config.backup().dir()))) {
 
-      makeIfDue(backups);
-      assertThat(kept()).containsExactly("kodama-2026-05-04T04-00.tar.gz");
+      runIfDue(backups);
+      assertThat(backupFiles()).containsExactly("kodama-2026-05-04T04-00.tar.gz");
       now = MONDAY.plus(Duration.ofHours(23));
-      makeIfDue(backups);
-      assertThat(kept()).as("not before half past three").hasSize(1);
+      runIfDue(backups);
+      assertThat(backupFiles()).as("not before half past three").hasSize(1);
 
       for (int day = 1; day < 4; day++) {
         now = MONDAY.plus(Duration.ofDays(day));
-        makeIfDue(backups);
+        runIfDue(backups);
       }
       Files.writeString(folder.resolve("backups/notes.txt"), "not ours");
       assertThat(backups.times()).hasSize(3);
     }
-    assertThat(kept())
+    assertThat(backupFiles())
         .containsExactly(
             "kodama-2026-05-05T04-00.tar.gz",
             "kodama-2026-05-06T04-00.tar.gz",
@@ -138,36 +138,39 @@ class NightlyBackupsIT {
   }
 
   @Test
-  void shouldLeaveNothingBehindWhenThePlaceIsAway() throws Exception {
+  void shouldLeaveNoFilesWhenDestinationFails() throws Exception {
 
     Config config = TestServers.config(data, Map.of("backup.at", "3:30"));
-    BackupPlace away = new AwayPlace(new FolderPlace(folder.resolve("backups")));
-    try (NightlyBackups backups = backups(config, away)) {
+    BackupStorage failing =
+        new FailingDestination(new FolderBackupStorage(folder.resolve("backups")));
+    try (NightlyBackups backups = backups(config, failing)) {
       assertThat(server.port()).isPositive();
-      backups.makeIfDue();
+      backups.backUpIfDue();
     }
-    assertThat(kept()).isEmpty();
+    assertThat(backupFiles()).isEmpty();
   }
 
   @Test
   void shouldCountAFailedBackup() throws IOException {
     Config config = TestServers.config(folder, Map.of("backup.at", "3:30"));
-    BackupPlace place = new FolderPlace(Files.createFile(folder.resolve("not-a-directory")));
+    BackupStorage destination =
+        new FolderBackupStorage(Files.createFile(folder.resolve("not-a-directory")));
     List<String> failures = new ArrayList<>();
 
     try (NightlyBackups backups =
-        BackgroundJob.countedBy(job -> () -> failures.add(job), () -> backups(config, place))) {
-      backups.makeIfDue();
+        BackgroundJob.countedBy(
+            job -> () -> failures.add(job), () -> backups(config, destination))) {
+      backups.backUpIfDue();
     }
 
     assertThat(failures).containsExactly("nightly-backups");
   }
 
   @Test
-  void shouldNoticeAByteThatIsNoLongerWhatItWas() throws Exception {
+  void shouldDetectCorruptedBackup() throws Exception {
 
     Path file = folder.resolve("kodama.tar.gz");
-    Backup.write(TestServers.config(data, Map.of()), file);
+    BackupWriter.write(TestServers.config(data, Map.of()), file);
     try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
       bytes.seek(bytes.length() / 2);
       int one = bytes.read();

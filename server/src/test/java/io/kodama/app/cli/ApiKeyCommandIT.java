@@ -30,20 +30,20 @@ class ApiKeyCommandIT {
   private record Result(int status, String out, String err) {}
 
   @Test
-  void shouldMakeKeysWhileTheServerRunsAndWhileItDoesNot() throws Exception {
-    TestServers.installation(folder);
+  void shouldCreateKeysWithAndWithoutRunningServer() throws Exception {
+    TestServers.initDataDirectory(folder);
     Result before = apikey("create", "made-before");
     assertThat(before.status()).isZero();
     assertThat(before.out()).matches("kdm_[A-Za-z0-9_-]{43}\\R");
     try (Server server = TestServers.start(folder)) {
       Result during = apikey("create", "made-during");
 
-      assertThat(canMakeUsers(server, before.out().strip())).isTrue();
-      assertThat(canMakeUsers(server, during.out().strip())).isTrue();
-      assertThat(canMakeUsers(server, "kdm_" + "x".repeat(43))).isFalse();
+      assertThat(canCreateUsers(server, before.out().strip())).isTrue();
+      assertThat(canCreateUsers(server, during.out().strip())).isTrue();
+      assertThat(canCreateUsers(server, "kdm_" + "x".repeat(43))).isFalse();
 
       assertThat(apikey("revoke", "made-before").out()).isEqualTo("made-before is revoked\n");
-      await().until(() -> !canMakeUsers(server, before.out().strip()));
+      await().until(() -> !canCreateUsers(server, before.out().strip()));
 
       assertThat(apikey("list").out().lines())
           .satisfiesExactly(
@@ -56,7 +56,7 @@ class ApiKeyCommandIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"create shop", "list", "revoke shop"})
-  void shouldMakeNothingWhereNoServerEverRan(String command) {
+  void shouldFailWithoutExistingDataDirectory(String command) {
     Path wrong = folder.resolve("wrong");
 
     assertThat(apikeyIn(wrong, command.split(" ")))
@@ -70,16 +70,16 @@ class ApiKeyCommandIT {
   }
 
   @Test
-  void shouldSayWhereTheDemoIs() throws IOException {
-    TestServers.installation(Files.createDirectory(folder.resolve("demo")));
+  void shouldSuggestDemoDataDirectory() throws IOException {
+    TestServers.initDataDirectory(Files.createDirectory(folder.resolve("demo")));
 
     assertThat(apikey("create", "shop").err())
         .endsWith("KODAMA_DATA_DIR (the demo's is %s)\n".formatted(folder.resolve("demo")));
   }
 
   @Test
-  void shouldSayInOneSentenceWhatIsWrong() throws IOException {
-    TestServers.installation(folder);
+  void shouldReportErrorsInOneSentence() throws IOException {
+    TestServers.initDataDirectory(folder);
     apikey("create", "bench");
     assertThat(apikey("create", "bench").err())
         .isEqualTo("there is a key named bench already; revoke it first, or choose another name\n");
@@ -88,12 +88,12 @@ class ApiKeyCommandIT {
   }
 
   @Test
-  void shouldShowTheUsageForAnythingElse() {
+  void shouldPrintUsageForInvalidArguments() {
     assertThat(apikey("create").status()).isEqualTo(2);
     assertThat(apikey("create").err()).contains("Missing required parameter: 'NAME'");
   }
 
-  private static boolean canMakeUsers(Server server, String key) {
+  private static boolean canCreateUsers(Server server, String key) {
     KodamaApi backend = TestServers.api(server).as(key);
     try {
       return backend.admin().createUsers(List.of(new NewUser("visitor", null))).size() == 1;

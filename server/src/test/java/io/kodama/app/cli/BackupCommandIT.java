@@ -48,11 +48,11 @@ class BackupCommandIT {
     return new Result(line.execute(all), out.toString(), err.toString());
   }
 
-  private static void say(Server server, Session session, String room, String text)
+  private static void send(Server server, Session session, String room, String text)
       throws IOException, InterruptedException {
     String body = "{\"client_id\":\"%s\",\"content\":\"%s\"}".formatted(UUID.randomUUID(), text);
     try (HttpClient http = HttpClient.newHttpClient()) {
-      var answer =
+      var response =
           http.send(
               HttpRequest.newBuilder(
                       URI.create(server.url() + "/api/v1/rooms/" + room + "/messages"))
@@ -61,24 +61,24 @@ class BackupCommandIT {
                   .POST(BodyPublishers.ofString(body))
                   .build(),
               BodyHandlers.ofString());
-      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
     }
   }
 
   @Test
-  void shouldBringBackAllThatWasSaidBefore() throws Exception {
+  void shouldRestoreAllMessagesSentBeforeBackup() throws Exception {
     Path data = Files.createDirectory(folder.resolve("data"));
     Path file = folder.resolve("kodama.tar.gz");
     Session ann;
     String room;
-    AtomicInteger said = new AtomicInteger();
+    AtomicInteger sent = new AtomicInteger();
     int before;
     try (Server server = TestServers.start(data)) {
       KodamaApi open = TestServers.api(server);
       ann = open.register("ann", PASSWORD, null);
       room = open.as(ann.accessToken()).createGroup("Notes", List.of()).roomId();
       for (int i = 0; i < 50; i++) {
-        say(server, ann, room, "m" + said.getAndIncrement());
+        send(server, ann, room, "m" + sent.getAndIncrement());
       }
       Thread writer =
           Thread.ofVirtual()
@@ -86,14 +86,14 @@ class BackupCommandIT {
                   () -> {
                     while (!Thread.interrupted()) {
                       try {
-                        say(server, ann, room, "m" + said.get());
-                        said.incrementAndGet();
+                        send(server, ann, room, "m" + sent.get());
+                        sent.incrementAndGet();
                       } catch (IOException | InterruptedException e) {
                         return;
                       }
                     }
                   });
-      before = said.get();
+      before = sent.get();
 
       Result backup = kodama(data, "backup", file.toString());
 
@@ -105,7 +105,7 @@ class BackupCommandIT {
       writer.interrupt();
       writer.join();
     }
-    assertThat(said.get()).isGreaterThan(before);
+    assertThat(sent.get()).isGreaterThan(before);
     assertThat(folder).isDirectoryNotContaining(path -> path.toString().contains("unfinished"));
 
     Path elsewhere = folder.resolve("elsewhere");
@@ -130,7 +130,7 @@ class BackupCommandIT {
   }
 
   @Test
-  void shouldSayWhatIsWrong() throws IOException {
+  void shouldReportMissingDataAndInvalidBackup() throws IOException {
     Path broken = Files.writeString(folder.resolve("broken"), "no backup");
     assertThat(kodama(folder.resolve("none"), "backup", "x").err()).contains("no Kodama data");
     assertThat(kodama(folder.resolve("new"), "restore", broken.toString()).err())

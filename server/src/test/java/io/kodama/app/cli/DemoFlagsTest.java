@@ -15,22 +15,22 @@ import picocli.CommandLine.ParseResult;
 class DemoFlagsTest {
 
   @Test
-  void shouldKeepTheDemoApartAndToThisMachine() {
+  void shouldUseSeparateDataDirectoryAndLoopbackByDefault() {
     Config config = load(Map.of("KODAMA_DATA_DIR", "/srv/kodama"));
 
     assertThat(config.dataDir()).isEqualTo(Path.of("/srv/kodama/demo"));
     assertThat(config.auth().keyFile()).isEqualTo(Path.of("/srv/kodama/demo/keys.json"));
     assertThat(config.http().host()).isEqualTo("127.0.0.1");
-    assertThat(DemoSettings.isForThisMachine(config)).isTrue();
+    assertThat(DemoSettings.isLoopbackOnly(config)).isTrue();
   }
 
   @Test
-  void shouldDoAsToldWithFolderAndHost() {
+  void shouldUseGivenDataDirectoryAndHost() {
     Config config = load(Map.of("KODAMA_HTTP_HOST", "0.0.0.0"), "--data", "/tmp/mine");
 
     assertThat(config.dataDir()).isEqualTo(Path.of("/tmp/mine"));
     assertThat(config.http().host()).isEqualTo("0.0.0.0");
-    assertThat(DemoSettings.isForThisMachine(config)).isFalse();
+    assertThat(DemoSettings.isLoopbackOnly(config)).isFalse();
     assertThat(load(Map.of(), "--host=::1").http().host()).isEqualTo("::1");
   }
 

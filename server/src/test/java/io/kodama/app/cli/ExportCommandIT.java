@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.app.Installation;
 import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
-import io.kodama.feature.emoji.EmojiStore;
-import io.kodama.feature.emoji.EmojiStore.Emoji;
+import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -51,7 +51,7 @@ class ExportCommandIT {
       """;
 
   @TempDir private Path folder;
-  private Path here = Path.of("");
+  private Path source = Path.of("");
 
   private static void run(Path data, String... arguments) {
     StringWriter err = new StringWriter();
@@ -67,29 +67,32 @@ class ExportCommandIT {
 
   private Path installation(String name) throws Exception {
     Path data = Files.createDirectory(folder.resolve(name));
-    TestServers.installation(data);
+    TestServers.initDataDirectory(data);
     return data;
   }
 
   @BeforeEach
   void talk() throws Exception {
-    here = installation("here");
+    source = installation("here");
     Files.writeString(folder.resolve("plan.txt"), "at ten");
     ImageIO.write(
         new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB),
         "png",
         folder.resolve("party.png").toFile());
-    run(here, "import", Files.writeString(folder.resolve("chat.jsonl"), CHAT).toString());
+    run(source, "import", Files.writeString(folder.resolve("chat.jsonl"), CHAT).toString());
   }
 
   /** Describes every message and its associated data, with user and room names in place of IDs. */
-  private static List<String> all(Path data) throws Exception {
+  private static List<String> snapshot(Path data) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(data, Map.of()))) {
       CoreStores stores = installation.stores();
       List<String> all = new ArrayList<>();
-      for (RoomId room : new ExportStore(stores.database()).rooms(null)) {
+      for (RoomId room : new ExportStore(stores.database()).listRooms(null)) {
         for (Message message :
-            stores.messages().page(room, new PageRange.After(0), 100, RoomHead.START).messages()) {
+            stores
+                .messages()
+                .readPage(room, new PageRange.After(0), 100, RoomHead.START)
+                .messages()) {
           all.add(
               "%s %d %s %s %s %s %s %s %s %s"
                   .formatted(
@@ -107,7 +110,7 @@ class ExportCommandIT {
                           .collect(Collectors.joining())));
         }
       }
-      for (Emoji emoji : new EmojiStore(stores.database()).all()) {
+      for (Emoji emoji : new CustomEmojiStore(stores.database()).list()) {
         all.add(emoji.name() + " " + emoji.pictureId()); // The ID is derived from the image.
       }
       return all.stream().sorted().toList();
@@ -115,49 +118,50 @@ class ExportCommandIT {
   }
 
   @Test
-  void shouldBeTheSameOnAnotherServer() throws Exception {
+  void shouldRoundTripToAnotherServer() throws Exception {
     Path zip = folder.resolve("kodama.zip");
-    run(here, "export", zip.toString());
-    Path there = installation("there");
-    run(there, "import", zip.toString());
+    run(source, "export", zip.toString());
+    Path target = installation("there");
+    run(target, "import", zip.toString());
 
-    assertThat(all(there)).hasSize(5).isEqualTo(all(here));
-    run(there, "import", zip.toString());
-    assertThat(all(there)).isEqualTo(all(here));
+    assertThat(snapshot(target)).hasSize(5).isEqualTo(snapshot(source));
+    run(target, "import", zip.toString());
+    assertThat(snapshot(target)).isEqualTo(snapshot(source));
   }
 
   @Test
-  void shouldBeReadAsMattermostsToo() throws Exception {
+  void shouldRoundTripInMattermostFormat() throws Exception {
     Path zip = folder.resolve("mattermost.zip");
-    run(here, "export", zip.toString(), "--format", "mattermost", "--person", "yuzu");
-    Path there = installation("there");
-    run(there, "import", zip.toString());
+    run(source, "export", zip.toString(), "--format", "mattermost", "--person", "yuzu");
+    Path target = installation("there");
+    run(target, "import", zip.toString());
 
-    assertThat(all(there)).isEqualTo(all(here));
+    assertThat(snapshot(target)).isEqualTo(snapshot(source));
   }
 
   @Test
-  void shouldKeepTheAnswersToWhatWasDeleted() throws Exception {
-    try (Installation installation = Installation.open(TestServers.config(here, Map.of()))) {
+  void shouldKeepRepliesToDeletedMessage() throws Exception {
+    try (Installation installation = Installation.open(TestServers.config(source, Map.of()))) {
       CoreStores stores = installation.stores();
-      UserId writer = stores.users().credentials("yuzu").orElseThrow().user().userId();
-      RoomId room = new ExportStore(stores.database()).called("計画").getFirst();
-      Wanted deletion =
-          new Wanted(room, 1, writer, new Change.Delete(), false, Instant.EPOCH, Instant.now());
+      UserId writer = stores.users().findCredentials("yuzu").orElseThrow().user().userId();
+      RoomId room = new ExportStore(stores.database()).findRoomsByNameOrId("計画").getFirst();
+      ChangeRequest deletion =
+          new ChangeRequest(
+              room, 1, writer, new Change.Delete(), false, Instant.EPOCH, Instant.now());
       stores.changes().apply(List.of(deletion));
     }
     Path zip = folder.resolve("mattermost.zip");
-    run(here, "export", zip.toString(), "--format", "mattermost");
-    Path there = installation("there");
-    run(there, "import", zip.toString());
+    run(source, "export", zip.toString(), "--format", "mattermost");
+    Path target = installation("there");
+    run(target, "import", zip.toString());
 
-    assertThat(all(there)).anyMatch(message -> message.contains(" maru text はい "));
+    assertThat(snapshot(target)).anyMatch(message -> message.contains(" maru text はい "));
   }
 
   @Test
-  void shouldBeReadWithoutAServer() throws Exception {
+  void shouldExportStandaloneHtml() throws Exception {
     Path zip = folder.resolve("pages.zip");
-    run(here, "export", zip.toString(), "--format", "html", "--room", "計画");
+    run(source, "export", zip.toString(), "--format", "html", "--room", "計画");
 
     try (ZipFile pages = ZipFile.builder().setPath(zip).get()) {
       assertThat(text(pages, "index.html")).contains("<bdi>計画</bdi>").doesNotContain("yuzu");

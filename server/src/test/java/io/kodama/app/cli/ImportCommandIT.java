@@ -11,14 +11,14 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.room.MemberStateStore.UnreadMention;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ImportCommandIT {
 
-  private static final String PEOPLE =
+  private static final String USERS =
       """
       {"type":"channel","channel":{"team":"a","name":"plans","display_name":"計画","type":"P"}}
       {"type":"user","user":{"username":"yuzu","email":"yuzu@team.example","teams":[{"name":"a","channels":[{"name":"plans"}]}]}}
@@ -98,14 +98,14 @@ class ImportCommandIT {
   }
 
   private static List<Message> messages(CoreStores stores, String username) {
-    UserId user = stores.users().credentials(username).orElseThrow().user().userId();
+    UserId user = stores.users().findCredentials(username).orElseThrow().user().userId();
     List<Message> messages = new ArrayList<>();
-    for (RoomPosition room : stores.rooms().positionsOf(user)) {
+    for (RoomPosition room : stores.rooms().listPositions(user)) {
       assertThat(room.readSeq()).as("nothing is unread").isEqualTo(room.head().seq());
       messages.addAll(
           stores
               .messages()
-              .page(room.roomId(), new PageRange.After(0), 100, RoomHead.START)
+              .readPage(room.roomId(), new PageRange.After(0), 100, RoomHead.START)
               .messages());
     }
     return messages;
@@ -115,24 +115,24 @@ class ImportCommandIT {
   private List<UnreadMention> unreadMentionsThenRead(String username) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
       CoreStores stores = installation.stores();
-      UserId user = stores.users().credentials(username).orElseThrow().user().userId();
-      RoomId room = stores.rooms().positionsOf(user).getFirst().roomId();
+      UserId user = stores.users().findCredentials(username).orElseThrow().user().userId();
+      RoomId room = stores.rooms().listPositions(user).getFirst().roomId();
       MemberState state =
-          new MemberStateStore(stores.database()).states(user, List.of(room)).get(room);
-      new MemberStateStore(stores.database()).readAllMentions(room, user);
+          new MemberStateStore(stores.database()).findStates(user, List.of(room)).get(room);
+      new MemberStateStore(stores.database()).markAllMentionsRead(room, user);
       return Objects.requireNonNull(state).mentions();
     }
   }
 
   @Test
-  void shouldBringEachMessageOnceWithAllThatItIs() throws Exception {
-    TestServers.installation(folder);
+  void shouldImportEachMessageOnceWithAllData() throws Exception {
+    TestServers.initDataDirectory(folder);
     try (Server _ = TestServers.start(folder)) {
-      String export = export(POSTS, PEOPLE).toString();
-      List<String> trial = run(export, "--dry-run");
+      String export = export(POSTS, USERS).toString();
+      List<String> dryRun = run(export, "--dry-run");
       List<String> first = run(export);
 
-      assertThat(first).isEqualTo(trial).contains("people 2 2 0 0 0", "messages 3 3 0 0 0");
+      assertThat(first).isEqualTo(dryRun).contains("people 2 2 0 0 0", "messages 3 3 0 0 0");
       assertThat(run(export)).contains("rooms 1 0 1 0 0", "messages 3 0 3 0 0", "files 1 0 1 0 0");
 
       assertThat(unreadMentionsThenRead("maru")).isEmpty();
@@ -141,7 +141,7 @@ class ImportCommandIT {
           """
           {"type":"post","post":{"team":"a","channel":"plans","user":"yuzu","message":"@maru","create_at":1777700000000}}
           """;
-      assertThat(run(export(later, POSTS, PEOPLE).toString())).contains("messages 4 1 3 0 0");
+      assertThat(run(export(later, POSTS, USERS).toString())).contains("messages 4 1 3 0 0");
       assertThat(unreadMentionsThenRead("maru")).isEmpty();
     }
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
@@ -161,8 +161,8 @@ class ImportCommandIT {
   }
 
   /** Writes a Slack export whose files can be downloaded from the given server. */
-  private Path slackExport(HttpServer there) throws IOException {
-    String address = "http://localhost:" + there.getAddress().getPort();
+  private Path slackExport(HttpServer fileServer) throws IOException {
+    String address = "http://localhost:" + fileServer.getAddress().getPort();
     String file = "{\"id\":\"F%1$d\",\"name\":\"image.png\",\"url_private\":\"%2$s/%1$d\"}";
     Path zip = folder.resolve("slack.zip");
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
@@ -192,12 +192,12 @@ class ImportCommandIT {
   }
 
   @Test
-  void shouldBringFilesLaterThatAnExportOnlyNames() throws Exception {
-    TestServers.installation(folder);
+  void shouldDownloadReferencedFilesInLaterRun() throws Exception {
+    TestServers.initDataDirectory(folder);
     Set<String> gone = new HashSet<>(Set.of("/1"));
-    HttpServer there =
+    HttpServer fileServer =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    there.createContext(
+    fileServer.createContext(
         "/",
         call -> {
           String path = call.getRequestURI().getPath();
@@ -206,10 +206,10 @@ class ImportCommandIT {
           call.getResponseBody().write(body);
           call.close();
         });
-    there.start();
+    fileServer.start();
     InputStream in = System.in;
     try (Server _ = TestServers.start(folder)) {
-      String export = slackExport(there).toString();
+      String export = slackExport(fileServer).toString();
       assertThat(run(export)).contains("messages 3 3 0 0 0", "files 4 0 0 4 0");
       delete("Away");
       String[] again = {export, "--files-from", "localhost"};
@@ -222,7 +222,7 @@ class ImportCommandIT {
       assertThat(run(again)).contains("files 4 0 3 1 0");
     } finally {
       System.setIn(in);
-      there.stop(0);
+      fileServer.stop(0);
     }
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
       List<Message> messages = messages(installation.stores(), "yuzu");
@@ -249,7 +249,7 @@ class ImportCommandIT {
           .changes()
           .apply(
               List.of(
-                  new Wanted(
+                  new ChangeRequest(
                       message.roomId(),
                       message.seq(),
                       message.userId(),
@@ -261,8 +261,8 @@ class ImportCommandIT {
   }
 
   @Test
-  void shouldBringTheTeamsOwnEmojiUnlessTheirNamesAreTaken() throws Exception {
-    TestServers.installation(folder);
+  void shouldImportCustomEmojiUnlessNameIsTaken() throws Exception {
+    TestServers.initDataDirectory(folder);
     ImageIO.write(
         new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB),
         "png",
@@ -274,22 +274,22 @@ class ImportCommandIT {
         {"type":"emoji","emoji":{"name":"away","image":"away.png"}}
         {"type":"emoji","emoji":{"name":"1","image":"party.png"}}
         """;
-    String export = export(PEOPLE, emoji).toString();
+    String export = export(USERS, emoji).toString();
 
     assertThat(run(export, "--dry-run")).contains("emoji 4 2 0 2 0");
     assertThat(run(1, export)).contains("emoji 4 1 0 2 1");
     assertThat(run(1, export)).contains("emoji 4 0 1 2 1");
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
-      assertThat(new EmojiStore(installation.stores().database()).all())
+      assertThat(new CustomEmojiStore(installation.stores().database()).list())
           .extracting(one -> one.name().text())
           .containsExactly("party");
     }
   }
 
   @Test
-  void shouldTakeNobodyForSomebodyElseByTheirName() throws Exception {
-    TestServers.installation(folder);
-    Path people = folder.resolve("people.csv");
+  void shouldNotMergeUsersByUsernameAlone() throws Exception {
+    TestServers.initDataDirectory(folder);
+    Path userMap = folder.resolve("people.csv");
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
       CoreStores stores = installation.stores();
       for (String name : List.of("maru", "marumaru")) {
@@ -305,12 +305,12 @@ class ImportCommandIT {
                         Instant.now())));
       }
     }
-    String export = export(POSTS, PEOPLE).toString();
-    run(export, "--dry-run", "--map", people.toString());
-    assertThat(people).content().contains("mattermost:maru,maru,maru,maru@team.example,maru,\r\n");
+    String export = export(POSTS, USERS).toString();
+    run(export, "--dry-run", "--map", userMap.toString());
+    assertThat(userMap).content().contains("mattermost:maru,maru,maru,maru@team.example,maru,\r\n");
 
-    Files.writeString(people, Files.readString(people).replace("maru,\r\n", "maru,marumaru\r\n"));
-    assertThat(run(export, "--map", people.toString())).contains("people 2 1 1 0 0");
+    Files.writeString(userMap, Files.readString(userMap).replace("maru,\r\n", "maru,marumaru\r\n"));
+    assertThat(run(export, "--map", userMap.toString())).contains("people 2 1 1 0 0");
 
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
       assertThat(messages(installation.stores(), "maru")).isEmpty();
@@ -330,14 +330,14 @@ class ImportCommandIT {
 
   @Test
   void shouldExitWithAnErrorWhenNothingIsRecognized() throws Exception {
-    TestServers.installation(folder);
+    TestServers.initDataDirectory(folder);
 
     assertThat(run(1, export("{\"type\":\"version\"}\n{\"level\":1}\n").toString())).isEmpty();
   }
 
   @Test
-  void shouldSayWhatItCannotRead() throws Exception {
-    TestServers.installation(folder);
+  void shouldReportUnknownFormat() throws Exception {
+    TestServers.initDataDirectory(folder);
     StringWriter err = new StringWriter();
     Path file = Files.writeString(folder.resolve("letter.txt"), "Dear all,\nthis is a letter.\n");
 

@@ -2,7 +2,7 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.Settings;
+import io.kodama.platform.config.SettingsCatalog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,10 +21,10 @@ class MainTest {
   private final StringWriter err = new StringWriter();
 
   @Test
-  void shouldTakeEverySettingAsAFlagButNameOnlyTheUsualOnes() {
+  void shouldAcceptEverySettingAsFlagButListOnlyCommonOnes() {
     CommandLine run = Objects.requireNonNull(Main.commandLine().getSubcommands().get("run"));
 
-    assertThat(Settings.all())
+    assertThat(SettingsCatalog.all())
         .allSatisfy(s -> assertThat(run.getCommandSpec().findOption("--" + s.key())).isNotNull());
     assertThat(run.getUsageMessage())
         .contains("--port", "--data", "--demo", "docs/configuration.md")
@@ -33,7 +33,7 @@ class MainTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "run --no-such", "apikey", "check-config"})
-  void shouldShowTheUsageWhenTheCommandLineIsWrong(String line) {
+  void shouldPrintUsageForInvalidCommandLine(String line) {
     assertThat(execute(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(2);
 
     assertThat(out.toString()).isEmpty();
@@ -41,7 +41,7 @@ class MainTest {
   }
 
   @Test
-  void shouldNameEverySettingThatIsWrongOneALine() {
+  void shouldReportEachInvalidSettingOnOneLine() {
     assertThat(execute("run", "--port=99999999", "--gateway.drain=soon")).isEqualTo(1);
 
     assertThat(err.toString().lines())
@@ -51,7 +51,7 @@ class MainTest {
   }
 
   @Test
-  void shouldTakeNoSecretFromACommandLine() {
+  void shouldRejectSecretsOnCommandLine() {
     assertThat(execute("run", "--db.password=sesame")).isEqualTo(1);
     assertThat(execute("run", "--redis.url=redis://:sesame@cache")).isEqualTo(1);
 
@@ -61,7 +61,7 @@ class MainTest {
   }
 
   @Test
-  void shouldSayWhatAGoodFileMeans(@TempDir Path folder) throws IOException {
+  void shouldSummarizeValidConfigFile(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("kodama.yaml"), "http:\n  port: 9090\n");
 
     assertThat(execute("check-config", file.toString())).isZero();
@@ -73,8 +73,7 @@ class MainTest {
   }
 
   @Test
-  void shouldNotCallAFileGoodThatSetsADatabaseWhichIsNotUsed(@TempDir Path folder)
-      throws IOException {
+  void shouldWarnAboutUnusedDatabaseSetting(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("kodama.yaml");
     Files.writeString(file, "db:\n  url: jdbc:postgresql://db/kodama\n");
 
@@ -87,7 +86,7 @@ class MainTest {
   }
 
   @Test
-  void shouldLookForFilesThatMustExistTogetherWithAllElse(@TempDir Path folder) throws IOException {
+  void shouldReportMissingFilesTogetherWithOtherErrors(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("kodama.yaml");
     Files.writeString(
         file, "http:\n  prot: 1\n  tls-certificate: /no/cert.pem\n  tls-key: /no/key.pem\n");
@@ -105,7 +104,7 @@ class MainTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithABadFile(@TempDir Path folder) throws IOException {
+  void shouldReportErrorsInConfigFile(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("kodama.yaml"), "http:\n  prot: 9090\n");
 
     assertThat(execute("check-config", file.toString())).isEqualTo(1);

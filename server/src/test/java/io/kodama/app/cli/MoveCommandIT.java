@@ -6,7 +6,7 @@ import io.kodama.app.Server;
 import io.kodama.app.TestServers;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.Session;
-import io.kodama.core.store.postgres.OtherDatabase;
+import io.kodama.core.store.postgres.TargetDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.local.PostgresServer;
 import io.kodama.platform.config.DbConfig;
@@ -34,17 +34,17 @@ class MoveCommandIT {
   @TempDir private Path folder;
 
   private String move(Path data, Path to, String... flags) {
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     CommandLine line = Main.commandLine();
-    line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+    line.setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
     line.execute(
         Stream.concat(Stream.of("move", "--to=" + to, "--data=" + data), Stream.of(flags))
             .toArray(String[]::new));
-    return said.toString();
+    return output.toString();
   }
 
   @Test
-  void shouldMoveWhilePeopleChatAndOnceMoreWhenTheyStopped() throws Exception {
+  void shouldMigrateWhileRunningAndAgainAfterStop() throws Exception {
     DbConfig database = TestPostgres.emptyDatabase();
     Path files = folder.resolve("shared");
     Path keys = folder.resolve("cluster/keys.json");
@@ -70,21 +70,21 @@ class MoveCommandIT {
 
       assertThat(move(data, cluster)).contains("1 files, 1 new", "still runs");
 
-      assertThat(OtherDatabase.names(database)).containsExactly("ann");
+      assertThat(TargetDatabase.usernames(database)).containsExactly("ann");
       assertThat(files.resolve(folderOf(file)).resolve(file)).hasContent("all bytes of it");
       assertThat(keys).hasSameTextualContentAs(data.resolve("keys.json"));
       open.register("bob", "staple in the rain", null);
     }
 
     assertThat(move(data, cluster)).contains("All of it is there");
-    assertThat(OtherDatabase.names(database)).containsExactly("ann", "bob");
+    assertThat(TargetDatabase.usernames(database)).containsExactly("ann", "bob");
 
-    OtherDatabase.write(database);
+    TargetDatabase.insertMessage(database);
     assertThat(move(data, cluster)).contains("it is left as it is");
   }
 
   @Test
-  void shouldMoveAsTheOwnerOfADatabaseWithTheDocumentedRoles() throws Exception {
+  void shouldMigrateAsDatabaseOwnerWithDocumentedRoles() throws Exception {
     Path data = Files.createDirectory(folder.resolve("data"));
     Path password = Files.writeString(folder.resolve("password"), "sesame");
     try (PostgresServer postgres = PostgresServer.temporary(folder.resolve("postgres"))) {
@@ -110,7 +110,7 @@ class MoveCommandIT {
 
         assertThat(move(data, cluster)).as("without a schema").contains(refusal, "KODAMA_DB_USER");
         assertThat(move(data, cluster, "--db.user=" + TestRoles.OWNER)).contains("still runs");
-        assertThat(OtherDatabase.names(servers)).containsExactly("ann");
+        assertThat(TargetDatabase.usernames(servers)).containsExactly("ann");
 
         open.register("bob", "staple in the rain", null);
         assertThat(move(data, cluster)).as("with a schema").contains(refusal);
@@ -118,7 +118,7 @@ class MoveCommandIT {
 
       assertThat(moveAsOwnerFromEnvironment(data, cluster, password))
           .contains("All of it is there");
-      assertThat(OtherDatabase.names(servers)).containsExactly("ann", "bob");
+      assertThat(TargetDatabase.usernames(servers)).containsExactly("ann", "bob");
     }
   }
 

@@ -29,11 +29,11 @@ class MoveTargetTest {
   private Config load(String yaml, Map<String, String> environment) throws IOException {
     Path file = Files.writeString(folder.resolve("cluster.yaml"), CLUSTER + yaml);
     ParseResult parsed = Main.commandLine().parseArgs("move", "--to=" + file).subcommand();
-    return MoveTarget.load(file, environment, parsed);
+    return TargetClusterConfig.load(file, environment, parsed);
   }
 
   @Test
-  void shouldTakeServicesAndTheirSecretsFromTheEnvironment() throws IOException {
+  void shouldReadServicesAndSecretsFromEnvironment() throws IOException {
     String secret = Files.writeString(folder.resolve("secret"), "sesame\n").toString();
 
     Config cluster =

@@ -2,8 +2,8 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.Settings;
-import io.kodama.releases.ReleaseList;
+import io.kodama.platform.config.SettingsCatalog;
+import io.kodama.releases.CompatibilityList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,15 +30,15 @@ class ReleasedCommandsTest {
   private static final Path LAUNCHER = Path.of("..", "kodama");
 
   @Test
-  void shouldStillKnowEveryCommandAndFlag() throws IOException {
+  void shouldKeepAllReleasedCommandsAndFlags() throws IOException {
     SortedMap<String, Set<String>> commands = new TreeMap<>();
     add(Main.commandLine(), "kodama", commands);
     add(new CommandLine(io.kodama.local.Main.class), "kodama", commands);
-    commands.put("./kodama", launcher());
+    commands.put("./kodama", launcherCommands());
 
-    SortedMap<String, List<String>> today = new TreeMap<>();
-    commands.forEach((name, lines) -> today.put(name, List.copyOf(lines)));
-    ReleaseList.assertKept("commands.txt", today, ReleaseList.SAME_LINES);
+    SortedMap<String, List<String>> current = new TreeMap<>();
+    commands.forEach((name, lines) -> current.put(name, List.copyOf(lines)));
+    CompatibilityList.assertCompatible("commands.txt", current, CompatibilityList.SAME_LINES);
   }
 
   private static void add(
@@ -50,7 +50,9 @@ class ReleasedCommandsTest {
   private static List<String> lines(CommandSpec command) {
     List<String> lines = new ArrayList<>();
     Set<String> settings =
-        Settings.all().stream().map(setting -> "--" + setting.key()).collect(Collectors.toSet());
+        SettingsCatalog.all().stream()
+            .map(setting -> "--" + setting.key())
+            .collect(Collectors.toSet());
     Set<String> taken =
         command.options().stream()
             .flatMap(option -> Arrays.stream(option.names()))
@@ -75,15 +77,15 @@ class ReleasedCommandsTest {
       return "";
     }
     Object[] words = argument.type().getEnumConstants();
-    String unsaid = argument.defaultValue();
+    String defaultValue = argument.defaultValue();
     return (words == null
             ? " VALUE"
             : Arrays.stream(words).map(Object::toString).collect(Collectors.joining("|", " ", "")))
-        + (unsaid == null ? "" : ", else " + unsaid);
+        + (defaultValue == null ? "" : ", else " + defaultValue);
   }
 
   /** Returns the commands that the launcher script accepts as its first argument. */
-  private static Set<String> launcher() throws IOException {
+  private static Set<String> launcherCommands() throws IOException {
     String script = Files.readString(LAUNCHER);
     Matcher label =
         Pattern.compile("(?m)^  ([a-z-]+(?: \\| [a-z-]+)*)\\)")

@@ -17,7 +17,7 @@ class ShutdownTest {
   void shouldExitWithZeroOnceTheServerIsClosed() throws InterruptedException {
     CountDownLatch closed = new CountDownLatch(1);
 
-    new Shutdown(closed::countDown, Duration.ofMinutes(1), exits::add).run();
+    new ShutdownHook(closed::countDown, Duration.ofMinutes(1), exits::add).run();
 
     assertThat(closed.getCount()).isZero();
     assertThat(exits.poll(60, TimeUnit.SECONDS)).isZero();
@@ -28,7 +28,8 @@ class ShutdownTest {
   void shouldExitWithOneWhenTheServerHangs() throws InterruptedException {
     CountDownLatch never = new CountDownLatch(1);
     Thread hanging =
-        Thread.startVirtualThread(new Shutdown(never::await, Duration.ofMillis(50), exits::add));
+        Thread.startVirtualThread(
+            new ShutdownHook(never::await, Duration.ofMillis(50), exits::add));
 
     assertThat(exits.poll(60, TimeUnit.SECONDS)).isEqualTo(1);
     assertThat(hanging.isAlive()).isTrue();
@@ -42,7 +43,7 @@ class ShutdownTest {
           throw new IllegalStateException("on purpose");
         };
 
-    new Shutdown(failing, Duration.ofMinutes(1), exits::add).run();
+    new ShutdownHook(failing, Duration.ofMinutes(1), exits::add).run();
 
     assertThat(exits.poll(60, TimeUnit.SECONDS)).isEqualTo(1);
   }

@@ -49,8 +49,8 @@ class UserCommandIT {
   }
 
   @Test
-  void shouldSetUpAServerAndLetALockedOutAdministratorIn() throws Exception {
-    TestServers.installation(folder);
+  void shouldSetUpServerAndRecoverLockedOutAdmin() throws Exception {
+    TestServers.initDataDirectory(folder);
     String first = code("reset", kodama("user", "create", "boss", "--admin"));
     assertThat(kodama("user", "create", "Boss"))
         .isEqualTo(new Result(3, "", "there is a user named Boss already\n"));

@@ -10,7 +10,7 @@ import io.kodama.client.http.NewUser;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Session;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,18 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class DemoAccountsIT {
 
-  private static final String OWN = "correct horse battery";
+  private static final String NEW_PASSWORD = "correct horse battery";
 
   @TempDir private Path folder;
 
   @Test
-  void shouldEndWithTheDemoButForWhoeverMadeOneTheirs() throws Exception {
-    TestServers.installation(folder);
+  void shouldDisableDemoAccountsUnlessPasswordWasChanged() throws Exception {
+    TestServers.initDataDirectory(folder);
     Session aiko;
     String issued;
     String room;
     try (Server server = demo()) {
-      aiko = TestServers.api(server).login("aiko", DemoChat.PASSWORD);
+      aiko = TestServers.api(server).login("aiko", DemoSeeder.PASSWORD);
       KodamaApi administrator = TestServers.api(server).as(aiko.accessToken());
       issued =
           administrator
@@ -52,35 +52,36 @@ class DemoAccountsIT {
               .findFirst()
               .orElseThrow()
               .roomId();
-      changePassword(server, TestServers.api(server).login("mei", DemoChat.PASSWORD));
+      changePassword(server, TestServers.api(server).login("mei", DemoSeeder.PASSWORD));
     }
 
     try (Server server = TestServers.start(folder)) {
       KodamaApi open = TestServers.api(server);
       for (String name : List.of("aiko", "ben", "haru")) {
-        assertRefused(() -> open.login(name, DemoChat.PASSWORD));
+        assertRefused(() -> open.login(name, DemoSeeder.PASSWORD));
       }
       assertRefused(() -> open.refresh(aiko.refreshToken()));
       assertRefused(() -> open.as(aiko.accessToken()).me());
       assertRefused(() -> open.as(issued).me());
 
-      KodamaApi mei = open.as(open.login("mei", OWN).accessToken());
+      KodamaApi mei = open.as(open.login("mei", NEW_PASSWORD).accessToken());
       assertThat(mei.messages(room, null, null, null).messages()).isNotEmpty();
       assertThat(isAdministrator(mei)).isFalse();
-      assertThat(isAdministrator(open.as(open.register("boss", OWN, null).accessToken()))).isTrue();
-      assertThat(isAdministrator(open.as(open.register("clerk", OWN, null).accessToken())))
+      assertThat(isAdministrator(open.as(open.register("boss", NEW_PASSWORD, null).accessToken())))
+          .isTrue();
+      assertThat(isAdministrator(open.as(open.register("clerk", NEW_PASSWORD, null).accessToken())))
           .isFalse();
     }
   }
 
   @Test
-  void shouldComeBackWithTheDemo() throws Exception {
-    TestServers.installation(folder);
+  void shouldRestoreDemoAccountsInDemoMode() throws Exception {
+    TestServers.initDataDirectory(folder);
     demo().close();
     TestServers.start(folder).close();
 
     try (Server server = Server.startForDemo(TestServers.config(folder, Map.of()))) {
-      assertThat(server.demo().orElseThrow().add(DemoScript.STUDIO))
+      assertThat(server.demo().orElseThrow().seed(DemoScript.STUDIO))
           .extracting(User::username, User::admin)
           .hasSize(4)
           .first()
@@ -88,9 +89,9 @@ class DemoAccountsIT {
     }
   }
 
-  private Server demo() throws StartFailure {
+  private Server demo() throws StartupException {
     Server server = Server.startForDemo(TestServers.config(folder, Map.of()));
-    server.demo().orElseThrow().add(DemoScript.STUDIO);
+    server.demo().orElseThrow().seed(DemoScript.STUDIO);
     return server;
   }
 
@@ -103,7 +104,7 @@ class DemoAccountsIT {
               .PUT(
                   HttpRequest.BodyPublishers.ofString(
                       "{\"password\":\"%s\",\"new_password\":\"%s\"}"
-                          .formatted(DemoChat.PASSWORD, OWN)))
+                          .formatted(DemoSeeder.PASSWORD, NEW_PASSWORD)))
               .build();
       assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
           .isEqualTo(204);
@@ -122,6 +123,6 @@ class DemoAccountsIT {
   private static void assertRefused(ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
-            ProblemException.class, refusal -> assertThat(refusal.status()).isEqualTo(401));
+            ProblemException.class, rejection -> assertThat(rejection.status()).isEqualTo(401));
   }
 }

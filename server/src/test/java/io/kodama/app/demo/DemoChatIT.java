@@ -8,7 +8,7 @@ import io.kodama.app.TestServers;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.Room;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class DemoChatIT {
   @TempDir private Path folder;
 
   @Test
-  void shouldBeThereOnceHoweverOftenItIsAdded() throws Exception {
+  void shouldAddDemoDataIdempotently() throws Exception {
     try (Server server = TestServers.start(folder)) {
       List<User> users = add(server);
       List<Room> first = roomsOf(server, "aiko");
@@ -40,7 +40,7 @@ class DemoChatIT {
   }
 
   @Test
-  void shouldMakeNobodyAdministratorOfAServerInUse() throws Exception {
+  void shouldNotCreateAdminOnServerInUse() throws Exception {
     try (Server server = TestServers.start(folder)) {
       TestServers.api(server).register("somebody", "correct horse battery", null);
 
@@ -49,12 +49,12 @@ class DemoChatIT {
   }
 
   @Test
-  void shouldLeaveAServerAloneWhereOneOfTheNamesIsTaken() throws Exception {
+  void shouldAddNothingWhenUsernameIsTaken() throws Exception {
     try (Server server = TestServers.start(folder)) {
       TestServers.api(server).register("Mei", "correct horse battery", null);
 
       assertThatThrownBy(() -> add(server))
-          .isInstanceOf(StartFailure.class)
+          .isInstanceOf(StartupException.class)
           .hasMessageContaining("a user named mei");
 
       KodamaApi mei =
@@ -65,11 +65,13 @@ class DemoChatIT {
   }
 
   private static List<User> add(Server server) throws Exception {
-    return server.demo().orElseThrow().add(DemoScript.STUDIO);
+    return server.demo().orElseThrow().seed(DemoScript.STUDIO);
   }
 
   private static List<Room> roomsOf(Server server, String username) {
     KodamaApi open = TestServers.api(server);
-    return open.as(open.login(username, DemoChat.PASSWORD).accessToken()).rooms(null, null).rooms();
+    return open.as(open.login(username, DemoSeeder.PASSWORD).accessToken())
+        .rooms(null, null)
+        .rooms();
   }
 }

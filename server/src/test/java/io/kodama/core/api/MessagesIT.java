@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 class MessagesIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final List<Person> people = api.people(2);
-  private final Person ann = people.getFirst();
-  private final Person bob = people.getLast();
+  private final List<ApiUser> users = api.createUsers(2);
+  private final ApiUser ann = users.getFirst();
+  private final ApiUser bob = users.getLast();
   private RoomId room = new RoomId(1);
 
   @BeforeEach
-  void makeARoom() {
-    room = api.group(ann, bob);
+  void createRoom() {
+    room = api.createGroup(ann, bob);
   }
 
   private String path() {
@@ -40,7 +40,9 @@ class MessagesIT {
   }
 
   private List<Integer> page(String query) {
-    return bob.get(path() + query).each("messages", "seq").stream().map(Integer::valueOf).toList();
+    return bob.get(path() + query).fieldValues("messages", "seq").stream()
+        .map(Integer::valueOf)
+        .toList();
   }
 
   private boolean hasMore(String query) {
@@ -52,41 +54,41 @@ class MessagesIT {
   }
 
   @Test
-  void shouldAcceptAMessageAndHaveItInTheHistory() {
+  void shouldAcceptMessageAndReturnItInHistory() {
     UUID clientId = UUID.randomUUID();
 
-    Reply accepted = ann.post(path(), message(clientId, "満開です 🌸"));
+    TestResponse accepted = ann.post(path(), message(clientId, "満開です 🌸"));
 
     assertThat(accepted.status()).isEqualTo(202);
     assertThat(accepted.text("client_id")).isEqualTo(clientId.toString());
     assertThat(accepted.text("status")).isEqualTo("accepted");
-    JsonNode kept = bob.get(path()).json().get("messages").get(0);
-    assertThat(kept.get("room_id").textValue()).isEqualTo(room.toString());
-    assertThat(kept.get("seq").longValue()).isEqualTo(1);
-    assertThat(kept.get("user_id").textValue()).isEqualTo(ann.id());
-    assertThat(kept.get("client_id").textValue()).isEqualTo(clientId.toString());
-    assertThat(kept.get("content").textValue()).isEqualTo("満開です 🌸");
-    assertThat(kept.get("message_type").textValue()).isEqualTo("text");
-    assertThat(kept.get("timestamp").textValue()).isEqualTo(accepted.text("timestamp"));
+    JsonNode stored = bob.get(path()).json().get("messages").get(0);
+    assertThat(stored.get("room_id").textValue()).isEqualTo(room.toString());
+    assertThat(stored.get("seq").longValue()).isEqualTo(1);
+    assertThat(stored.get("user_id").textValue()).isEqualTo(ann.id());
+    assertThat(stored.get("client_id").textValue()).isEqualTo(clientId.toString());
+    assertThat(stored.get("content").textValue()).isEqualTo("満開です 🌸");
+    assertThat(stored.get("message_type").textValue()).isEqualTo("text");
+    assertThat(stored.get("timestamp").textValue()).isEqualTo(accepted.text("timestamp"));
   }
 
   @Test
-  void shouldKeepARepeatedMessageOnce() {
+  void shouldDeduplicateRepeatedMessage() {
     UUID clientId = UUID.randomUUID();
     ann.post(path(), message(clientId, "first"));
 
-    Reply repeat = ann.post(path(), message(clientId, "first"));
-    Reply other = ann.post(path(), message(clientId, "other content"));
+    TestResponse repeat = ann.post(path(), message(clientId, "first"));
+    TestResponse other = ann.post(path(), message(clientId, "other content"));
     String capitals = clientId.toString().toUpperCase(Locale.ROOT);
-    Reply capital = ann.post(path(), Map.of("client_id", capitals, "content", "first"));
+    TestResponse capital = ann.post(path(), Map.of("client_id", capitals, "content", "first"));
 
     assertThat(List.of(repeat.status(), other.status(), capital.status())).containsOnly(202);
     assertThat(capital.text("client_id")).as("as it was sent").isEqualTo(capitals);
-    assertThat(bob.get(path()).each("messages", "content")).containsExactly("first");
+    assertThat(bob.get(path()).fieldValues("messages", "content")).containsExactly("first");
   }
 
   @Test
-  void shouldRefuseWhatShowsNothingUnlessItWasAcceptedEarlier() {
+  void shouldRejectBlankMessageUnlessAlreadyAccepted() {
     UUID earlier = UUID.randomUUID();
     api.messages.append(
         List.of(new Draft(room, ann.userId(), earlier, "text", " ", ApiFixture.now(), null)));
@@ -94,22 +96,23 @@ class MessagesIT {
     assertThat(ann.post(path(), message(UUID.randomUUID(), " \u200b\u3164")).status())
         .isEqualTo(422);
     assertThat(ann.post(path(), message(earlier, " ")).status()).isEqualTo(202);
-    assertThat(bob.get(path()).each("messages", "content")).containsExactly(" ");
+    assertThat(bob.get(path()).fieldValues("messages", "content")).containsExactly(" ");
   }
 
   @Test
-  void shouldKnowAMessageByItsSenderToo() {
+  void shouldScopeClientIdToSender() {
     UUID clientId = UUID.randomUUID();
 
     ann.post(path(), message(clientId, "ann's"));
     bob.post(path(), message(clientId, "bob's"));
 
-    assertThat(bob.get(path()).each("messages", "content")).containsExactly("ann's", "bob's");
+    assertThat(bob.get(path()).fieldValues("messages", "content"))
+        .containsExactly("ann's", "bob's");
   }
 
   @Test
   void shouldPageForwardsBackwardsAndFromTheEnd() {
-    ApiFixture.say(ann, room, 60);
+    ApiFixture.sendMessages(ann, room, 60);
 
     assertThat(page("")).isEqualTo(seqs(11, 60));
     assertThat(hasMore("")).isTrue();
@@ -140,7 +143,7 @@ class MessagesIT {
   }
 
   @Test
-  void shouldRefuseAPageThatIsNone() {
+  void shouldRejectInvalidPagingParameters() {
     for (String query :
         List.of(
             "?limit=0",
@@ -155,19 +158,19 @@ class MessagesIT {
   }
 
   @Test
-  void shouldTakeTheLongestContentAndNoLonger() {
+  void shouldEnforceMaxContentLength() {
     String longest = "🌸".repeat(4000);
 
     assertThat(ann.post(path(), message(UUID.randomUUID(), longest)).status()).isEqualTo(202);
-    Reply tooLong = ann.post(path(), message(UUID.randomUUID(), longest + "x"));
+    TestResponse tooLong = ann.post(path(), message(UUID.randomUUID(), longest + "x"));
 
     assertThat(tooLong.status()).isEqualTo(413);
     assertThat(tooLong.code()).isEqualTo("too_large");
-    assertThat(bob.get(path()).each("messages", "content")).containsExactly(longest);
+    assertThat(bob.get(path()).fieldValues("messages", "content")).containsExactly(longest);
   }
 
   @Test
-  void shouldTakeTheLongestContentInTheLongestEscape() {
+  void shouldAcceptMaxLengthContentWhenFullyEscaped() {
     String escaped = "\\ud83c\\udf38".repeat(4000);
     String body = "{\"client_id\":\"%s\",\"content\":\"%s\"}".formatted(UUID.randomUUID(), escaped);
 
@@ -175,18 +178,18 @@ class MessagesIT {
   }
 
   @Test
-  void shouldKeepTheTypeOfAMessage() {
+  void shouldStoreMessageType() {
     Map<String, Object> typed =
         Map.of(
             "client_id", UUID.randomUUID().toString(), "content", "{}", "message_type", "poll.v1");
 
     assertThat(ann.post(path(), typed).status()).isEqualTo(202);
 
-    assertThat(bob.get(path()).each("messages", "message_type")).containsExactly("poll.v1");
+    assertThat(bob.get(path()).fieldValues("messages", "message_type")).containsExactly("poll.v1");
   }
 
   @Test
-  void shouldRefuseWhatIsNoMessage() {
+  void shouldRejectInvalidMessage() {
     String id = UUID.randomUUID().toString();
     List<Map<String, Object>> bad =
         List.of(
@@ -203,7 +206,7 @@ class MessagesIT {
             Map.of("client_id", id, "content", "x", "message_type", "x".repeat(33)));
 
     for (Map<String, Object> body : bad) {
-      Reply reply = ann.post(path(), body);
+      TestResponse reply = ann.post(path(), body);
       assertThat(reply.status()).as(body.toString()).isEqualTo(422);
     }
     assertThat(page("")).isEmpty();
@@ -211,14 +214,14 @@ class MessagesIT {
 
   @Test
   void shouldMoveTheReadMarkerForwardOnlyAndNotPastTheEnd() {
-    ApiFixture.say(ann, room, 5);
+    ApiFixture.sendMessages(ann, room, 5);
 
     assertThat(read(3)).isEqualTo(3);
     assertThat(read(2)).isEqualTo(3);
     assertThat(read(3)).isEqualTo(3);
     assertThat(read(Long.MAX_VALUE)).isEqualTo(5);
 
-    assertThat(api.heard.signalsOf(room))
+    assertThat(api.deliveries.signalsOf(room))
         .containsExactly(
             new RoomSignal.ReadMoved(room, bob.userId(), 3),
             new RoomSignal.ReadMoved(room, bob.userId(), 5));
@@ -227,21 +230,21 @@ class MessagesIT {
   }
 
   @Test
-  void shouldMarkMessagesUnreadForTheReaderAlone() {
-    ApiFixture.say(ann, room, 5);
+  void shouldMarkMessagesUnreadOnlyForCaller() {
+    ApiFixture.sendMessages(ann, room, 5);
     read(4);
 
     for (int seq : List.of(5, 3, 3)) {
-      Reply reply = bob.post("/rooms/" + room + "/unread", Map.of("seq", seq));
+      TestResponse reply = bob.post("/rooms/" + room + "/unread", Map.of("seq", seq));
       assertThat(reply.status()).isEqualTo(204);
     }
     assertThat(bob.get("/rooms/" + room).json().get("unread").longValue()).isEqualTo(3);
-    assertThat(ann.get("/rooms/" + room + "/members").each("members", "read_seq"))
+    assertThat(ann.get("/rooms/" + room + "/members").fieldValues("members", "read_seq"))
         .contains("4")
         .doesNotContain("2");
     assertThat(read(4)).isEqualTo(4);
 
-    assertThat(api.heard.signalsOf(room))
+    assertThat(api.deliveries.signalsOf(room))
         .containsExactly(
             new RoomSignal.ReadMoved(room, bob.userId(), 4),
             new RoomSignal.MarkedUnread(room, bob.userId(), 2, 3),
@@ -254,9 +257,9 @@ class MessagesIT {
   }
 
   @Test
-  void shouldRefuseWhatIsNoSeq() {
+  void shouldRejectInvalidSeq() {
     for (String seq : List.of("-1", "\"1\"", "1.0", "null", "true", "[1]", "9223372036854775808")) {
-      Reply reply = bob.post("/rooms/" + room + "/read", "{\"seq\":" + seq + "}");
+      TestResponse reply = bob.post("/rooms/" + room + "/read", "{\"seq\":" + seq + "}");
       assertThat(reply.status()).as(seq).isEqualTo(422);
     }
   }

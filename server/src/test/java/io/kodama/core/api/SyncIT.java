@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SyncIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
+  private final ApiUser ann = api.createUser();
 
   private JsonNode cursor(String device, RoomId room) {
     for (JsonNode cursor : ann.get("/sync?device_id=" + device).json().get("rooms")) {
@@ -29,16 +29,16 @@ class SyncIT {
   }
 
   private void acknowledge(String device, RoomId room, long seq) {
-    Reply reply =
+    TestResponse reply =
         ann.put("/sync", Map.of("device_id", device, "cursors", Map.of(room.toString(), seq)));
     assertThat(reply.status()).isEqualTo(204);
   }
 
   @Test
-  void shouldTellWhatADeviceHasAcknowledgedAndWhatExists() {
-    RoomId room = api.group(ann);
-    RoomId empty = api.group(ann);
-    ApiFixture.say(ann, room, 4);
+  void shouldReturnAcknowledgedAndLastSeqPerDevice() {
+    RoomId room = api.createGroup(ann);
+    RoomId empty = api.createGroup(ann);
+    ApiFixture.sendMessages(ann, room, 4);
 
     acknowledge("phone", room, 3);
 
@@ -51,8 +51,8 @@ class SyncIT {
 
   @Test
   void shouldMoveForwardOnlyAndNotPastTheEnd() {
-    RoomId room = api.group(ann);
-    ApiFixture.say(ann, room, 4);
+    RoomId room = api.createGroup(ann);
+    ApiFixture.sendMessages(ann, room, 4);
 
     acknowledge("phone", room, 3);
     acknowledge("phone", room, 1);
@@ -62,36 +62,36 @@ class SyncIT {
   }
 
   @Test
-  void shouldIgnoreRoomsOfOthers() {
-    Person bob = api.person();
-    RoomId foreign = api.group(bob);
-    ApiFixture.say(bob, foreign, 2);
+  void shouldIgnoreRoomsWhenCallerIsNotMember() {
+    ApiUser bob = api.createUser();
+    RoomId foreign = api.createGroup(bob);
+    ApiFixture.sendMessages(bob, foreign, 2);
 
     acknowledge("phone", foreign, 2);
     acknowledge("phone", new RoomId(1), 2);
 
-    assertThat(ann.get("/sync?device_id=phone").each("rooms", "room_id")).isEmpty();
+    assertThat(ann.get("/sync?device_id=phone").fieldValues("rooms", "room_id")).isEmpty();
   }
 
   @Test
-  void shouldTakeTheDeviceOfTheTokenUnlessAnotherIsNamed() {
-    RoomId room = api.group(ann);
-    ApiFixture.say(ann, room, 2);
+  void shouldDefaultToDeviceOfToken() {
+    RoomId room = api.createGroup(ann);
+    ApiFixture.sendMessages(ann, room, 2);
     String bound =
         api.tokens.issue(ann.userId(), new DeviceId("tablet"), false, Duration.ofHours(1));
 
-    Reply put =
+    TestResponse put =
         api.client.call(bound, "PUT", "/sync", Map.of("cursors", Map.of(room.toString(), 2)));
 
     assertThat(put.status()).isEqualTo(204);
     assertThat(cursor("tablet", room).get("cur_max_seq").longValue()).isEqualTo(2);
-    assertThat(api.client.call(bound, "GET", "/sync").each("rooms", "cur_max_seq"))
+    assertThat(api.client.call(bound, "GET", "/sync").fieldValues("rooms", "cur_max_seq"))
         .containsExactly("2");
     assertThat(ann.get("/sync").status()).isEqualTo(422);
   }
 
   @Test
-  void shouldRefuseWhatIsNoCursor() {
+  void shouldRejectInvalidCursors() {
     for (String body :
         List.of(
             "{\"device_id\":\"phone\"}",

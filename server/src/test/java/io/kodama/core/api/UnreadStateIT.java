@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
+import io.kodama.app.api.ApiUser;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.model.RoomId;
@@ -25,32 +25,32 @@ import org.junit.jupiter.api.Test;
 class UnreadStateIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final List<Person> people = api.people(3);
-  private final Person ann = people.get(0);
-  private final Person bob = people.get(1);
-  private final Person eve = people.get(2);
-  private final RoomId room = api.group(bob, ann);
+  private final List<ApiUser> users = api.createUsers(3);
+  private final ApiUser ann = users.get(0);
+  private final ApiUser bob = users.get(1);
+  private final ApiUser eve = users.get(2);
+  private final RoomId room = api.createGroup(bob, ann);
   private final String path = "/rooms/" + room;
   private final String atAnn = "@" + ann.username();
 
   private long lastSeq() {
-    return Objects.requireNonNull(api.messages.heads(List.of(room)).get(room)).seq();
+    return Objects.requireNonNull(api.messages.findHeads(List.of(room)).get(room)).seq();
   }
 
-  private long send(Person author, String content) {
+  private long send(ApiUser author, String content) {
     return send(author, content, Map.of());
   }
 
-  private long send(Person author, String content, Map<String, Object> fields) {
+  private long send(ApiUser author, String content, Map<String, Object> fields) {
     long seq = lastSeq() + 1;
     Map<String, Object> body = new HashMap<>(fields);
-    body.putAll(ApiFixture.message(content));
+    body.putAll(ApiFixture.newMessage(content));
     assertThat(author.post(path + "/messages", body).status()).isEqualTo(202);
     await().until(() -> lastSeq() == seq);
     return seq;
   }
 
-  private long reply(Person author, long thread, String content) {
+  private long reply(ApiUser author, long thread, String content) {
     return send(author, content, Map.of("thread_seq", thread));
   }
 
@@ -71,13 +71,13 @@ class UnreadStateIT {
    * Returns the room from the room list, after checking that fetching it individually returns the
    * same.
    */
-  private JsonNode listed(Person member) {
+  private JsonNode listed(ApiUser member) {
     JsonNode listed = member.get("/rooms").json().at("/rooms/0");
     assertThat(member.get(path).json()).isEqualTo(listed);
     return listed;
   }
 
-  private List<Long> unreadMentions(Person member) {
+  private List<Long> unreadMentions(ApiUser member) {
     JsonNode listed = listed(member);
     List<Long> seqs = new ArrayList<>();
     listed.path("mentions").forEach(mention -> seqs.add(mention.get("seq").longValue()));
@@ -118,7 +118,7 @@ class UnreadStateIT {
   @Test
   void shouldListTheNewestHundredAndThenTheOlderOnes() {
     for (int i = 0; i < 102; i++) {
-      bob.post(path + "/messages", ApiFixture.message(i % 2 == 0 ? atAnn : "@all"));
+      bob.post(path + "/messages", ApiFixture.newMessage(i % 2 == 0 ? atAnn : "@all"));
     }
     await().until(() -> lastSeq() == 102);
 
@@ -156,9 +156,8 @@ class UnreadStateIT {
           boolean removed = mentions.remove(some);
           edit(some, removed ? "plain" : mention);
           if (removed) {
-            see(
-                some); // It is unspecified whether a seen mention becomes unread again when an edit
-                       // restores it.
+            see(some); // It is unspecified whether a seen mention becomes unread again when an edit
+            // restores it.
             unread.remove(some);
           } else {
             mentions.add(some);
@@ -194,7 +193,7 @@ class UnreadStateIT {
   }
 
   @Test
-  void shouldMakeAMentionUnreadThatAnEditRestores() {
+  void shouldMarkMentionUnreadWhenEditRestoresIt() {
     send(bob, atAnn);
     edit(1, "plain");
     post("/mentions/read", Map.of("all", true));
@@ -236,8 +235,8 @@ class UnreadStateIT {
     ann.put("/users/me/notifications", Map.of("level", "mentions"));
 
     StateChange last = new StateChange(ann.userId(), Topic.SETTINGS, null);
-    await().until(() -> api.heard.stateOf(ann.userId()).contains(last));
-    assertThat(api.heard.stateOf(ann.userId()))
+    await().until(() -> api.deliveries.stateChangesOf(ann.userId()).contains(last));
+    assertThat(api.deliveries.stateChangesOf(ann.userId()))
         .map(change -> change.topic().wireName() + (room.equals(change.roomId()) ? " of room" : ""))
         .containsExactly(
             "mentions of room",

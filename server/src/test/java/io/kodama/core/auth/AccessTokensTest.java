@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AccessTokensTest {
 
-  private static final Revocations NONE_REVOKED =
-      new Revocations(Duration.ofHours(1), InstantSource.system());
+  private static final RevocationCache NONE_REVOKED =
+      new RevocationCache(Duration.ofHours(1), InstantSource.system());
 
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
   private static final UserId ALICE = new UserId(42);
@@ -40,7 +40,7 @@ class AccessTokensTest {
   private final AccessTokens tokens = at(NOW, keys);
 
   @Test
-  void shouldSayWhoseATokenIs() {
+  void shouldReturnClaimsOfValidToken() {
     Credential firstEpoch = Credential.NONE.withOwner(new Credential.Holder(ALICE, 0, 0));
     assertThat(tokens.verify(tokens.issue(ALICE, PHONE, true, Duration.ofMinutes(15))))
         .isEqualTo(new Verified.Valid(ALICE, PHONE, firstEpoch, true, NOW.plusSeconds(900), null));
@@ -49,7 +49,7 @@ class AccessTokensTest {
   }
 
   @Test
-  void shouldEndAtTheSecondOfExpiry() {
+  void shouldExpireAtExactSecond() {
     String token = tokens.issue(ALICE, PHONE, false, Duration.ofSeconds(60));
 
     assertThat(at(NOW.plusSeconds(59), keys).verify(token)).isInstanceOf(Verified.Valid.class);
@@ -57,14 +57,14 @@ class AccessTokensTest {
   }
 
   @Test
-  void shouldRefuseATokenOfOtherKeys() {
+  void shouldRejectTokenSignedWithOtherKeys() {
     String foreign = at(NOW, SigningKeys.ephemeral()).issue(ALICE, PHONE, true, Duration.ofDays(1));
 
     assertThat(tokens.verify(foreign)).isEqualTo(invalid(Reason.BAD_SIGNATURE));
   }
 
   @Test
-  void shouldRefuseAChangedClaim() {
+  void shouldRejectTamperedClaims() {
     String[] mine = tokens.issue(ALICE, PHONE, false, Duration.ofDays(1)).split("\\.", -1);
     String[] admins = tokens.issue(ALICE, PHONE, true, Duration.ofDays(1)).split("\\.", -1);
 
@@ -73,7 +73,7 @@ class AccessTokensTest {
   }
 
   @Test
-  void shouldRefuseOtherAlgorithms() throws JOSEException {
+  void shouldRejectOtherAlgorithms() throws JOSEException {
     JWTClaimsSet claims =
         new JWTClaimsSet.Builder()
             .subject("42")
@@ -86,7 +86,7 @@ class AccessTokensTest {
     signedWithThePublicKey.sign(new MACSigner(pair.toPublicJWK().toJSONString()));
     SignedJWT signedWithAnotherKind =
         new SignedJWT(
-            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(keys.signing().getKeyID()).build(),
+            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(keys.signingKey().getKeyID()).build(),
             claims);
     signedWithAnotherKind.sign(new ECDSASigner(pair));
 
@@ -99,12 +99,12 @@ class AccessTokensTest {
   }
 
   @Test
-  void shouldTakeTokensOfAKeyPairUntilItIsRetired() throws JOSEException {
+  void shouldAcceptTokensOfKeyPairUntilRetired() throws JOSEException {
     ECKey pair = new ECKeyGenerator(Curve.P_256).keyID("pair").generate();
     String old =
         at(NOW, new SigningKeys(List.of(pair))).issue(ALICE, PHONE, false, Duration.ofDays(1));
 
-    assertThat(at(NOW, new SigningKeys(List.of(keys.signing(), pair))).verify(old))
+    assertThat(at(NOW, new SigningKeys(List.of(keys.signingKey(), pair))).verify(old))
         .isInstanceOf(Verified.Valid.class);
     assertThat(tokens.verify(old)).isEqualTo(invalid(Reason.BAD_SIGNATURE));
   }
@@ -112,7 +112,7 @@ class AccessTokensTest {
   @Test
   void shouldVerifyWithAllKeysAndSignWithTheFirst() {
     SigningKeys next = SigningKeys.ephemeral();
-    SigningKeys both = new SigningKeys(List.of(next.signing(), keys.signing()));
+    SigningKeys both = new SigningKeys(List.of(next.signingKey(), keys.signingKey()));
     String old = tokens.issue(ALICE, PHONE, false, Duration.ofDays(1));
 
     assertThat(at(NOW, both).verify(old)).isInstanceOf(Verified.Valid.class);
@@ -122,12 +122,12 @@ class AccessTokensTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "..", "a.b.c", "kdm_abc", "e30.e30.e30", "\u0000", "木霊"})
-  void shouldRefuseWhatIsNoToken(String text) {
+  void shouldRejectMalformedToken(String text) {
     assertThat(tokens.verify(text)).isInstanceOf(Verified.Invalid.class);
   }
 
   @Test
-  void shouldRefuseWhatIsTooLongToBeAToken() {
+  void shouldRejectOversizedToken() {
     assertThat(tokens.verify("a".repeat(1 << 20))).isEqualTo(invalid(Reason.MALFORMED));
   }
 

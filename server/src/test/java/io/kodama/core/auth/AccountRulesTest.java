@@ -11,7 +11,7 @@ class AccountRulesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"a", "alice", "Alice.B_c-9", "田中さくら", "ボブ", "健", "zoë", "हिन्दी", "9lives"})
-  void shouldTakeNamesOfAllScripts(String name) {
+  void shouldAcceptUsernamesInAnyScript(String name) {
     assertThat(AccountRules.username(name)).isPresent();
   }
 
@@ -30,12 +30,12 @@ class AccountRulesTest {
         "\u200bab",
         "😀"
       })
-  void shouldRefuseWhatIsNoName(String name) {
+  void shouldRejectInvalidUsername(String name) {
     assertThat(AccountRules.username(name)).isEmpty();
   }
 
   @Test
-  void shouldGiveOneSpellingToOneName() {
+  void shouldNormalizeUsername() {
     assertThat(AccountRules.username("ａｌｉｃｅ")).contains("alice");
     assertThat(AccountRules.username("か\u3099")).contains("が");
   }
@@ -47,20 +47,20 @@ class AccountRulesTest {
     assertThat(AccountRules.username("a".repeat(1_000_000))).isEmpty();
     assertThat(AccountRules.displayName("😀".repeat(64))).isPresent();
     assertThat(AccountRules.displayName("😀".repeat(65))).isEmpty();
-    assertThat(AccountRules.isPassword("1234567")).isFalse();
-    assertThat(AccountRules.isPassword("12345678")).isTrue();
-    assertThat(AccountRules.isPassword("a".repeat(256))).isTrue();
-    assertThat(AccountRules.isPassword("a".repeat(257))).isFalse();
+    assertThat(AccountRules.isValidPassword("1234567")).isFalse();
+    assertThat(AccountRules.isValidPassword("12345678")).isTrue();
+    assertThat(AccountRules.isValidPassword("a".repeat(256))).isTrue();
+    assertThat(AccountRules.isValidPassword("a".repeat(257))).isFalse();
   }
 
   @Test
-  void shouldMeasurePasswordsInTheFormInWhichTheyAreCompared() {
-    assertThat(AccountRules.isPassword("か\u3099".repeat(7))).isFalse();
-    assertThat(AccountRules.isPassword("か\u3099".repeat(256))).isTrue();
+  void shouldMeasurePasswordLengthAfterNormalization() {
+    assertThat(AccountRules.isValidPassword("か\u3099".repeat(7))).isFalse();
+    assertThat(AccountRules.isValidPassword("か\u3099".repeat(256))).isTrue();
   }
 
   @Test
-  void shouldRefuseNamesThatShowNothing() {
+  void shouldRejectInvisibleNames() {
     assertThat(AccountRules.newUsername("\u3164")).isEmpty();
     assertThat(AccountRules.newUsername("\u1160\ufe0f")).isEmpty();
     assertThat(AccountRules.newUsername("が")).contains("が");
@@ -70,7 +70,7 @@ class AccountRulesTest {
   }
 
   @Test
-  void shouldTrimDisplayNamesAndRefuseControlCharacters() {
+  void shouldTrimDisplayNamesAndRejectControlCharacters() {
     assertThat(AccountRules.displayName("  田中 さくら ")).contains("田中 さくら");
     assertThat(AccountRules.displayName("   ")).isEmpty();
     assertThat(AccountRules.displayName("a\nb")).isEmpty();

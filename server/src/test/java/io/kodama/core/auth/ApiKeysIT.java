@@ -3,12 +3,12 @@ package io.kodama.core.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.LogLines;
-import io.kodama.app.api.ApiClient;
+import io.kodama.LogCapture;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
-import io.kodama.core.auth.ApiKeys.Creation;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
+import io.kodama.core.auth.ApiKeyService.CreationResult;
 import io.kodama.core.store.Right;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
@@ -24,17 +24,17 @@ class ApiKeysIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private String key(String name) {
-    if (api.apiKeys.create(name) instanceof Creation.Created(String key)) {
+  private String createKey(String name) {
+    if (api.apiKeys.create(name) instanceof CreationResult.Created(String key)) {
       return key;
     }
     throw new AssertionError(name);
   }
 
   @Test
-  void shouldLetAnApplicationInUntilItsKeyIsRevoked() {
-    String name = "shop-" + api.newName();
-    String key = key(name);
+  void shouldAcceptKeyUntilRevoked() {
+    String name = "shop-" + api.newUsername();
+    String key = createKey(name);
     assertThat(key).startsWith("kdm_");
     assertThat(api.client.call(key, "GET", "/stats").status()).isEqualTo(200);
 
@@ -44,55 +44,57 @@ class ApiKeysIT {
   }
 
   @Test
-  void shouldTellTheLogOfKeysThatWereMadeAndRevoked() {
-    api.apiKeyWatch.look();
-    String name = "shop-" + api.newName();
-    try (LogLines log = new LogLines()) {
-      key(name);
-      api.apiKeyWatch.look();
-      api.apiKeyWatch.look();
+  void shouldLogCreatedAndRevokedKeys() {
+    api.apiKeyWatch.poll();
+    String name = "shop-" + api.newUsername();
+    try (LogCapture log = new LogCapture()) {
+      createKey(name);
+      api.apiKeyWatch.poll();
+      api.apiKeyWatch.poll();
       api.apiKeys.revoke(name);
-      api.apiKeyWatch.look();
+      api.apiKeyWatch.poll();
 
-      assertThat(log.all())
+      assertThat(log.messages())
           .filteredOn(line -> line.contains(name))
           .containsExactly("new API key " + name, "revoked API key " + name);
     }
   }
 
   @Test
-  void shouldTakeTheKeyThatWasConfiguredWhateverItLooksLike() {
+  void shouldAcceptConfiguredKeyInAnyFormat() {
     assertThat(ApiFixture.CONFIGURED_KEY).contains(".");
 
     assertThat(api.client.call(ApiFixture.CONFIGURED_KEY, "GET", "/stats").status()).isEqualTo(200);
   }
 
   @Test
-  void shouldSignUpThroughAnApplication() {
-    Map<String, String> account = Map.of("username", api.newName(), "password", "a good password");
+  void shouldRegisterUserWithApiKey() {
+    Map<String, String> account =
+        Map.of("username", api.newUsername(), "password", "a good password");
 
-    Reply reply = api.client.call(ApiFixture.CONFIGURED_KEY, "POST", "/auth/register", account);
+    TestResponse reply =
+        api.client.call(ApiFixture.CONFIGURED_KEY, "POST", "/auth/register", account);
 
     assertThat(reply.status()).isEqualTo(201);
   }
 
-  private Reply inNameOf(
-      String key, Person person, String method, String path, @Nullable Object body) {
-    Map<String, String> headers = new HashMap<>(ApiClient.authorization(key));
+  private TestResponse callOnBehalfOf(
+      String key, ApiUser person, String method, String path, @Nullable Object body) {
+    Map<String, String> headers = new HashMap<>(ValidatingApiClient.authorization(key));
     headers.put("Kodama-User", person.id());
     return api.client.exchange(method, "/api/v1" + path, body, headers);
   }
 
   @Test
-  void shouldRunAChatInTheNameOfPeople() {
-    String key = key("shop-" + api.newName());
-    Person seller = api.person();
-    Person customer = api.person();
-    RoomId room = api.group(seller);
+  void shouldActOnBehalfOfUsers() {
+    String key = createKey("shop-" + api.newUsername());
+    ApiUser seller = api.createUser();
+    ApiUser customer = api.createUser();
+    RoomId room = api.createGroup(seller);
     String path = "/rooms/" + room;
 
     assertThat(
-            inNameOf(
+            callOnBehalfOf(
                     key,
                     seller,
                     "PUT",
@@ -101,56 +103,65 @@ class ApiKeysIT {
                 .status())
         .isEqualTo(204);
     assertThat(
-            inNameOf(key, seller, "POST", path + "/messages", ApiFixture.message("It has shipped"))
+            callOnBehalfOf(
+                    key,
+                    seller,
+                    "POST",
+                    path + "/messages",
+                    ApiFixture.newMessage("It has shipped"))
                 .status())
         .isEqualTo(202);
 
     await()
         .until(
             () ->
-                inNameOf(key, customer, "GET", path + "/messages", null)
+                callOnBehalfOf(key, customer, "GET", path + "/messages", null)
                     .json()
                     .at("/messages/0/content")
                     .asText()
                     .equals("It has shipped"));
     assertThat(api.client.call(key, "GET", path + "/messages").status()).isEqualTo(403);
-    assertThat(inNameOf(key, api.person(), "GET", path, null).status()).isEqualTo(404);
-    assertThat(inNameOf(seller.token(), customer, "GET", "/users/me", null).json().at("/user_id"))
+    assertThat(callOnBehalfOf(key, api.createUser(), "GET", path, null).status()).isEqualTo(404);
+    assertThat(
+            callOnBehalfOf(seller.token(), customer, "GET", "/users/me", null)
+                .json()
+                .at("/user_id"))
         .as("a person speaks for nobody else")
         .hasToString("\"" + seller.id() + "\"");
   }
 
   @Test
-  void shouldDoNoMoreThanAKeyMay() {
-    String name = "reader-" + api.newName();
-    if (!(api.apiKeys.create(name, Set.of(Right.READ)) instanceof Creation.Created(String key))) {
+  void shouldEnforceKeyPermissions() {
+    String name = "reader-" + api.newUsername();
+    if (!(api.apiKeys.create(name, Set.of(Right.READ))
+        instanceof CreationResult.Created(String key))) {
       throw new AssertionError(name);
     }
-    Person person = api.person();
-    Object users = Map.of("users", List.of(Map.of("username", api.newName())));
+    ApiUser person = api.createUser();
+    Object users = Map.of("users", List.of(Map.of("username", api.newUsername())));
 
     assertThat(api.client.call(key, "GET", "/stats").status()).isEqualTo(200);
-    assertThat(inNameOf(key, person, "GET", "/rooms", null).status()).isEqualTo(200);
+    assertThat(callOnBehalfOf(key, person, "GET", "/rooms", null).status()).isEqualTo(200);
     assertThat(api.client.call(key, "POST", "/admin/users", users).status()).isEqualTo(403);
-    assertThat(inNameOf(key, person, "POST", "/rooms", Map.of("room_type", "group")).status())
+    assertThat(callOnBehalfOf(key, person, "POST", "/rooms", Map.of("room_type", "group")).status())
         .isEqualTo(403);
   }
 
   @Test
-  void shouldMakeNothingTwiceThatHasAnIdOfTheApplication() {
+  void shouldNotDuplicateEntitiesWithSameExternalId() {
     String key = ApiFixture.CONFIGURED_KEY;
-    String id = "customer-" + api.newName();
-    String username = api.newName();
-    Map<String, String> wanted =
+    String id = "customer-" + api.newUsername();
+    String username = api.newUsername();
+    Map<String, String> requested =
         Map.of("username", username, "display_name", "Ann", "external_id", id);
-    String user = made(key, "users", wanted, "user_id");
+    String user = provision(key, "users", requested, "user_id");
 
     Map<String, String> renamed =
         Map.of("username", username + "2", "display_name", "Ann Lee", "external_id", id);
-    assertThat(made(key, "users", renamed, "user_id")).isEqualTo(user);
+    assertThat(provision(key, "users", renamed, "user_id")).isEqualTo(user);
     assertThat(
             api.client
-                .call(api.person().token(), "GET", "/users/" + user)
+                .call(api.createUser().token(), "GET", "/users/" + user)
                 .json()
                 .at("/display_name"))
         .hasToString("\"Ann Lee\"");
@@ -170,11 +181,11 @@ class ApiKeysIT {
     Map<String, Object> room =
         Map.of(
             "room_type", "group", "name", "Order", "member_ids", List.of(user), "external_id", id);
-    String first = made(key, "rooms", room, "room_id");
+    String first = provision(key, "rooms", room, "room_id");
     List<String> again =
         IntStream.range(0, 8)
             .parallel()
-            .mapToObj(i -> made(key, "rooms", room, "room_id"))
+            .mapToObj(i -> provision(key, "rooms", room, "room_id"))
             .distinct()
             .toList();
     assertThat(again).containsExactly(first);
@@ -184,14 +195,15 @@ class ApiKeysIT {
     assertThat(
             IntStream.range(0, 8)
                 .parallel()
-                .mapToObj(i -> made(key, "rooms", fresh, "room_id"))
+                .mapToObj(i -> provision(key, "rooms", fresh, "room_id"))
                 .distinct())
         .as("eight at the same time")
         .hasSize(1);
   }
 
-  private String made(String key, String kind, Object wanted, String field) {
-    Reply reply = api.client.call(key, "POST", "/admin/" + kind, Map.of(kind, List.of(wanted)));
+  private String provision(String key, String kind, Object requested, String field) {
+    TestResponse reply =
+        api.client.call(key, "POST", "/admin/" + kind, Map.of(kind, List.of(requested)));
     assertThat(reply.status()).as(reply.toString()).isEqualTo(201);
     return reply.json().at("/" + kind + "/0/" + field).asText();
   }

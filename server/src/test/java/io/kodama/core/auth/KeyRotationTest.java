@@ -18,41 +18,41 @@ class KeyRotationTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldHaveEveryKeyKnownBeforeItSignsAndAfterwards() throws IOException {
+  void shouldKeepKeyVerifiableBeforeAndAfterItSigns() throws IOException {
     Path file = folder.resolve("keys.json");
-    KeyRotation.ADD.in(file);
-    JWK old = SigningKeys.load(file).signing();
+    KeyRotation.ADD.applyTo(file);
+    JWK old = SigningKeys.load(file).signingKey();
 
-    KeyRotation.ADD.in(file);
+    KeyRotation.ADD.applyTo(file);
     SigningKeys added = SigningKeys.load(file);
-    assertThat(added.signing()).isEqualTo(old);
+    assertThat(added.signingKey()).isEqualTo(old);
     assertThat(added.keys()).hasSize(2);
 
-    KeyRotation.USE.in(file);
+    KeyRotation.USE.applyTo(file);
     SigningKeys used = SigningKeys.load(file);
-    assertThat(used.signing()).isEqualTo(added.keys().getLast()).isNotEqualTo(old);
+    assertThat(used.signingKey()).isEqualTo(added.keys().getLast()).isNotEqualTo(old);
     assertThat(used.keys()).containsExactlyInAnyOrderElementsOf(added.keys());
 
-    KeyRotation.RETIRE.in(file);
-    assertThat(SigningKeys.load(file).keys()).containsExactly(used.signing());
+    KeyRotation.RETIRE.applyTo(file);
+    assertThat(SigningKeys.load(file).keys()).containsExactly(used.signingKey());
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
   }
 
   /** Root may rotate the keys of a server that runs as another user. */
   @Test
-  void shouldLeaveTheFileToWhomItBelongs() throws IOException {
+  void shouldPreserveFileOwnerAndPermissions() throws IOException {
     Path file = folder.resolve("keys.json");
-    KeyRotation.ADD.in(file);
+    KeyRotation.ADD.applyTo(file);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
     boolean root = "root".equals(System.getProperty("user.name"));
     FileOwner owner = root ? new FileOwner(12345, 12346) : FileOwner.of(file);
-    owner.take(file);
+    owner.chown(file);
     Path link = Files.createSymbolicLink(folder.resolve("link.json"), file);
 
-    KeyRotation.ADD.in(link);
-    KeyRotation.USE.in(file);
-    KeyRotation.RETIRE.in(file);
+    KeyRotation.ADD.applyTo(link);
+    KeyRotation.USE.applyTo(file);
+    KeyRotation.RETIRE.applyTo(file);
 
     assertThat(FileOwner.of(file)).isEqualTo(owner);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -61,11 +61,11 @@ class KeyRotationTest {
   }
 
   @Test
-  void shouldGiveANewFileToTheOwnerOfItsFolder() throws IOException {
+  void shouldGiveNewFileToOwnerOfDirectory() throws IOException {
     assumeTrue("root".equals(System.getProperty("user.name")));
-    new FileOwner(12345, 12346).take(folder);
+    new FileOwner(12345, 12346).chown(folder);
 
-    KeyRotation.ADD.in(folder.resolve("keys.json"));
+    KeyRotation.ADD.applyTo(folder.resolve("keys.json"));
     SigningKeys.loadOrCreate(folder.resolve("others.json"));
 
     assertThat(FileOwner.of(folder.resolve("keys.json"))).isEqualTo(FileOwner.of(folder));
@@ -73,8 +73,8 @@ class KeyRotationTest {
   }
 
   @Test
-  void shouldChangeOnlyWhatIsThere() {
-    assertThatThrownBy(() -> KeyRotation.USE.in(folder.resolve("none.json")))
+  void shouldFailWhenKeyFileIsMissing() {
+    assertThatThrownBy(() -> KeyRotation.USE.applyTo(folder.resolve("none.json")))
         .isInstanceOf(IOException.class);
   }
 }

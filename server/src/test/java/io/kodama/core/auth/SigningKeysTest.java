@@ -24,21 +24,21 @@ class SigningKeysTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void shouldMakeAFileThatOnlyItsOwnerMayRead() throws IOException {
+  void shouldCreateFileReadableOnlyByOwner() throws IOException {
     Path file = folder.resolve("data").resolve("keys.json");
 
-    SigningKeys made = SigningKeys.loadOrCreate(file);
+    SigningKeys created = SigningKeys.loadOrCreate(file);
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
-    assertThat(SigningKeys.loadOrCreate(file)).isEqualTo(made);
+    assertThat(SigningKeys.loadOrCreate(file)).isEqualTo(created);
     try (Stream<Path> files = Files.list(folder.resolve("data"))) {
       assertThat(files).containsExactly(file);
     }
   }
 
   @Test
-  void shouldAgreeOnOneKeyWhenManyStartAtOnce() throws Exception {
+  void shouldAgreeOnOneKeyWhenCreatedConcurrently() throws Exception {
     Path file = folder.resolve("keys.json");
     int starters = 16;
     CountDownLatch ready = new CountDownLatch(starters);
@@ -59,7 +59,7 @@ class SigningKeysTest {
   }
 
   @Test
-  void shouldRefuseAFileThatHoldsNoKeys() throws IOException {
+  void shouldRejectFileWithoutValidKeys() throws IOException {
     Path file = folder.resolve("keys.json");
     Files.writeString(file, "{\"keys\":[]}");
     assertThatThrownBy(() -> SigningKeys.loadOrCreate(file)).isInstanceOf(IOException.class);
@@ -70,9 +70,9 @@ class SigningKeysTest {
   }
 
   @Test
-  void shouldNotShowKeys() {
+  void shouldOmitKeysFromToString() {
     SigningKeys keys = SigningKeys.ephemeral();
     assertThat(keys.toString())
-        .doesNotContain(keys.signing().toOctetSequenceKey().getKeyValue().toString());
+        .doesNotContain(keys.signingKey().toOctetSequenceKey().getKeyValue().toString());
   }
 }

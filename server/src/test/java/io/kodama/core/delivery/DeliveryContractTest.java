@@ -1,19 +1,19 @@
 package io.kodama.core.delivery;
 
-import static io.kodama.core.delivery.Hints.COMMITTED;
-import static io.kodama.core.delivery.Hints.OTHER_ROOM;
-import static io.kodama.core.delivery.Hints.ROOM;
-import static io.kodama.core.delivery.Hints.USER;
-import static io.kodama.core.delivery.Hints.message;
-import static io.kodama.core.delivery.Hints.messages;
-import static io.kodama.core.delivery.Hints.room;
-import static io.kodama.core.delivery.Soon.soon;
+import static io.kodama.core.delivery.Polling.eventually;
+import static io.kodama.core.delivery.TestHints.COMMITTED;
+import static io.kodama.core.delivery.TestHints.OTHER_ROOM;
+import static io.kodama.core.delivery.TestHints.ROOM;
+import static io.kodama.core.delivery.TestHints.USER;
+import static io.kodama.core.delivery.TestHints.message;
+import static io.kodama.core.delivery.TestHints.messages;
+import static io.kodama.core.delivery.TestHints.room;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.model.DraftRejection;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
-import io.kodama.model.Refusal;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -36,9 +36,9 @@ public abstract class DeliveryContractTest {
   protected static final String GATEWAY = "gateway-1-7f3a";
 
   /** More than the buffer holds for a stalled receiver. */
-  private static final int TOO_MANY_BYTES = 40 << 20;
+  private static final int OVERFLOW_BYTES = 40 << 20;
 
-  private static final Duration BOUND = Duration.ofSeconds(2);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(2);
 
   protected final RecordingReceiver receiver = new RecordingReceiver();
 
@@ -55,7 +55,7 @@ public abstract class DeliveryContractTest {
   protected abstract void awaitInboxStopped();
 
   @Test
-  void shouldBringMessagesAsTheyWereCommitted() {
+  void shouldDeliverCommittedMessagesUnchanged() {
     open(ROOM, OTHER_ROOM);
     List<Message> committed =
         List.of(
@@ -71,26 +71,27 @@ public abstract class DeliveryContractTest {
                 "\"\\\u0001",
                 Instant.ofEpochMilli(0)));
 
-    join(delivery().committed(committed, COMMITTED));
+    join(delivery().publishMessages(committed, COMMITTED));
 
-    soon().until(() -> receiver.messages().size() == committed.size());
+    eventually().until(() -> receiver.messages().size() == committed.size());
     assertThat(receiver.messages()).isEqualTo(committed);
-    assertThat(receiver.heard)
+    assertThat(receiver.received)
         .allSatisfy(
             call ->
-                assertThat(((RecordingReceiver.Heard) call).committedAt()).isEqualTo(COMMITTED));
+                assertThat(((RecordingReceiver.MessageBatch) call).committedAt())
+                    .isEqualTo(COMMITTED));
   }
 
   @Test
-  void shouldBringEverythingElseAsItWasSaid() {
+  void shouldDeliverSignalsChangesAndDirectivesUnchanged() {
     open(ROOM);
-    List<Object> said =
+    List<Object> hints =
         List.of(
             new RoomSignal.ReadMoved(ROOM, USER, 4_000_000_000L),
             new RoomSignal.ReadAgain(ROOM, USER, 7),
             new RoomSignal.MarkedUnread(ROOM, USER, 4_000_000_000L, 3),
             new RoomSignal.Typing(ROOM, USER, true),
-            new RoomSignal.Changed(ROOM, 4_000_000_000L),
+            new RoomSignal.MessagesChanged(ROOM, 4_000_000_000L),
             new RoomSignal.Typing(ROOM, USER, false),
             new RoomChange.MembersAdded(room(ROOM, "杉"), users(1, 1000)),
             new RoomChange.MembersAdded(
@@ -101,37 +102,39 @@ public abstract class DeliveryContractTest {
             new RoomChange.Deleted(ROOM),
             new StateChange(USER, StateChange.Topic.THREADS, OTHER_ROOM),
             new StateChange(USER, StateChange.Topic.SAVED, null),
-            new Directive.DraftRefused(Long.MAX_VALUE, ROOM, new UUID(3, 4), Refusal.UNSTORABLE),
-            new Directive.Replaced(17));
+            new ConnectionDirective.DraftRejected(
+                Long.MAX_VALUE, ROOM, new UUID(3, 4), DraftRejection.UNSTORABLE),
+            new ConnectionDirective.Replaced(17));
 
-    said.forEach(word -> join(say(word)));
+    hints.forEach(hint -> join(publish(hint)));
 
-    soon().until(() -> receiver.heard.size() == said.size());
-    assertThat(receiver.heard).isEqualTo(said);
+    eventually().until(() -> receiver.received.size() == hints.size());
+    assertThat(receiver.received).isEqualTo(hints);
   }
 
   @Test
-  void shouldKeepTheOrderOfCallsOfWhateverKind() {
+  void shouldPreserveOrderAcrossHintTypes() {
     open(ROOM);
-    List<Object> said = new ArrayList<>();
+    List<Object> hints = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
-      said.add(new RecordingReceiver.Heard(messages(ROOM, 10 * i + 1, 10 * i + 11), COMMITTED));
-      said.add(new RoomSignal.ReadMoved(ROOM, USER, i));
-      said.add(new RoomChange.RoleChanged(ROOM, new UserId(i + 1), Role.MEMBER));
-      said.add(new Directive.Replaced(i));
+      hints.add(
+          new RecordingReceiver.MessageBatch(messages(ROOM, 10 * i + 1, 10 * i + 11), COMMITTED));
+      hints.add(new RoomSignal.ReadMoved(ROOM, USER, i));
+      hints.add(new RoomChange.RoleChanged(ROOM, new UserId(i + 1), Role.MEMBER));
+      hints.add(new ConnectionDirective.Replaced(i));
     }
 
-    List<CompletableFuture<Void>> stages = said.stream().map(this::say).toList();
+    List<CompletableFuture<Void>> stages = hints.stream().map(this::publish).toList();
 
     stages.forEach(DeliveryContractTest::join);
-    soon().until(() -> receiver.heard.size() == said.size());
-    assertThat(receiver.heard).isEqualTo(said);
+    eventually().until(() -> receiver.received.size() == hints.size());
+    assertThat(receiver.received).isEqualTo(hints);
   }
 
   @Test
   void shouldCallTheReceiverFromOneThreadAtATime() throws Exception {
     open(ROOM);
-    List<Thread> saying =
+    List<Thread> publishers =
         IntStream.range(0, 4)
             .mapToObj(
                 thread ->
@@ -139,19 +142,19 @@ public abstract class DeliveryContractTest {
                         .start(
                             () -> {
                               for (int i = 0; i < 100; i++) {
-                                say(new RoomSignal.ReadMoved(ROOM, new UserId(thread + 1), i));
+                                publish(new RoomSignal.ReadMoved(ROOM, new UserId(thread + 1), i));
                               }
                             }))
             .toList();
-    for (Thread thread : saying) {
+    for (Thread thread : publishers) {
       thread.join();
     }
 
-    soon().until(() -> receiver.heard.size() == 400);
+    eventually().until(() -> receiver.received.size() == 400);
     assertThat(receiver.overlaps).hasValue(0);
     for (int thread = 1; thread <= 4; thread++) {
       UserId user = new UserId(thread);
-      assertThat(receiver.heard.stream().map(RoomSignal.ReadMoved.class::cast))
+      assertThat(receiver.received.stream().map(RoomSignal.ReadMoved.class::cast))
           .filteredOn(signal -> signal.userId().equals(user))
           .extracting(RoomSignal.ReadMoved::seq)
           .isSorted()
@@ -165,9 +168,9 @@ public abstract class DeliveryContractTest {
     CompletableFuture<Void> applied = new CompletableFuture<>();
     receiver.applied = applied;
 
-    CompletableFuture<Void> changed = say(new RoomChange.Deleted(ROOM));
+    CompletableFuture<Void> changed = publish(new RoomChange.Deleted(ROOM));
 
-    soon().until(() -> !receiver.heard.isEmpty());
+    eventually().until(() -> !receiver.received.isEmpty());
     applyMarkerChange();
     assertThat(changed).isNotDone();
     applied.complete(null);
@@ -179,10 +182,10 @@ public abstract class DeliveryContractTest {
   void shouldCompleteAChangeAfterTwoSecondsWhenItIsNotApplied() {
     open(ROOM);
     receiver.applied = new CompletableFuture<>();
-    CompletableFuture<Void> changed = say(new RoomChange.Deleted(ROOM));
-    soon().until(() -> !receiver.heard.isEmpty());
+    CompletableFuture<Void> changed = publish(new RoomChange.Deleted(ROOM));
+    eventually().until(() -> !receiver.received.isEmpty());
 
-    time().advance(BOUND.minusMillis(1));
+    time().advance(CHANGE_TIMEOUT.minusMillis(1));
     applyMarkerChange();
     assertThat(changed).isNotDone();
     time().advance(Duration.ofMillis(200));
@@ -191,93 +194,94 @@ public abstract class DeliveryContractTest {
   }
 
   @Test
-  void shouldCountAChangeThatFailsAsAPossibleLoss() {
+  void shouldTreatFailedChangeAsPossibleLoss() {
     open(ROOM);
     receiver.applied = CompletableFuture.failedFuture(new IllegalStateException("as told"));
 
-    join(say(new RoomChange.Deleted(ROOM)));
+    join(publish(new RoomChange.Deleted(ROOM)));
 
-    soon().until(() -> receiver.losses.get() == 1);
+    eventually().until(() -> receiver.losses.get() == 1);
   }
 
   @Test
-  void shouldGoOnAfterAReceiverThatThrowsAndTellItOfAPossibleLoss() {
+  void shouldContinueAndReportLossWhenReceiverThrows() {
     open(ROOM);
     receiver.failure = new IllegalStateException("as told");
 
-    say(new RoomSignal.Typing(ROOM, USER, true));
-    soon().until(() -> receiver.losses.get() == 1);
-    say(new RoomSignal.Typing(ROOM, USER, false));
+    publish(new RoomSignal.Typing(ROOM, USER, true));
+    eventually().until(() -> receiver.losses.get() == 1);
+    publish(new RoomSignal.Typing(ROOM, USER, false));
 
-    soon().until(() -> receiver.heard.size() == 2);
+    eventually().until(() -> receiver.received.size() == 2);
     assertThat(receiver.losses).hasValue(1);
   }
 
   @Test
-  void shouldNotTellOfALossWithoutOne() {
+  void shouldNotReportSpuriousLoss() {
     open(ROOM);
     for (int seq = 1; seq < 200; seq++) {
-      say(new RecordingReceiver.Heard(messages(ROOM, seq, seq + 1), COMMITTED));
+      publish(new RecordingReceiver.MessageBatch(messages(ROOM, seq, seq + 1), COMMITTED));
     }
 
-    soon().until(() -> receiver.messages().size() == 199);
+    eventually().until(() -> receiver.messages().size() == 199);
     assertNoLoss();
   }
 
   @Test
-  void shouldDropWhenTheReceiverStandsStillAndTellItOnceItGoesOn() {
+  void shouldDropHintsForStalledReceiverAndReportLossOnResume() {
     open(ROOM);
     receiver.stall();
     String content = "w".repeat(4000);
-    int sent = TOO_MANY_BYTES / 4000;
+    int sent = OVERFLOW_BYTES / 4000;
     for (int from = 1; from <= sent; from += 100) {
       List<Message> some =
           IntStream.range(from, from + 100).mapToObj(seq -> message(ROOM, seq, content)).toList();
-      CompletableFuture<Void> told = say(new RecordingReceiver.Heard(some, COMMITTED));
-      letPass(told);
+      CompletableFuture<Void> published =
+          publish(new RecordingReceiver.MessageBatch(some, COMMITTED));
+      awaitPublished(published);
     }
     assertThat(receiver.losses).hasValue(0);
 
-    receiver.goOn();
+    receiver.resume();
 
-    soon().until(() -> receiver.losses.get() == 1);
+    eventually().until(() -> receiver.losses.get() == 1);
     assertThat(receiver.messages().size()).isPositive().isLessThan(sent);
     assertThat(receiver.messages()).extracting(Message::seq).isSorted();
     Message next = message(ROOM, sent + 1);
-    join(delivery().committed(List.of(next), COMMITTED));
-    soon().until(() -> receiver.messages().getLast().equals(next));
+    join(delivery().publishMessages(List.of(next), COMMITTED));
+    eventually().until(() -> receiver.messages().getLast().equals(next));
     assertThat(receiver.messages()).containsOnlyOnce(next);
   }
 
   @Test
-  void shouldHearOfARoomThatWasSubscribedToAgain() {
+  void shouldDeliverAfterResubscribing() {
     open(ROOM);
     inbox().unsubscribe(List.of(ROOM));
     join(inbox().subscribe(List.of(ROOM, ROOM)));
     join(inbox().subscribe(List.of(ROOM)));
     join(inbox().subscribe(List.of()));
 
-    join(delivery().committed(messages(ROOM, 1, 2), COMMITTED));
+    join(delivery().publishMessages(messages(ROOM, 1, 2), COMMITTED));
 
-    soon().until(() -> !receiver.heard.isEmpty());
+    eventually().until(() -> !receiver.received.isEmpty());
   }
 
   @Test
-  void shouldCompleteAtOnceWithoutAnyGateway() {
-    for (Object word : oneOfEach()) {
+  void shouldCompleteImmediatelyWithoutGateways() {
+    for (Object hint : oneOfEach()) {
 
-      join(say(word));
+      join(publish(hint));
     }
-    join(delivery().committed(List.of(), COMMITTED));
+    join(delivery().publishMessages(List.of(), COMMITTED));
   }
 
   @Test
-  void shouldNotMindADirectiveToAGatewayThatIsGone() {
+  void shouldIgnoreDirectiveToUnknownGateway() {
     open(ROOM);
 
-    join(delivery().direct("gateway-0-dead", new Directive.Replaced(1)));
+    join(delivery().sendDirective("gateway-0-dead", new ConnectionDirective.Replaced(1)));
 
-    assertThat(receiver.heard).isEmpty();
+    assertThat(receiver.received).isEmpty();
   }
 
   @Test
@@ -294,7 +298,7 @@ public abstract class DeliveryContractTest {
   }
 
   @Test
-  void shouldRefuseToBeOpenedTwice() {
+  void shouldRejectSecondOpen() {
     open();
 
     assertThat(inbox().open(new RecordingReceiver()).toCompletableFuture())
@@ -302,34 +306,34 @@ public abstract class DeliveryContractTest {
   }
 
   @Test
-  void shouldSayNothingAfterItWasClosed() {
+  void shouldDeliverNothingAfterClose() {
     open(ROOM);
     receiver.stall();
-    say(new RoomSignal.Typing(ROOM, USER, true));
-    say(new RoomSignal.Typing(ROOM, USER, false));
-    soon().until(() -> receiver.caller != null);
+    publish(new RoomSignal.Typing(ROOM, USER, true));
+    publish(new RoomSignal.Typing(ROOM, USER, false));
+    eventually().until(() -> receiver.caller != null);
 
     inbox().close();
-    receiver.goOn();
-    List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::say).toList();
+    receiver.resume();
+    List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::publish).toList();
 
     awaitCompletion(late);
     awaitInboxStopped();
-    assertThat(receiver.heard).hasSizeLessThanOrEqualTo(1);
+    assertThat(receiver.received).hasSizeLessThanOrEqualTo(1);
     assertThat(receiver.losses).hasValue(0);
   }
 
   @Test
-  void shouldCompleteEverythingWhenThePublisherIsClosed() {
+  void shouldCompleteAllStagesWhenPublisherIsClosed() {
     open(ROOM);
     receiver.applied = new CompletableFuture<>();
-    List<CompletableFuture<Void>> early = oneOfEach().stream().map(this::say).toList();
+    List<CompletableFuture<Void>> early = oneOfEach().stream().map(this::publish).toList();
 
     delivery().close();
     delivery().close();
-    List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::say).toList();
+    List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::publish).toList();
 
-    time().advance(BOUND);
+    time().advance(CHANGE_TIMEOUT);
     awaitCompletion(early);
     assertThat(late).allSatisfy(stage -> assertThat(stage).isCompletedExceptionally());
   }
@@ -338,7 +342,7 @@ public abstract class DeliveryContractTest {
    * Waits until a hint has left the publisher, in implementations where a stalled receiver allows
    * that.
    */
-  protected void letPass(CompletableFuture<Void> told) {}
+  protected void awaitPublished(CompletableFuture<Void> published) {}
 
   /** Opens the inbox and subscribes. */
   protected final void open(RoomId... rooms) {
@@ -351,7 +355,7 @@ public abstract class DeliveryContractTest {
   /** Completes a further change. Its confirmation follows those of all earlier changes. */
   protected final void applyMarkerChange() {
     receiver.applied = CompletableFuture.completedFuture(null);
-    join(say(new RoomChange.Deleted(OTHER_ROOM)));
+    join(publish(new RoomChange.Deleted(OTHER_ROOM)));
   }
 
   /** Asserts that no loss has been detected in the hints that were sent so far. */
@@ -369,28 +373,29 @@ public abstract class DeliveryContractTest {
 
   private static List<Object> oneOfEach() {
     return List.of(
-        new RecordingReceiver.Heard(messages(ROOM, 1, 3), COMMITTED),
+        new RecordingReceiver.MessageBatch(messages(ROOM, 1, 3), COMMITTED),
         new RoomSignal.Typing(ROOM, USER, true),
         new RoomChange.Deleted(ROOM),
-        new Directive.Replaced(1));
+        new ConnectionDirective.Replaced(1));
   }
 
-  private CompletableFuture<Void> say(Object word) {
+  private CompletableFuture<Void> publish(Object hint) {
     CompletionStage<Void> stage =
-        switch (word) {
-          case RecordingReceiver.Heard(var messages, var at) -> delivery().committed(messages, at);
-          case RoomSignal signal -> delivery().signal(signal);
-          case RoomChange change -> delivery().changed(change);
-          case StateChange change -> delivery().stateChanged(change);
-          case Directive directive -> delivery().direct(GATEWAY, directive);
-          default -> throw new IllegalArgumentException(word.toString());
+        switch (hint) {
+          case RecordingReceiver.MessageBatch(var messages, var at) ->
+              delivery().publishMessages(messages, at);
+          case RoomSignal signal -> delivery().publishSignal(signal);
+          case RoomChange change -> delivery().publishChange(change);
+          case StateChange change -> delivery().publishStateChange(change);
+          case ConnectionDirective directive -> delivery().sendDirective(GATEWAY, directive);
+          default -> throw new IllegalArgumentException(hint.toString());
         };
     return stage.toCompletableFuture();
   }
 
   /** Waits until the stages have completed, normally or exceptionally. */
   private static void awaitCompletion(List<CompletableFuture<Void>> stages) {
-    soon().until(() -> stages.stream().allMatch(CompletableFuture::isDone));
+    eventually().until(() -> stages.stream().allMatch(CompletableFuture::isDone));
   }
 
   protected static void join(CompletionStage<Void> stage) {

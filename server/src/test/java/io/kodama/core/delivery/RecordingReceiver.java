@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class RecordingReceiver implements DeliveryInbox.Receiver {
 
   /** A batch of messages and its commit time. */
-  public record Heard(List<Message> messages, Instant committedAt) {}
+  public record MessageBatch(List<Message> messages, Instant committedAt) {}
 
   /** Everything received except losses, in call order. */
-  public final List<Object> heard = new CopyOnWriteArrayList<>();
+  public final List<Object> received = new CopyOnWriteArrayList<>();
 
   public final AtomicInteger losses = new AtomicInteger();
 
@@ -44,43 +44,43 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
     gate = new CountDownLatch(1);
   }
 
-  public void goOn() {
+  public void resume() {
     gate.countDown();
   }
 
   /** Returns all received messages in order. */
   public List<Message> messages() {
-    return heard.stream()
-        .filter(Heard.class::isInstance)
-        .flatMap(call -> ((Heard) call).messages().stream())
+    return received.stream()
+        .filter(MessageBatch.class::isInstance)
+        .flatMap(call -> ((MessageBatch) call).messages().stream())
         .toList();
   }
 
   @Override
   public void onMessages(List<Message> messages, Instant committedAt) {
-    hear(new Heard(List.copyOf(messages), committedAt));
+    recordCall(new MessageBatch(List.copyOf(messages), committedAt));
   }
 
   @Override
   public void onSignal(RoomSignal signal) {
-    hear(signal);
+    recordCall(signal);
   }
 
   @Override
   public CompletionStage<Void> onChange(RoomChange change) {
     CompletionStage<Void> result = applied;
-    hear(change);
+    recordCall(change);
     return result;
   }
 
   @Override
   public void onStateChange(StateChange change) {
-    hear(change);
+    recordCall(change);
   }
 
   @Override
-  public void onDirective(Directive directive) {
-    hear(directive);
+  public void onDirective(ConnectionDirective directive) {
+    recordCall(directive);
   }
 
   @Override
@@ -91,11 +91,11 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
     calls.decrementAndGet();
   }
 
-  private void hear(Object call) {
+  private void recordCall(Object call) {
     enter();
     try {
       gate.await();
-      heard.add(call);
+      received.add(call);
       RuntimeException thrown = failure;
       if (thrown != null) {
         failure = null;

@@ -17,31 +17,31 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldHearWhoWaitsForAnswersNowAndThen() {
-    backpressure.regulate(255, 255 * 1024);
+  void shouldKeepReadingBelowLimits() {
+    backpressure.update(255, 255 * 1024);
 
     assertThat(channel.config().isAutoRead()).isTrue();
   }
 
   @Test
-  void shouldNotHearMoreBeforeHalfOfTheAnswersAreOut() {
-    backpressure.regulate(256, 0);
+  void shouldPauseReadingUntilHalfOfPendingResponsesAreSent() {
+    backpressure.update(256, 0);
     assertThat(channel.config().isAutoRead()).isFalse();
 
-    backpressure.regulate(129, 0);
+    backpressure.update(129, 0);
     assertThat(channel.config().isAutoRead()).isFalse();
 
-    backpressure.regulate(128, 0);
+    backpressure.update(128, 0);
     assertThat(channel.config().isAutoRead()).isTrue();
   }
 
   @Test
-  void shouldNotHearMoreFromWhoDoesNotTakeItsAnswers() {
-    backpressure.regulate(0, 256 * 1024);
+  void shouldPauseReadingWhenClientDoesNotRead() {
+    backpressure.update(0, 256 * 1024);
     assertThat(channel.config().isAutoRead()).isFalse();
-    assertThat(backpressure.isHolding()).isTrue();
+    assertThat(backpressure.isPaused()).isTrue();
 
-    backpressure.regulate(0, 128 * 1024);
+    backpressure.update(0, 128 * 1024);
     assertThat(channel.config().isAutoRead()).isTrue();
   }
 }

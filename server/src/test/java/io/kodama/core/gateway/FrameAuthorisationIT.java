@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
-import io.kodama.docs.Description;
+import io.kodama.docs.ApiSpecification;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -41,10 +41,10 @@ import org.junit.jupiter.api.TestFactory;
  */
 class FrameAuthorisationIT {
 
-  private static final Duration SOON = ofSeconds(60);
+  private static final Duration TIMEOUT = ofSeconds(60);
 
   /** The columns of the table. */
-  private enum Who {
+  private enum Caller {
     OWNER,
     ADMIN,
     MEMBER,
@@ -72,11 +72,11 @@ class FrameAuthorisationIT {
       ping           | pong     pong     pong     pong       pong
       """;
 
-  private static final Pattern WORD =
+  private static final Pattern FRAME_TYPE =
       Pattern.compile("\"type\":\"(?:error\",.*?\"code\":\")?([a-z_]+)\"");
 
   private static GatewayFixture fixture;
-  private final Description description = Description.open("asyncapi.yaml");
+  private final ApiSpecification description = ApiSpecification.lenient("asyncapi.yaml");
 
   @BeforeAll
   static void start() {
@@ -112,7 +112,7 @@ class FrameAuthorisationIT {
   }
 
   @TestFactory
-  Stream<DynamicTest> shouldKeepTheTable() {
+  Stream<DynamicTest> shouldMatchPermissionTable() {
     Map<String, String> frames = frames();
     return TABLE
         .lines()
@@ -127,13 +127,13 @@ class FrameAuthorisationIT {
   }
 
   @TestFactory
-  Stream<DynamicTest> shouldTakeNothingBeforeAGoodToken() {
+  Stream<DynamicTest> shouldRejectFramesBeforeAuthentication() {
     UserId user = fixture.user();
     Map<String, String> first = new TreeMap<>(frames());
     String hello = String.valueOf(first.remove("hello"));
-    first.put("hello with an expired token", with(hello, fixture.token(user, ofSeconds(-1))));
-    first.put("hello with a token of another key", with(hello, fixture.foreignToken(user)));
-    first.put("hello with a revoked token", with(hello, fixture.revokedToken(user)));
+    first.put("hello with an expired token", withToken(hello, fixture.token(user, ofSeconds(-1))));
+    first.put("hello with a token of another key", withToken(hello, fixture.foreignToken(user)));
+    first.put("hello with a revoked token", withToken(hello, fixture.revokedToken(user)));
     return first.entrySet().stream()
         .map(
             frame ->
@@ -142,14 +142,14 @@ class FrameAuthorisationIT {
                     () -> {
                       try (RawConnection connection = fixture.open()) {
                         connection.sendText(frame.getValue());
-                        assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
-                        assertThat(words(connection.texts())).isSubsetOf("bad_request");
+                        assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
+                        assertThat(frameTypes(connection.texts())).isSubsetOf("bad_request");
                       }
                     }));
   }
 
   @Test
-  void shouldEndAConnectionWhoseSignInIsRevoked() throws IOException {
+  void shouldCloseConnectionWhenSessionIsRevoked() throws IOException {
     UserId user = fixture.user();
     try (RawConnection connection = fixture.open()) {
       connection.hello(fixture.signIn(user), "device-1");
@@ -157,17 +157,17 @@ class FrameAuthorisationIT {
       fixture.signOut(user);
       fixture.tick();
 
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
-  private static String with(String hello, String token) {
+  private static String withToken(String hello, String token) {
     return hello.replaceAll("(?<=\"token\":\")[^\"]+", token);
   }
 
   private List<String> outcomes(String example) throws IOException {
     List<String> outcomes = new ArrayList<>();
-    for (Who who : Who.values()) {
+    for (Caller caller : Caller.values()) {
       UserId owner = fixture.user();
       UserId admin = fixture.user();
       UserId member = fixture.user();
@@ -176,18 +176,18 @@ class FrameAuthorisationIT {
       fixture.rooms.putMember(room, admin, Role.ADMIN, Instant.now());
       fixture.remove(room, former);
       UserId sender =
-          switch (who) {
+          switch (caller) {
             case OWNER -> owner;
             case ADMIN -> admin;
             case MEMBER -> member;
             case FORMER -> former;
             case STRANGER -> fixture.user();
           };
-      UserId witness = who == Who.OWNER ? admin : owner;
-      try (RawConnection heard = fixture.connect(witness);
+      UserId witness = caller == Caller.OWNER ? admin : owner;
+      try (RawConnection observer = fixture.connect(witness);
           RawConnection connection = fixture.connect(sender)) {
-        heard.send(GatewayFixture.send(room, "something to read"));
-        heard.await(ServerFrame.Live.class, SOON);
+        observer.send(GatewayFixture.send(room, "something to read"));
+        observer.await(ServerFrame.Live.class, TIMEOUT);
         int before = connection.texts().size();
         if (example.contains("\"event\"")) {
           connection.sendText(about(String.valueOf(frames().get("watch")), room, sender));
@@ -196,7 +196,7 @@ class FrameAuthorisationIT {
         if (example.contains("\"delivered\"")) {
           connection.send(new ClientFrame.Ping());
         }
-        outcomes.add(await().until(() -> outcome(connection, before, heard), Objects::nonNull));
+        outcomes.add(await().until(() -> outcome(connection, before, observer), Objects::nonNull));
       }
     }
     return outcomes;
@@ -215,21 +215,22 @@ class FrameAuthorisationIT {
    * Returns the first relevant frame: the sender's response, or what the other members receive.
    * Ignores unrelated message and room frames.
    */
-  private static @Nullable String outcome(RawConnection sender, int before, RawConnection heard) {
-    List<String> answers = sender.texts();
+  private static @Nullable String outcome(
+      RawConnection sender, int before, RawConnection observer) {
+    List<String> responses = sender.texts();
     return Stream.concat(
-            words(answers.subList(before, answers.size()))
+            frameTypes(responses.subList(before, responses.size()))
                 .filter(word -> !Set.of("message", "room").contains(word)),
-            words(heard.texts()).filter(word -> Set.of("read", "typing").contains(word)))
+            frameTypes(observer.texts()).filter(word -> Set.of("read", "typing").contains(word)))
         .findFirst()
         .orElse(null);
   }
 
   /** Returns the type of each frame, or the code if it is an error. */
-  private static Stream<String> words(List<String> texts) {
+  private static Stream<String> frameTypes(List<String> texts) {
     return texts.stream()
         .flatMap(String::lines)
-        .map(WORD::matcher)
+        .map(FRAME_TYPE::matcher)
         .filter(Matcher::find)
         .map(word -> word.group(1));
   }

@@ -4,41 +4,41 @@ import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.auth.Revocations;
+import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.SigningKeys;
-import io.kodama.core.balance.memory.OnlyWorker;
+import io.kodama.core.balance.memory.SingleWorkerRegistry;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
-import io.kodama.core.live.memory.MemoryLiveBus;
+import io.kodama.core.live.memory.MemoryLiveEventBus;
 import io.kodama.core.presence.memory.MemoryPresence;
-import io.kodama.core.receipts.memory.MemoryReceipts;
+import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.room.PostgresRoomStore;
-import io.kodama.core.store.RoomStore.Created;
+import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.store.postgres.PostgresChangeStore;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.TokenStore.NewSignIn;
+import io.kodama.core.user.TokenStore.NewSession;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.core.worker.Worker;
+import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.integrations.bots.Bots;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.config.LiveConfig;
-import io.kodama.platform.config.Origins;
 import io.kodama.platform.config.PresenceConfig;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.config.WorkerConfig;
@@ -85,24 +85,28 @@ final class GatewayFixture implements AutoCloseable {
   /** A timeout or period that no test reaches. */
   static final Duration NEVER = Duration.ofHours(1);
 
-  private static final Duration OFTEN = Duration.ofMillis(20);
-  private static final Periods MANUAL = new Periods(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
-  private static final Periods FAST = new Periods(OFTEN, OFTEN, OFTEN, OFTEN, OFTEN, OFTEN);
+  private static final Duration FAST_INTERVAL = Duration.ofMillis(20);
+  private static final GatewayIntervals MANUAL =
+      new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
+  private static final GatewayIntervals FAST =
+      new GatewayIntervals(
+          FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL);
 
-  final PostgresDatabase database;
+  final ChatDatabase database;
   final AtomicLong ids;
   final UserStore users;
   final PostgresRoomStore rooms;
-  final UnsteadyRooms gatewaysRooms;
+  final FaultyRoomStore gatewayRooms;
   final PostgresMessageStore messages;
   final MemoryDelivery bus = new MemoryDelivery(ID);
   final LossyDelivery delivery = new LossyDelivery(bus);
-  final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
-  final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
+  final MemoryLiveEventBus live = new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
+  final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   final Metrics metrics = new Metrics();
-  private final TokenStore signIns;
-  final Revocations revocations = new Revocations(Duration.ofHours(1), InstantSource.system());
-  final Bots bots;
+  private final TokenStore sessions;
+  final RevocationCache revocations =
+      new RevocationCache(Duration.ofHours(1), InstantSource.system());
+  final BotService bots;
   final AccessTokens tokens;
   final Gateway gateway;
   final URI url;
@@ -124,17 +128,17 @@ final class GatewayFixture implements AutoCloseable {
   private GatewayFixture(
       @Nullable GatewayFixture parent,
       GatewayConfig config,
-      UnaryOperator<IngestLog> front,
-      Periods periods) {
+      UnaryOperator<IngestLog> logDecorator,
+      GatewayIntervals periods) {
     ownsDatabase = parent == null;
     database = parent == null ? TestPostgres.migrated() : parent.database;
     ids = parent == null ? new AtomicLong(1_000) : parent.ids;
     users = new UserStore(database);
     rooms = new PostgresRoomStore(database);
-    gatewaysRooms = new UnsteadyRooms(rooms);
+    gatewayRooms = new FaultyRoomStore(rooms);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
-    signIns = new TokenStore(database);
-    bots = new Bots(new BotStore(database), ids::incrementAndGet, InstantSource.system());
+    sessions = new TokenStore(database);
+    bots = new BotService(new BotStore(database), ids::incrementAndGet, InstantSource.system());
     tokens = tokens();
     tokens.addVerifier(bots);
     ingest =
@@ -149,28 +153,28 @@ final class GatewayFixture implements AutoCloseable {
             ingest,
             messages,
             delivery,
-            new OnlyWorker(),
+            new SingleWorkerRegistry(),
             new WorkerConfig(500, 32, Duration.ofSeconds(1)),
             metrics);
     worker.start();
-    revocations.start(signIns, users);
+    revocations.start(sessions, users);
     gateway =
         new Gateway(
             new GatewayPorts(
-                front.apply(ingest),
+                logDecorator.apply(ingest),
                 bus,
                 delivery,
                 presence,
                 live,
                 receipts,
-                gatewaysRooms.store(),
+                gatewayRooms.store(),
                 messages,
-                new PostgresChangeStore(database),
+                new PostgresMessageChangeStore(database),
                 new ProfileStore(database)),
             tokens,
             config,
             LIVE,
-            new Origins(List.of("https://chat.example")),
+            new AllowedOrigins(List.of("https://chat.example")),
             "test",
             () -> Instant.now().plus(clockOffset),
             metrics,
@@ -196,10 +200,10 @@ final class GatewayFixture implements AutoCloseable {
   /**
    * Starts another gateway on the same database. The caller closes it.
    *
-   * @param front replaces the gateway's ingest log; the caller closes the replacement
+   * @param logDecorator replaces the gateway's ingest log; the caller closes the replacement
    */
-  GatewayFixture another(GatewayConfig config, UnaryOperator<IngestLog> front) {
-    return new GatewayFixture(this, config, front, MANUAL);
+  GatewayFixture another(GatewayConfig config, UnaryOperator<IngestLog> logDecorator) {
+    return new GatewayFixture(this, config, logDecorator, MANUAL);
   }
 
   /** Starts another gateway whose timers and pollers run every few milliseconds. */
@@ -282,18 +286,18 @@ final class GatewayFixture implements AutoCloseable {
 
   /** Creates a group while its members are connected, and publishes the change as the API does. */
   RoomId announcedGroup(List<UserId> members) {
-    Announced group = announceGroup(members);
-    await(group.told());
+    AnnouncedGroup group = announceGroup(members);
+    await(group.applied());
     return group.roomId();
   }
 
   /**
-   * @param told completes when every connection has applied the change
+   * @param applied completes when every connection has applied the change
    */
-  record Announced(RoomId roomId, CompletionStage<Void> told) {}
+  record AnnouncedGroup(RoomId roomId, CompletionStage<Void> applied) {}
 
   /** Creates and publishes a group without waiting for the change to be applied. */
-  Announced announceGroup(List<UserId> members) {
+  AnnouncedGroup announceGroup(List<UserId> members) {
     NewRoom group =
         new NewRoom(
             new RoomId(ids.incrementAndGet()),
@@ -302,21 +306,21 @@ final class GatewayFixture implements AutoCloseable {
             members.getFirst(),
             members,
             Instant.now());
-    if (rooms.create(group) instanceof Created.New made) {
-      return new Announced(
-          made.room().roomId(),
-          delivery.changed(new RoomChange.MembersAdded(made.room(), members)));
+    if (rooms.create(group) instanceof CreateResult.New created) {
+      return new AnnouncedGroup(
+          created.room().roomId(),
+          delivery.publishChange(new RoomChange.MembersAdded(created.room(), members)));
     }
     throw new AssertionError("the group was there before");
   }
 
   void remove(RoomId room, UserId user) {
     rooms.removeMember(room, user, Instant.now());
-    await(delivery.changed(new RoomChange.MembersRemoved(room, List.of(user))));
+    await(delivery.publishChange(new RoomChange.MembersRemoved(room, List.of(user))));
   }
 
-  private static void await(CompletionStage<Void> told) {
-    told.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+  private static void await(CompletionStage<Void> applied) {
+    applied.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   String token(UserId user) {
@@ -340,8 +344,8 @@ final class GatewayFixture implements AutoCloseable {
   String signIn(UserId user) {
     long id = ids.incrementAndGet();
     Instant now = Instant.now();
-    signIns.startFamily(
-        new NewSignIn(
+    sessions.createSession(
+        new NewSession(
             id,
             user,
             new DeviceId("device-1"),
@@ -355,9 +359,9 @@ final class GatewayFixture implements AutoCloseable {
   }
 
   void signOut(UserId user) {
-    signIns
-        .signIns(user, Instant.now())
-        .forEach(one -> signIns.revokeSignIn(user, one.id(), Instant.now()));
+    sessions
+        .listSessions(user, Instant.now())
+        .forEach(one -> sessions.revokeSession(user, one.id(), Instant.now()));
     revocations.refresh();
   }
 

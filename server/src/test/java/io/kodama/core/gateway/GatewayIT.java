@@ -12,7 +12,7 @@ import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.client.raw.RawFrame;
-import io.kodama.core.gateway.GatewayFixture.Announced;
+import io.kodama.core.gateway.GatewayFixture.AnnouncedGroup;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the gateway's observable behavior, frame by frame. */
 class GatewayIT {
 
-  private static final Duration SOON = ofSeconds(60);
+  private static final Duration TIMEOUT = ofSeconds(60);
 
   private static GatewayFixture fixture;
 
@@ -52,7 +52,7 @@ class GatewayIT {
   // --- the path of a message
 
   @Test
-  void shouldAckAndBringTheMessageToEveryDeviceOfEveryMember() throws IOException {
+  void shouldAckAndDeliverToEveryDeviceOfEveryMember() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection alice = fixture.connect(users.getFirst(), "phone");
@@ -68,8 +68,8 @@ class GatewayIT {
       for (ServerFrame.Live live :
           List.of(
               only(ServerFrame.Live.class, both),
-              alicesOther.await(ServerFrame.Live.class, SOON),
-              bob.await(ServerFrame.Live.class, SOON))) {
+              alicesOther.await(ServerFrame.Live.class, TIMEOUT),
+              bob.await(ServerFrame.Live.class, TIMEOUT))) {
         var message = live.message();
         assertThat(message.content()).isEqualTo("やまびこ 🌲");
         assertThat(message.clientId()).isEqualTo(sent.clientId());
@@ -81,7 +81,7 @@ class GatewayIT {
   }
 
   @Test
-  void shouldKeepTheOrderOfOneSenderAndShowEverybodyTheSame() throws IOException {
+  void shouldPreserveSenderOrderWithConsecutiveSeqs() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection alice = fixture.connect(users.getFirst());
@@ -93,7 +93,7 @@ class GatewayIT {
       List<String> received = new ArrayList<>();
       List<Long> seqs = new ArrayList<>();
       for (int i = 0; i < sent.size(); i++) {
-        var message = bob.await(ServerFrame.Live.class, SOON).message();
+        var message = bob.await(ServerFrame.Live.class, TIMEOUT).message();
         received.add(message.content());
         seqs.add(message.seq());
       }
@@ -103,27 +103,27 @@ class GatewayIT {
   }
 
   @Test
-  void shouldAckARepeatAndStoreItOnce() throws IOException {
+  void shouldAckDuplicateAndStoreItOnce() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     try (RawConnection connection = fixture.connect(alice)) {
       ClientFrame.Send once = send(room, "once");
       connection.send(once);
-      connection.await(ServerFrame.Ack.class, SOON);
+      connection.await(ServerFrame.Ack.class, TIMEOUT);
       connection.send(once);
-      connection.await(ServerFrame.Ack.class, SOON);
+      connection.await(ServerFrame.Ack.class, TIMEOUT);
       connection.send(send(room, "next"));
       connection.await(
-          frame -> frame instanceof ServerFrame.Live live && live.message().seq() == 2, SOON);
+          frame -> frame instanceof ServerFrame.Live live && live.message().seq() == 2, TIMEOUT);
 
-      assertThat(fixture.messages.run(room, 1, 10, 10))
+      assertThat(fixture.messages.readRange(room, 1, 10, 10))
           .extracting(message -> message.content())
           .containsExactly("once", "next");
     }
   }
 
   @Test
-  void shouldRefuseWhatShowsNothingUnlessItWasAcceptedEarlier() throws IOException {
+  void shouldRejectBlankMessageUnlessAlreadyAccepted() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     ClientFrame.Send earlier = send(room, "\u200b");
@@ -132,39 +132,39 @@ class GatewayIT {
         List.of(new Draft(room, alice, clientId, "text", "\u200b", Instant.now(), null)));
     try (RawConnection connection = fixture.connect(alice)) {
       connection.send(send(room, " \u200b\u3164"));
-      assertRefused(connection, ErrorCode.BAD_REQUEST);
+      assertRejected(connection, ErrorCode.BAD_REQUEST);
 
       connection.send(earlier);
-      assertThat(connection.await(ServerFrame.Ack.class, SOON).clientId())
+      assertThat(connection.await(ServerFrame.Ack.class, TIMEOUT).clientId())
           .isEqualTo(earlier.clientId());
 
       String program = UUID.randomUUID().toString();
       connection.send(new ClientFrame.Send(program, room.toString(), " ", "app.tick"));
-      assertThat(connection.await(ServerFrame.Ack.class, SOON).clientId()).isEqualTo(program);
+      assertThat(connection.await(ServerFrame.Ack.class, TIMEOUT).clientId()).isEqualTo(program);
     }
   }
 
   @Test
-  void shouldAnswerWithTheClientIdAsItWasSent() throws IOException {
+  void shouldEchoClientIdVerbatim() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     try (RawConnection connection = fixture.connect(alice)) {
       String capitals = UUID.randomUUID().toString().toUpperCase(Locale.ROOT);
       connection.send(new ClientFrame.Send(capitals, room.toString(), "x", "text"));
-      assertThat(connection.await(ServerFrame.Ack.class, SOON).clientId()).isEqualTo(capitals);
+      assertThat(connection.await(ServerFrame.Ack.class, TIMEOUT).clientId()).isEqualTo(capitals);
       connection.send(new ClientFrame.Send(capitals, room.toString(), "", "text"));
-      assertThat(assertRefused(connection, ErrorCode.BAD_REQUEST).clientId()).isEqualTo(capitals);
+      assertThat(assertRejected(connection, ErrorCode.BAD_REQUEST).clientId()).isEqualTo(capitals);
     }
   }
 
   @Test
-  void shouldWelcomeWithThePositionAndGoOnFromThere() throws IOException {
+  void shouldSendPositionInWelcomeAndContinueFromIt() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     try (RawConnection first = fixture.connect(alice, "first")) {
       for (int i = 0; i < 3; i++) {
         first.send(send(room, "m" + i));
-        first.await(ServerFrame.Live.class, SOON);
+        first.await(ServerFrame.Live.class, TIMEOUT);
       }
       try (RawConnection second = fixture.open()) {
         ServerFrame.Welcome welcome = second.hello(fixture.token(alice), "second");
@@ -173,9 +173,9 @@ class GatewayIT {
         assertThat(welcome.serverId()).isEqualTo("test");
 
         first.send(send(room, "live"));
-        assertThat(second.await(ServerFrame.Live.class, SOON).message().seq()).isEqualTo(4);
+        assertThat(second.await(ServerFrame.Live.class, TIMEOUT).message().seq()).isEqualTo(4);
         second.send(new ClientFrame.Sync(room.toString(), 0, 2));
-        ServerFrame.SyncPage page = second.await(ServerFrame.SyncPage.class, SOON);
+        ServerFrame.SyncPage page = second.await(ServerFrame.SyncPage.class, TIMEOUT);
         assertThat(page.messages()).extracting(m -> m.seq()).containsExactly(1L, 2L);
         assertThat(page.hasMore()).isTrue();
       }
@@ -190,34 +190,34 @@ class GatewayIT {
     RoomId room = fixture.group(users);
     try (RawConnection alice = fixture.connect(users.getFirst());
         RawConnection bob = fixture.connect(users.getLast())) {
-      fixture.delivery.drop(true);
+      fixture.delivery.setDropping(true);
       for (int i = 0; i < 300; i++) {
         alice.send(send(room, "lost hint " + i));
-        alice.await(ServerFrame.Ack.class, SOON);
+        alice.await(ServerFrame.Ack.class, TIMEOUT);
       }
-      fixture.delivery.drop(false);
+      fixture.delivery.setDropping(false);
       alice.send(send(room, "heard"));
 
       for (long seq = 1; seq <= 301; seq++) {
-        assertThat(bob.await(ServerFrame.Live.class, SOON).message().seq()).isEqualTo(seq);
+        assertThat(bob.await(ServerFrame.Live.class, TIMEOUT).message().seq()).isEqualTo(seq);
       }
     } finally {
-      fixture.delivery.drop(false);
+      fixture.delivery.setDropping(false);
     }
   }
 
   @Test
-  void shouldFindALostHintThatNothingFollows() throws IOException {
+  void shouldRecoverLastMessageWhenItsHintIsLost() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
         RawConnection alice = polling.connect(users.getFirst());
         RawConnection bob = polling.connect(users.getLast())) {
-      polling.delivery.drop(true);
+      polling.delivery.setDropping(true);
       alice.send(send(room, "into the void"));
-      alice.await(ServerFrame.Ack.class, SOON);
+      alice.await(ServerFrame.Ack.class, TIMEOUT);
 
-      assertThat(bob.await(ServerFrame.Live.class, SOON).message().content())
+      assertThat(bob.await(ServerFrame.Live.class, TIMEOUT).message().content())
           .isEqualTo("into the void");
     }
   }
@@ -225,104 +225,105 @@ class GatewayIT {
   // --- authorization
 
   @Test
-  void shouldRefuseWhoIsNotAMemberAsIfThereWereNoRoom() throws IOException {
+  void shouldRejectNonMemberAsIfRoomDidNotExist() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(List.of(users.getFirst()));
-    try (RawConnection stranger = fixture.connect(users.getLast())) {
+    try (RawConnection nonMember = fixture.connect(users.getLast())) {
       for (String id : List.of(room.toString(), "999999999", "no-id", "0", "-1")) {
-        stranger.send(new ClientFrame.Send(UUID.randomUUID().toString(), id, "x", "text"));
-        assertRefused(stranger, ErrorCode.NOT_MEMBER);
-        stranger.send(new ClientFrame.Sync(id, 0, 10));
-        assertRefused(stranger, ErrorCode.NOT_MEMBER);
-        stranger.send(new ClientFrame.Read(id, 1));
-        assertRefused(stranger, ErrorCode.NOT_MEMBER);
-        stranger.send(new ClientFrame.Typing(id, true));
-        assertRefused(stranger, ErrorCode.NOT_MEMBER);
+        nonMember.send(new ClientFrame.Send(UUID.randomUUID().toString(), id, "x", "text"));
+        assertRejected(nonMember, ErrorCode.NOT_MEMBER);
+        nonMember.send(new ClientFrame.Sync(id, 0, 10));
+        assertRejected(nonMember, ErrorCode.NOT_MEMBER);
+        nonMember.send(new ClientFrame.Read(id, 1));
+        assertRejected(nonMember, ErrorCode.NOT_MEMBER);
+        nonMember.send(new ClientFrame.Typing(id, true));
+        assertRejected(nonMember, ErrorCode.NOT_MEMBER);
       }
     }
   }
 
   @Test
-  void shouldTakeARemovedMemberOutAtOnce() throws IOException {
+  void shouldUnsubscribeRemovedMemberImmediately() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection alice = fixture.connect(users.getFirst());
         RawConnection bob = fixture.connect(users.getLast())) {
       fixture.remove(room, users.getLast());
       alice.send(send(room, "among us"));
-      alice.await(ServerFrame.Live.class, SOON);
+      alice.await(ServerFrame.Live.class, TIMEOUT);
 
-      assertThat(bob.await(ServerFrame.RoomChange.class, SOON).change()).isEqualTo("removed");
+      assertThat(bob.await(ServerFrame.RoomChange.class, TIMEOUT).change()).isEqualTo("removed");
       bob.send(send(room, "hello?"));
-      assertRefused(bob, ErrorCode.NOT_MEMBER);
+      assertRejected(bob, ErrorCode.NOT_MEMBER);
       bob.send(new ClientFrame.Sync(room.toString(), 0, 10));
-      assertRefused(bob, ErrorCode.NOT_MEMBER);
+      assertRejected(bob, ErrorCode.NOT_MEMBER);
       assertThat(bob.texts()).noneMatch(text -> text.contains("among us"));
     }
   }
 
   @Test
-  void shouldNotShowHistoryToWhoWasRemovedWithoutAWord() throws IOException {
+  void shouldDenyHistoryToRemovedMemberWhenHintIsLost() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection bob = fixture.connect(users.getLast())) {
       bob.send(send(room, "among us"));
-      bob.await(ServerFrame.Live.class, SOON);
+      bob.await(ServerFrame.Live.class, TIMEOUT);
       // As during a Redis outage: the store has the removal, but no gateway was notified.
       fixture.rooms.removeMember(room, users.getLast(), Instant.now());
 
       bob.send(new ClientFrame.Sync(room.toString(), 0, 10));
-      assertThat(bob.await(ServerFrame.RoomChange.class, SOON).change()).isEqualTo("removed");
-      assertRefused(bob, ErrorCode.NOT_MEMBER);
+      assertThat(bob.await(ServerFrame.RoomChange.class, TIMEOUT).change()).isEqualTo("removed");
+      assertRejected(bob, ErrorCode.NOT_MEMBER);
       assertThat(bob.texts()).noneMatch(text -> text.contains("\"sync\""));
     }
   }
 
   @Test
-  void shouldTakeOutWhoWasRemovedWithoutAWord() throws IOException {
+  void shouldDetectRemovalByPollingWhenHintIsLost() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
         RawConnection bob = polling.connect(users.getLast())) {
       fixture.rooms.removeMember(room, users.getLast(), Instant.now());
 
-      assertThat(bob.await(ServerFrame.RoomChange.class, SOON).change()).isEqualTo("removed");
+      assertThat(bob.await(ServerFrame.RoomChange.class, TIMEOUT).change()).isEqualTo("removed");
       bob.send(send(room, "hello?"));
-      assertRefused(bob, ErrorCode.NOT_MEMBER);
+      assertRejected(bob, ErrorCode.NOT_MEMBER);
     }
   }
 
   @Test
-  void shouldLetAnAddedMemberHearAndSpeakAtOnce() throws IOException {
+  void shouldLetAddedMemberReceiveAndSendImmediately() throws IOException {
     List<UserId> users = fixture.users(2);
     try (RawConnection alice = fixture.connect(users.getFirst());
         RawConnection bob = fixture.connect(users.getLast())) {
       RoomId room = fixture.announcedGroup(users);
       bob.send(send(room, "first!"));
 
-      ServerFrame.RoomChange added = bob.await(ServerFrame.RoomChange.class, SOON);
+      ServerFrame.RoomChange added = bob.await(ServerFrame.RoomChange.class, TIMEOUT);
       assertThat(added.change()).isEqualTo("added");
       assertThat(added.roomId()).isEqualTo(room.toString());
-      bob.await(ServerFrame.Ack.class, SOON);
-      assertThat(alice.await(ServerFrame.Live.class, SOON).message().content()).isEqualTo("first!");
+      bob.await(ServerFrame.Ack.class, TIMEOUT);
+      assertThat(alice.await(ServerFrame.Live.class, TIMEOUT).message().content())
+          .isEqualTo("first!");
     }
   }
 
   @Test
-  void shouldBringBackWhoWasRemovedAndAddedInTheWrongOrder() throws IOException {
+  void shouldRestoreMemberAfterStaleRemovalHint() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection bob = fixture.connect(users.getLast())) {
       // A hint for a removal that was undone before the hint arrived.
       fixture
           .delivery
-          .changed(
+          .publishChange(
               new io.kodama.core.delivery.RoomChange.MembersRemoved(room, List.of(users.getLast())))
           .toCompletableFuture()
           .join();
 
-      assertThat(bob.await(ServerFrame.RoomChange.class, SOON).change()).isEqualTo("removed");
-      assertThat(bob.await(ServerFrame.RoomChange.class, SOON).change()).isEqualTo("added");
+      assertThat(bob.await(ServerFrame.RoomChange.class, TIMEOUT).change()).isEqualTo("removed");
+      assertThat(bob.await(ServerFrame.RoomChange.class, TIMEOUT).change()).isEqualTo("added");
     }
   }
 
@@ -338,29 +339,29 @@ class GatewayIT {
         "[]",
         ""
       })
-  void shouldCloseWhenTheFirstFrameIsNoGoodHello(String frame) throws IOException {
+  void shouldCloseWhenFirstFrameIsNotValidHello(String frame) throws IOException {
     try (RawConnection connection = fixture.open()) {
       connection.sendText(frame);
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
   @Test
-  void shouldSayWhatWasWrongWithAHelloBeforeItCloses() throws IOException {
+  void shouldExplainInvalidHelloBeforeClosing() throws IOException {
     try (RawConnection connection = fixture.open()) {
       connection.sendText("{\"type\":\"hello\",\"token\":\"x\"}");
-      assertThat(assertRefused(connection, ErrorCode.BAD_REQUEST).message()).contains("device_id");
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(assertRejected(connection, ErrorCode.BAD_REQUEST).message()).contains("device_id");
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
   @Test
-  void shouldCloseAConnectionWhoseTokenEnds() throws IOException {
+  void shouldCloseConnectionWhenTokenExpires() throws IOException {
     UserId alice = fixture.user();
     try (RawConnection connection = fixture.open()) {
       connection.hello(fixture.token(alice, ofMinutes(5)), "device-1");
       fixture.tickAfter(ofMinutes(6));
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
@@ -373,7 +374,7 @@ class GatewayIT {
       connection.hello(fixture.token(alice), "device-1");
       fixture.tickAfter(ofMinutes(6));
       connection.send(send(room, "still here"));
-      connection.await(ServerFrame.Ack.class, SOON);
+      connection.await(ServerFrame.Ack.class, TIMEOUT);
     }
   }
 
@@ -382,29 +383,29 @@ class GatewayIT {
     List<UserId> users = fixture.users(2);
     try (RawConnection connection = fixture.connect(users.getFirst())) {
       connection.send(new ClientFrame.Hello(fixture.token(users.getLast()), "device-1", true));
-      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
   @Test
-  void shouldTakeWhatComesRightBehindTheHello() throws IOException {
+  void shouldAcceptFramesPipelinedAfterHello() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
-    try (RawConnection hasty = fixture.open()) {
-      hasty.send(new ClientFrame.Hello(fixture.token(alice), "device-1", false));
+    try (RawConnection connection = fixture.open()) {
+      connection.send(new ClientFrame.Hello(fixture.token(alice), "device-1", false));
       for (int i = 0; i < 500; i++) {
-        hasty.send(send(room, "m" + i));
+        connection.send(send(room, "m" + i));
       }
-      hasty.await(ServerFrame.Welcome.class, SOON);
+      connection.await(ServerFrame.Welcome.class, TIMEOUT);
       for (int i = 0; i < 500; i++) {
-        assertThat(hasty.await(ServerFrame.Live.class, SOON).message().content())
+        assertThat(connection.await(ServerFrame.Live.class, TIMEOUT).message().content())
             .isEqualTo("m" + i);
       }
     }
   }
 
   @Test
-  void shouldLetOneSignInServeSeveralDevices() throws IOException {
+  void shouldAllowSeveralDevicesPerSession() throws IOException {
     UserId alice = fixture.user();
     String token =
         fixture.tokens.issue(alice, new DeviceId("signed-in-here"), false, ofMinutes(10));
@@ -421,22 +422,22 @@ class GatewayIT {
     UserId alice = fixture.user();
     try (RawConnection older = fixture.connect(alice, "phone");
         RawConnection newer = fixture.connect(alice, "phone")) {
-      assertThat(older.awaitClose(SOON)).isEqualTo(4409);
+      assertThat(older.awaitClose(TIMEOUT)).isEqualTo(4409);
       newer.send(new ClientFrame.Ping());
-      newer.await(ServerFrame.Pong.class, SOON);
+      newer.await(ServerFrame.Pong.class, TIMEOUT);
     }
   }
 
   @Test
-  void shouldRefuseOneDeviceTooMany() throws IOException {
+  void shouldRejectDeviceAboveLimit() throws IOException {
     UserId alice = fixture.user();
     try (RawConnection one = fixture.connect(alice, "1");
         RawConnection two = fixture.connect(alice, "2");
         RawConnection three = fixture.connect(alice, "3");
         RawConnection four = fixture.open()) {
       four.send(new ClientFrame.Hello(fixture.token(alice), "4", false));
-      assertRefused(four, ErrorCode.RATE_LIMITED);
-      assertThat(four.awaitClose(SOON)).isEqualTo(1013);
+      assertRejected(four, ErrorCode.RATE_LIMITED);
+      assertThat(four.awaitClose(TIMEOUT)).isEqualTo(1013);
       assertThat(List.of(one, two, three)).noneMatch(RawConnection::isClosed);
     }
   }
@@ -460,62 +461,62 @@ class GatewayIT {
         "{\"type\":\"typing\",\"room_id\":\"1\",\"is_typing\":\"yes\"}",
         "{\"type\":\"watch_presence\",\"user_ids\":[1]}"
       })
-  void shouldAnswerWhatIsNoFrameAndStayOpen(String frame) throws IOException {
+  void shouldRejectMalformedFrameAndStayOpen(String frame) throws IOException {
     try (RawConnection connection = fixture.connect(fixture.user())) {
       connection.sendText(frame);
-      assertRefused(connection, ErrorCode.BAD_REQUEST);
+      assertRejected(connection, ErrorCode.BAD_REQUEST);
       connection.send(new ClientFrame.Ping());
-      connection.await(ServerFrame.Pong.class, SOON);
+      connection.await(ServerFrame.Pong.class, TIMEOUT);
     }
   }
 
   @Test
-  void shouldNameWhatIsWrongWithAContent() throws IOException {
+  void shouldReportInvalidContent() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     try (RawConnection connection = fixture.connect(alice)) {
       connection.send(send(room, "木".repeat(4000)));
-      connection.await(ServerFrame.Ack.class, SOON);
+      connection.await(ServerFrame.Ack.class, TIMEOUT);
       connection.send(send(room, "🌲".repeat(4000)));
-      connection.await(ServerFrame.Ack.class, SOON);
+      connection.await(ServerFrame.Ack.class, TIMEOUT);
       ClientFrame.Send tooLong = send(room, "木".repeat(4001));
       connection.send(tooLong);
-      assertThat(assertRefused(connection, ErrorCode.TOO_LARGE).clientId())
+      assertThat(assertRejected(connection, ErrorCode.TOO_LARGE).clientId())
           .isEqualTo(tooLong.clientId());
       connection.send(send(room, ""));
-      assertRefused(connection, ErrorCode.BAD_REQUEST);
+      assertRejected(connection, ErrorCode.BAD_REQUEST);
       for (String bad : List.of("a\\u0000b", "\\ud800", "\\udc00x")) {
         connection.sendText(
             "{\"type\":\"send\",\"client_id\":\"%s\",\"room_id\":\"%s\",\"content\":\"%s\"}"
                 .formatted(UUID.randomUUID(), room, bad));
-        assertRefused(connection, ErrorCode.BAD_REQUEST);
+        assertRejected(connection, ErrorCode.BAD_REQUEST);
       }
     }
   }
 
   @Test
-  void shouldCloseOnFramesThatAreNotOfThisProtocol() throws IOException {
+  void shouldCloseOnProtocolViolations() throws IOException {
     UserId alice = fixture.user();
     try (RawConnection connection = fixture.connect(alice)) {
       connection.sendText("x".repeat(64 * 1024 + 1));
-      assertThat(connection.awaitClose(SOON)).isEqualTo(1009);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1009);
     }
     try (RawConnection connection = fixture.connect(alice)) {
       connection.sendFrame(new RawFrame(false, RawFrame.TEXT, new byte[40_000]));
       connection.sendFrame(new RawFrame(true, RawFrame.CONTINUATION, new byte[40_000]));
-      assertThat(connection.awaitClose(SOON)).isEqualTo(1009);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1009);
     }
     try (RawConnection connection = fixture.connect(alice)) {
       connection.sendBinary(new byte[] {1, 2, 3});
-      assertThat(connection.awaitClose(SOON)).isEqualTo(1003);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1003);
     }
     try (RawConnection connection = fixture.connect(alice)) {
       connection.sendFrame(new RawFrame(true, RawFrame.TEXT, new byte[] {(byte) 0xC3, 0x28}));
-      assertThat(connection.awaitClose(SOON)).isEqualTo(1007);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1007);
     }
     try (RawConnection connection = fixture.connect(alice)) {
       connection.sendBytes(new byte[] {(byte) 0x81, 0x02, 'h', 'i'}); // not masked
-      assertThat(connection.awaitClose(SOON)).isEqualTo(1002);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1002);
     }
   }
 
@@ -529,35 +530,35 @@ class GatewayIT {
       } catch (IOException e) {
         // The server closed the connection before reading the whole frame.
       }
-      assertThat(connection.awaitClose(SOON)).isIn(1009, RawConnection.ABNORMAL);
+      assertThat(connection.awaitClose(TIMEOUT)).isIn(1009, RawConnection.ABNORMAL);
       other.send(new ClientFrame.Ping());
-      other.await(ServerFrame.Pong.class, SOON);
+      other.await(ServerFrame.Pong.class, TIMEOUT);
     }
   }
 
   @Test
-  void shouldAnswerAPingFrameAndAClose() throws IOException {
+  void shouldCompleteCloseHandshake() throws IOException {
     try (RawConnection connection = fixture.connect(fixture.user())) {
       connection.sendFrame(RawFrame.close(1000, "bye"));
-      assertThat(connection.awaitClose(SOON)).isEqualTo(1000);
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1000);
     }
   }
 
   @Test
-  void shouldTakeAMessageInFragments() throws IOException {
+  void shouldAcceptFragmentedMessage() throws IOException {
     try (RawConnection connection = fixture.connect(fixture.user())) {
       byte[] first = "{\"type\":".getBytes(java.nio.charset.StandardCharsets.UTF_8);
       byte[] second = "\"ping\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8);
       connection.sendFrame(new RawFrame(false, RawFrame.TEXT, first));
       connection.sendFrame(new RawFrame(true, RawFrame.CONTINUATION, second));
-      connection.await(ServerFrame.Pong.class, SOON);
+      connection.await(ServerFrame.Pong.class, TIMEOUT);
     }
   }
 
   // --- the handshake
 
   @Test
-  void shouldRefuseForeignOrigins() throws IOException {
+  void shouldRejectForeignOrigins() throws IOException {
     RawConnection.open(fixture.url, List.of("Origin: https://chat.example")).close();
     RawConnection.open(fixture.url, List.of("Origin: " + fixture.url)).close();
     assertThatThrownBy(
@@ -569,38 +570,38 @@ class GatewayIT {
   // --- signals
 
   @Test
-  void shouldTellReadersAndTypists() throws IOException {
+  void shouldBroadcastReadAndTypingSignals() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection alice = fixture.connect(users.getFirst());
         RawConnection bob = fixture.connect(users.getLast(), "phone");
         RawConnection bobsOther = fixture.connect(users.getLast(), "laptop")) {
       bob.send(new ClientFrame.Typing(room.toString(), true));
-      assertThat(alice.await(ServerFrame.Typing.class, SOON))
+      assertThat(alice.await(ServerFrame.Typing.class, TIMEOUT))
           .isEqualTo(new ServerFrame.Typing(room.toString(), users.getLast().toString(), true));
       alice.send(send(room, "hi"));
-      bob.await(ServerFrame.Live.class, SOON);
+      bob.await(ServerFrame.Live.class, TIMEOUT);
       bob.send(new ClientFrame.Read(room.toString(), 1));
 
       ServerFrame.Read read = new ServerFrame.Read(room.toString(), users.getLast().toString(), 1);
-      assertThat(alice.await(ServerFrame.Read.class, SOON)).isEqualTo(read);
-      assertThat(bobsOther.await(ServerFrame.Read.class, SOON)).isEqualTo(read);
+      assertThat(alice.await(ServerFrame.Read.class, TIMEOUT)).isEqualTo(read);
+      assertThat(bobsOther.await(ServerFrame.Read.class, TIMEOUT)).isEqualTo(read);
       assertThat(bob.texts()).noneMatch(text -> text.contains("\"typing\""));
-      assertThat(fixture.rooms.membership(room, users.getLast()))
+      assertThat(fixture.rooms.findMembership(room, users.getLast()))
           .hasValueSatisfying(m -> assertThat(m.readSeq()).isEqualTo(1));
     }
   }
 
   @Test
-  void shouldTellWatchersThePresenceAndItsChanges() throws IOException {
+  void shouldSendPresenceAndItsChangesToWatchers() throws IOException {
     List<UserId> users = fixture.users(2);
     try (RawConnection alice = fixture.connect(users.getFirst())) {
       alice.send(new ClientFrame.WatchPresence(List.of(users.getLast().toString())));
-      assertThat(alice.await(ServerFrame.Presence.class, SOON).status()).isEqualTo("offline");
+      assertThat(alice.await(ServerFrame.Presence.class, TIMEOUT).status()).isEqualTo("offline");
       RawConnection bob = fixture.connect(users.getLast());
-      assertThat(alice.await(ServerFrame.Presence.class, SOON).status()).isEqualTo("online");
+      assertThat(alice.await(ServerFrame.Presence.class, TIMEOUT).status()).isEqualTo("online");
       bob.close();
-      assertThat(alice.await(ServerFrame.Presence.class, SOON).status()).isEqualTo("offline");
+      assertThat(alice.await(ServerFrame.Presence.class, TIMEOUT).status()).isEqualTo("offline");
     }
   }
 
@@ -613,13 +614,13 @@ class GatewayIT {
     try (RawConnection connection = fixture.connect(alice)) {
       for (int i = 0; i < 60; i++) {
         connection.send(send(room, "木".repeat(4000)));
-        connection.await(ServerFrame.Ack.class, SOON);
+        connection.await(ServerFrame.Ack.class, TIMEOUT);
       }
       for (int i = 0; i < 50; i++) {
         connection.send(new ClientFrame.Sync(room.toString(), 0, 200));
       }
       for (int i = 0; i < 50; i++) {
-        ServerFrame.SyncPage page = connection.await(ServerFrame.SyncPage.class, SOON);
+        ServerFrame.SyncPage page = connection.await(ServerFrame.SyncPage.class, TIMEOUT);
         assertThat(page.messages().getFirst().seq()).isEqualTo(1);
         assertThat(page.hasMore()).isTrue();
       }
@@ -631,29 +632,29 @@ class GatewayIT {
    * written.
    */
   @Test
-  void shouldGoOnWritingAfterARefusalThatWaitedBehindALargePage() throws IOException {
+  void shouldKeepWritingAfterErrorQueuedBehindLargePage() throws IOException {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     try (RawConnection connection = fixture.connect(alice)) {
       for (int i = 0; i < 10; i++) {
         connection.send(send(room, "木".repeat(4000)));
-        connection.await(ServerFrame.Ack.class, SOON);
+        connection.await(ServerFrame.Ack.class, TIMEOUT);
       }
       for (int i = 0; i < 5; i++) {
         connection.send(new ClientFrame.Sync(room.toString(), 0, 200));
         connection.send(new ClientFrame.Sync("999999999", 0, 200));
       }
       for (int i = 0; i < 5; i++) {
-        connection.await(ServerFrame.SyncPage.class, SOON);
-        assertRefused(connection, ErrorCode.NOT_MEMBER);
+        connection.await(ServerFrame.SyncPage.class, TIMEOUT);
+        assertRejected(connection, ErrorCode.NOT_MEMBER);
       }
       connection.send(new ClientFrame.Ping());
-      connection.await(ServerFrame.Pong.class, SOON);
+      connection.await(ServerFrame.Pong.class, TIMEOUT);
     }
   }
 
   @Test
-  void shouldCloseWhoReadsTooSlowlyAndServeTheOthers() throws IOException {
+  void shouldCloseSlowReaderAndServeOthers() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection alice = fixture.connect(users.getFirst());
@@ -665,11 +666,11 @@ class GatewayIT {
           alice.send(send(room, "x".repeat(4_000)));
         }
         for (int i = 0; i < 10; i++) {
-          alice.await(ServerFrame.Live.class, SOON);
+          alice.await(ServerFrame.Live.class, TIMEOUT);
         }
       }
       assertThat(hasClosedASlowReader()).isTrue();
-      assertThat(bob.awaitClose(SOON)).isEqualTo(4429);
+      assertThat(bob.awaitClose(TIMEOUT)).isEqualTo(4429);
     }
   }
 
@@ -678,51 +679,51 @@ class GatewayIT {
   }
 
   private static ServerFrame next(RawConnection connection) {
-    return connection.await(frame -> true, SOON);
+    return connection.await(frame -> true, TIMEOUT);
   }
 
   private static <T extends ServerFrame> T only(Class<T> type, List<ServerFrame> frames) {
     return frames.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
   }
 
-  private static ServerFrame.Refusal assertRefused(RawConnection connection, ErrorCode code) {
-    ServerFrame.Refusal refusal = connection.await(ServerFrame.Refusal.class, SOON);
-    assertThat(refusal.code()).as(refusal.message()).isEqualTo(code);
-    return refusal;
+  private static ServerFrame.Refusal assertRejected(RawConnection connection, ErrorCode code) {
+    ServerFrame.Refusal error = connection.await(ServerFrame.Refusal.class, TIMEOUT);
+    assertThat(error.code()).as(error.message()).isEqualTo(code);
+    return error;
   }
 
   @Test
-  void shouldAddMembersAlsoWhenTheStoreIsAwayAtThatMoment() throws IOException {
+  void shouldAddMemberWhenStoreIsBrieflyUnavailable() throws IOException {
     UserId alice = fixture.user();
     try (RawConnection connection = fixture.connect(alice)) {
-      fixture.gatewaysRooms.setAway(true);
-      Announced group = fixture.announceGroup(List.of(alice));
-      fixture.gatewaysRooms.setAway(false);
+      fixture.gatewayRooms.setUnavailable(true);
+      AnnouncedGroup group = fixture.announceGroup(List.of(alice));
+      fixture.gatewayRooms.setUnavailable(false);
 
-      ServerFrame.RoomChange added = connection.await(ServerFrame.RoomChange.class, SOON);
+      ServerFrame.RoomChange added = connection.await(ServerFrame.RoomChange.class, TIMEOUT);
 
       assertThat(added.roomId()).isEqualTo(group.roomId().toString());
       connection.send(send(group.roomId(), "heard"));
-      assertThat(connection.await(ServerFrame.Live.class, SOON).message().content())
+      assertThat(connection.await(ServerFrame.Live.class, TIMEOUT).message().content())
           .isEqualTo("heard");
     } finally {
-      fixture.gatewaysRooms.setAway(false);
+      fixture.gatewayRooms.setUnavailable(false);
     }
   }
 
   @Test
-  void shouldHoldNothingOfWhoLeftWhileJoining() throws IOException {
+  void shouldReleaseRoomsWhenClientDisconnectsDuringHello() throws IOException {
     UserId alice = fixture.user();
     // The connections of earlier tests are released asynchronously.
     await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_rooms 0.0"));
-    fixture.gatewaysRooms.hold("positionsOf");
+    fixture.gatewayRooms.block("positionsOf");
     try (RawConnection joining = fixture.open()) {
       joining.send(new ClientFrame.Hello(fixture.token(alice), "device-1", false));
-      await().until(() -> fixture.gatewaysRooms.isWaiting("positionsOf"));
+      await().until(() -> fixture.gatewayRooms.isBlocked("positionsOf"));
       fixture.announcedGroup(List.of(alice));
       assertThat(fixture.metrics.scrape()).contains("kodama_gateway_rooms 1.0");
     } finally {
-      fixture.gatewaysRooms.letGo("positionsOf");
+      fixture.gatewayRooms.release("positionsOf");
     }
     await()
         .untilAsserted(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Tests timeouts, rate limits and draining, each on a gateway with tight limits. */
 class GatewayLimitsIT {
 
-  private static final Duration SOON = ofSeconds(60);
+  private static final Duration TIMEOUT = ofSeconds(60);
 
   private static GatewayFixture shared;
 
@@ -40,18 +40,18 @@ class GatewayLimitsIT {
   }
 
   @Test
-  void shouldCloseWhoSaysNoHello() throws IOException {
+  void shouldCloseConnectionWithoutHello() throws IOException {
     try (GatewayFixture fixture =
             shared.polling(
                 GatewayFixture.config(
                     ofMillis(1), Rate.perSecond(100, 500), GatewayFixture.NEVER));
         RawConnection silent = fixture.open()) {
-      assertThat(silent.awaitClose(SOON)).isEqualTo(4401);
+      assertThat(silent.awaitClose(TIMEOUT)).isEqualTo(4401);
     }
   }
 
   @Test
-  void shouldCloseWhoIsSilentAndKeepWhoAnswersPings() throws IOException {
+  void shouldCloseIdleConnectionButKeepOneThatAnswersPings() throws IOException {
     UserId user = shared.user();
     try (GatewayFixture fixture = shared.another(GatewayFixture.defaults());
         RawConnection answering = fixture.connect(user);
@@ -62,18 +62,18 @@ class GatewayLimitsIT {
         fixture.tick();
         // The client has answered the tick's ping by the time it receives this later frame.
         fixture.announcedGroup(List.of(user));
-        answering.await(ServerFrame.RoomChange.class, SOON);
+        answering.await(ServerFrame.RoomChange.class, TIMEOUT);
       }
       assertThat(answering.isClosed()).isFalse();
-      silent.awaitClose(SOON);
+      silent.awaitClose(TIMEOUT);
       await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_connections 1.0"));
       answering.send(new ClientFrame.Ping());
-      answering.await(ServerFrame.Pong.class, SOON);
+      answering.await(ServerFrame.Pong.class, TIMEOUT);
     }
   }
 
   @Test
-  void shouldHoldBackWhoSendsTooFast() throws IOException {
+  void shouldRateLimitMessages() throws IOException {
     try (GatewayFixture fixture = shared.another(GatewayFixture.config(Rate.perDay(1, 5)))) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
@@ -81,17 +81,17 @@ class GatewayLimitsIT {
         for (int i = 0; i < 6; i++) {
           connection.send(send(room, "m" + i));
         }
-        ServerFrame.Refusal refusal = connection.await(ServerFrame.Refusal.class, SOON);
-        assertThat(refusal.code()).isEqualTo(ErrorCode.RATE_LIMITED);
-        assertThat(refusal.clientId()).isNotNull();
-        assertThat(refusal.retryAfterMs())
+        ServerFrame.Refusal error = connection.await(ServerFrame.Refusal.class, TIMEOUT);
+        assertThat(error.code()).isEqualTo(ErrorCode.RATE_LIMITED);
+        assertThat(error.clientId()).isNotNull();
+        assertThat(error.retryAfterMs())
             .isBetween(Duration.ofHours(23).toMillis(), Duration.ofDays(1).toMillis());
       }
     }
   }
 
   @Test
-  void shouldLetWhoMarksEachMessageAsReadGoOnWriting() throws IOException {
+  void shouldNotCountReadMarkersAgainstMessageLimit() throws IOException {
     try (GatewayFixture fixture = shared.another(GatewayFixture.config(Rate.perDay(5, 5)))) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
@@ -101,14 +101,14 @@ class GatewayLimitsIT {
         }
         for (int i = 0; i < 5; i++) {
           connection.send(send(room, "m" + i));
-          connection.await(ServerFrame.Ack.class, SOON);
+          connection.await(ServerFrame.Ack.class, TIMEOUT);
         }
       }
     }
   }
 
   @Test
-  void shouldRefuseSocketsPastTheLimit() throws IOException {
+  void shouldRejectConnectionsAboveLimit() throws IOException {
     List<RawConnection> open = new ArrayList<>();
     try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       for (int i = 0; i < 50; i++) {
@@ -123,7 +123,7 @@ class GatewayLimitsIT {
   }
 
   @Test
-  void shouldAnswerWhatIsInFlightAndSendEverybodyElsewhereWhenItDrains() throws IOException {
+  void shouldAckInFlightMessagesAndRequestReconnectOnDrain() throws IOException {
     try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
@@ -131,10 +131,10 @@ class GatewayLimitsIT {
         for (int i = 0; i < 50; i++) {
           connection.send(send(room, "m" + i));
         }
-        connection.await(ServerFrame.Ack.class, SOON);
+        connection.await(ServerFrame.Ack.class, TIMEOUT);
         fixture.gateway.drain();
 
-        assertThat(connection.awaitClose(SOON)).isEqualTo(1012);
+        assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(1012);
         String all = String.join("\n", connection.texts());
         assertThat(all.split("\"type\":\"ack\"", -1)).hasSize(51);
         assertThat(all).contains("\"type\":\"reconnect\"");
@@ -144,7 +144,7 @@ class GatewayLimitsIT {
   }
 
   @Test
-  void shouldHoldNothingOfThoseWhoLeft() throws IOException {
+  void shouldReleaseAllStateAfterDisconnect() throws IOException {
     try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       List<UserId> users = fixture.users(10);
       RoomId kept = fixture.group(users);
@@ -156,7 +156,7 @@ class GatewayLimitsIT {
       fixture.remove(left, users.getFirst());
       open.getFirst().send(new ClientFrame.WatchPresence(List.of(users.getLast().toString())));
       open.getLast().send(send(kept, "the last word"));
-      open.getFirst().await(ServerFrame.Live.class, SOON);
+      open.getFirst().await(ServerFrame.Live.class, TIMEOUT);
       assertThat(fixture.metrics.scrape()).contains("kodama_gateway_rooms 2.0");
 
       open.forEach(RawConnection::close);
@@ -177,7 +177,7 @@ class GatewayLimitsIT {
       try (RawConnection connection = fixture.connect(alice)) {
         for (int i = 0; i < 3; i++) {
           connection.send(send(room, "m" + i));
-          connection.await(ServerFrame.Ack.class, SOON);
+          connection.await(ServerFrame.Ack.class, TIMEOUT);
         }
         // The last message is counted just after its ack is sent.
         await()

@@ -12,19 +12,19 @@ class LoopShardTest {
   }
 
   @Test
-  void shouldGatherWritesTheLongerTheMoreWritingTakes() {
+  void shouldScaleWritePauseWithWriteTime() {
     assertThat(pause(Duration.ofNanos(10_000), 1)).isEqualTo(Duration.ofNanos(70_000));
     assertThat(pause(Duration.ofMillis(2), 200)).isEqualTo(Duration.ofMillis(14));
   }
 
   @Test
-  void shouldCountALongWritingTowardsTheLongestWait() {
+  void shouldCountWriteTimeTowardsMaxDelay() {
     assertThat(pause(Duration.ofMillis(10), 2_000)).isEqualTo(Duration.ofMillis(30));
     assertThat(pause(Duration.ofMillis(50), 10_000)).isZero();
   }
 
   @Test
-  void shouldNotMakeTheNextMessageWaitBecauseOthersHadTheProcessor() {
+  void shouldNotPauseLongWhenWriteWasPreempted() {
     assertThat(pause(Duration.ofMillis(5), 1)).isLessThan(Duration.ofMillis(1));
   }
 }

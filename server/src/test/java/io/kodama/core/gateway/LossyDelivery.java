@@ -1,7 +1,7 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.Delivery;
-import io.kodama.core.delivery.Directive;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
@@ -14,46 +14,46 @@ import java.util.concurrent.CompletionStage;
 /** A delivery that drops message hints while dropping is enabled. */
 final class LossyDelivery implements Delivery {
 
-  private final Delivery real;
+  private final Delivery delegate;
   private volatile boolean dropping;
 
-  LossyDelivery(Delivery real) {
-    this.real = real;
+  LossyDelivery(Delivery delegate) {
+    this.delegate = delegate;
   }
 
-  void drop(boolean nowDropping) {
+  void setDropping(boolean nowDropping) {
     dropping = nowDropping;
   }
 
   @Override
-  public CompletionStage<Void> committed(List<Message> messages, Instant committedAt) {
+  public CompletionStage<Void> publishMessages(List<Message> messages, Instant committedAt) {
     return dropping
         ? CompletableFuture.completedFuture(null)
-        : real.committed(messages, committedAt);
+        : delegate.publishMessages(messages, committedAt);
   }
 
   @Override
-  public CompletionStage<Void> signal(RoomSignal signal) {
-    return real.signal(signal);
+  public CompletionStage<Void> publishSignal(RoomSignal signal) {
+    return delegate.publishSignal(signal);
   }
 
   @Override
-  public CompletionStage<Void> changed(RoomChange change) {
-    return real.changed(change);
+  public CompletionStage<Void> publishChange(RoomChange change) {
+    return delegate.publishChange(change);
   }
 
   @Override
-  public CompletionStage<Void> stateChanged(StateChange change) {
-    return real.stateChanged(change);
+  public CompletionStage<Void> publishStateChange(StateChange change) {
+    return delegate.publishStateChange(change);
   }
 
   @Override
-  public CompletionStage<Void> direct(String gatewayId, Directive directive) {
-    return real.direct(gatewayId, directive);
+  public CompletionStage<Void> sendDirective(String gatewayId, ConnectionDirective directive) {
+    return delegate.sendDirective(gatewayId, directive);
   }
 
   @Override
   public void close() {
-    real.close();
+    delegate.close();
   }
 }

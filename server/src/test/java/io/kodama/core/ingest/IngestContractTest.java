@@ -1,6 +1,6 @@
 package io.kodama.core.ingest;
 
-import static io.kodama.core.ingest.Drafts.drafts;
+import static io.kodama.core.ingest.TestDrafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -24,8 +24,8 @@ public abstract class IngestContractTest {
   protected static final int PARTITIONS = 2;
   protected static final int WINDOW = 1000;
   protected static final IngestConfig CONFIG = config(Duration.ofMinutes(4));
-  protected static final RoomId ROOM = Drafts.roomOf(0, PARTITIONS);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  protected static final RoomId ROOM = TestDrafts.roomOf(0, PARTITIONS);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** A receipt timeout for tests that expect it to expire. */
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
@@ -46,7 +46,7 @@ public abstract class IngestContractTest {
   }
 
   @Test
-  void shouldKeepTheOrderOfOneRoom() throws Exception {
+  void shouldPreserveOrderWithinRoom() throws Exception {
     List<Draft> sent = drafts(ROOM, 0, 900);
     var receipts = append(sent);
 
@@ -82,21 +82,21 @@ public abstract class IngestContractTest {
       assertThat(takeAll(first, 1)).containsExactly(sent.getLast());
       assertThat(second).isEmpty();
     }
-    assertThat(waiting.join(PATIENCE)).isTrue();
+    assertThat(waiting.join(TIMEOUT)).isTrue();
     assertThat(second).isEqualTo(sent);
   }
 
   @Test
-  void shouldGiveBackWhatWasNotSettledBeforeAnythingLater() throws Exception {
+  void shouldRedeliverUnsettledDraftsFirst() throws Exception {
     List<Draft> sent = drafts(ROOM, 0, 600);
     append(sent);
     List<Draft> settled;
     try (PartitionReader reader = source().open(0)) {
-      IngestBatch batch = takeSome(reader, 20);
+      IngestBatch batch = takeBatch(reader, 20);
       settled = batch.drafts();
       batch.settle(List.of());
-      takeSome(reader, 20);
-      takeSome(reader, 20);
+      takeBatch(reader, 20);
+      takeBatch(reader, 20);
     }
     append(drafts(ROOM, 600, 650));
 
@@ -107,7 +107,7 @@ public abstract class IngestContractTest {
   }
 
   @Test
-  void shouldNotGiveOutAgainWhatWasSettled() throws Exception {
+  void shouldNotRedeliverSettledDrafts() throws Exception {
     append(drafts(ROOM, 0, 10));
     try (PartitionReader reader = source().open(0)) {
       takeAndSettle(reader, 10);
@@ -116,8 +116,8 @@ public abstract class IngestContractTest {
   }
 
   @Test
-  void shouldReadPartitionsApart() throws Exception {
-    RoomId other = Drafts.roomOf(1, PARTITIONS);
+  void shouldReadPartitionsIndependently() throws Exception {
+    RoomId other = TestDrafts.roomOf(1, PARTITIONS);
     append(drafts(ROOM, 0, 5));
     append(drafts(other, 5, 9));
     try (PartitionReader zero = source().open(0);
@@ -128,23 +128,23 @@ public abstract class IngestContractTest {
   }
 
   @Test
-  void shouldRefuseToTakeFromAClosedReader() throws Exception {
+  void shouldThrowWhenReaderIsClosed() throws Exception {
     PartitionReader reader = source().open(0);
     reader.close();
     reader.close();
-    assertThatThrownBy(() -> reader.take(1, Duration.ofMillis(10)))
+    assertThatThrownBy(() -> reader.poll(1, Duration.ofMillis(10)))
         .isInstanceOf(ReaderClosedException.class);
   }
 
   @Test
-  void shouldAnswerBusyAtOnceWhenTheWindowIsFull() throws Exception {
+  void shouldReturnBusyImmediatelyWhenWindowIsFull() throws Exception {
     stall();
     var receipts = append(drafts(ROOM, 0, WINDOW + 50));
 
     assertThat(receipts.subList(0, WINDOW)).noneMatch(CompletableFuture::isDone);
-    List<Receipt> refused = new ArrayList<>();
-    receipts.subList(WINDOW, WINDOW + 50).stream().map(r -> r.getNow(null)).forEach(refused::add);
-    assertThat(refused)
+    List<Receipt> rejected = new ArrayList<>();
+    receipts.subList(WINDOW, WINDOW + 50).stream().map(r -> r.getNow(null)).forEach(rejected::add);
+    assertThat(rejected)
         .allSatisfy(
             receipt ->
                 assertThat(receipt)
@@ -155,7 +155,7 @@ public abstract class IngestContractTest {
   }
 
   @Test
-  void shouldAnswerBusyAtOnceWhileWhatWaitsIsOld() throws Exception {
+  void shouldReturnBusyImmediatelyWhilePendingDraftsAreOld() throws Exception {
     reopen(config(SHORT_TIMEOUT));
     stall();
     append(drafts(ROOM, 0, 1));
@@ -171,7 +171,7 @@ public abstract class IngestContractTest {
   }
 
   @Test
-  void shouldAnswerBusyWhenNoReceiptComesInTime() throws Exception {
+  void shouldReturnBusyWhenReceiptTimesOut() throws Exception {
     reopen(config(SHORT_TIMEOUT));
     stall();
     var receipts = append(drafts(ROOM, 0, 10));
@@ -207,7 +207,7 @@ public abstract class IngestContractTest {
   }
 
   protected static Receipt join(CompletableFuture<Receipt> receipt) {
-    return receipt.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return receipt.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   protected static Receipt durable() {
@@ -226,9 +226,9 @@ public abstract class IngestContractTest {
   }
 
   /** Returns the next batch, which must not be empty. */
-  protected static IngestBatch takeSome(PartitionReader reader, int maxDrafts)
+  protected static IngestBatch takeBatch(PartitionReader reader, int maxDrafts)
       throws InterruptedException {
-    IngestBatch batch = reader.take(maxDrafts, PATIENCE);
+    IngestBatch batch = reader.poll(maxDrafts, TIMEOUT);
     assertThat(batch.drafts()).isNotEmpty();
     return batch;
   }
@@ -237,7 +237,7 @@ public abstract class IngestContractTest {
       throws InterruptedException {
     List<Draft> taken = new ArrayList<>();
     while (taken.size() < drafts) {
-      IngestBatch batch = takeSome(reader, 100);
+      IngestBatch batch = takeBatch(reader, 100);
       taken.addAll(batch.drafts());
       if (settle) {
         batch.settle(List.of());

@@ -16,15 +16,16 @@ class QueueDelayTest {
   private static final RoomId ROOM = new RoomId(7);
   private static final UserId USER = new UserId(1);
   private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final long TICK = Duration.ofMillis(10).toNanos();
+  private static final long TICK_NANOS = Duration.ofMillis(10).toNanos();
 
   private long nanos = 42;
-  private final QueueDelay delay = new QueueDelay(1, LIMIT, Duration.ofSeconds(1), () -> nanos);
+  private final QueueDelayAdmissionControl delay =
+      new QueueDelayAdmissionControl(1, LIMIT, Duration.ofSeconds(1), () -> nanos);
 
   /** Admitted drafts that are not stored yet, oldest first. */
   private final Deque<UUID> queue = new ArrayDeque<>();
 
-  private int refused;
+  private int rejected;
 
   private boolean send() {
     UUID clientId = UUID.randomUUID();
@@ -32,7 +33,7 @@ class QueueDelayTest {
     if (isAdmitted) {
       queue.addLast(clientId);
     } else {
-      refused++;
+      rejected++;
     }
     return isAdmitted;
   }
@@ -44,13 +45,13 @@ class QueueDelayTest {
   }
 
   private void arrive(UUID clientId) {
-    delay.arrived(new MessageKey(ROOM, USER, clientId));
+    delay.onStored(new MessageKey(ROOM, USER, clientId));
   }
 
   /** Simulates the given time, sending and storing the given numbers of drafts every 10 ms. */
   private void run(Duration time, int sent, int stored) {
-    for (long left = time.toNanos(); left > 0; left -= TICK) {
-      nanos += TICK;
+    for (long left = time.toNanos(); left > 0; left -= TICK_NANOS) {
+      nanos += TICK_NANOS;
       for (int i = 0; i < sent; i++) {
         send();
       }
@@ -64,49 +65,48 @@ class QueueDelayTest {
   void shouldAdmitEverythingWhileTheStoreKeepsUp() {
     run(Duration.ofMinutes(1), 4, 4);
 
-    assertThat(refused).isZero();
+    assertThat(rejected).isZero();
   }
 
   @Test
-  void shouldKeepTheQueueShortWhenFourTimesAsMuchComesAsIsStored() {
+  void shouldBoundQueueUnderFourfoldOverload() {
     run(Duration.ofMinutes(1), 4, 1);
-    int most = 0;
+    int maxQueueSize = 0;
     for (int i = 0; i < 60; i++) {
       run(Duration.ofSeconds(1), 4, 1);
-      most = Math.max(most, queue.size());
+      maxQueueSize = Math.max(maxQueueSize, queue.size());
     }
 
-    int storedInLimit = (int) (LIMIT.toNanos() / TICK);
-    assertThat(most).as("longest queue").isLessThan(5 * storedInLimit);
-    assertThat(refused).as("refused").isPositive();
+    int storedInLimit = (int) (LIMIT.toNanos() / TICK_NANOS);
+    assertThat(maxQueueSize).as("longest queue").isLessThan(5 * storedInLimit);
+    assertThat(rejected).as("refused").isPositive();
   }
 
   @Test
-  void shouldAdmitEverythingAgainSoonAfterTooMuch() {
+  void shouldAdmitEverythingSoonAfterOverload() {
     run(Duration.ofMinutes(1), 4, 1);
     run(LIMIT.multipliedBy(5), 0, 1);
-    refused = 0;
+    rejected = 0;
 
     run(Duration.ofSeconds(10), 1, 1);
 
-    assertThat(refused).isZero();
+    assertThat(rejected).isZero();
   }
 
   @Test
-  void shouldAdmitWhileTheStoreIsAwayAndTellsNothing() {
+  void shouldAdmitWhileStoreIsUnresponsive() {
     run(Duration.ofSeconds(5), 1, 1);
 
     run(Duration.ofMinutes(10), 1, 0);
 
-    assertThat(refused).isZero();
+    assertThat(rejected).isZero();
   }
 
   @Test
-  void shouldNotMindADraftThatNeverComesBack() {
+  void shouldTolerateDraftThatNeverArrives() {
     assertThat(send()).isTrue();
-    queue
-        .clear(); // The sender disconnected, and no other connection on this gateway is in the
-                  // room.
+    queue.clear(); // The sender disconnected, and no other connection on this gateway is in the
+    // room.
     nanos += LIMIT.multipliedBy(3).toNanos();
     arrive(UUID.randomUUID()); // A message from another gateway.
 

@@ -20,27 +20,27 @@ import org.junit.jupiter.api.Test;
 class StoredDelayTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final long TICK = Duration.ofMillis(10).toNanos();
+  private static final long TICK_NANOS = Duration.ofMillis(10).toNanos();
 
   private long nanos = 42;
-  private int questions;
-  private int refused;
-  private boolean isAway;
+  private int queries;
+  private int rejected;
+  private boolean isUnavailable;
   private final Deque<MessageKey> queue = new ArrayDeque<>();
   private final Set<MessageKey> stored = new HashSet<>();
-  private final StoredDelay delay =
-      new StoredDelay(1, LIMIT, store(), () -> nanos, Duration.ofSeconds(60));
+  private final PollingAdmissionControl delay =
+      new PollingAdmissionControl(1, LIMIT, store(), () -> nanos, Duration.ofSeconds(60));
 
-  /** Returns a store that supports only {@link MessageStore#stored}. */
+  /** Returns a store that supports only {@link MessageStore#findStoredKeys}. */
   private MessageStore store() {
     return (MessageStore)
         Proxy.newProxyInstance(
             MessageStore.class.getClassLoader(),
             new Class<?>[] {MessageStore.class},
             (_, method, arguments) -> {
-              assertThat(method.getName()).isEqualTo("stored");
-              questions++;
-              if (isAway) {
+              assertThat(method.getName()).isEqualTo("findStoredKeys");
+              queries++;
+              if (isUnavailable) {
                 throw new StoreUnavailableException("away", new IllegalStateException());
               }
               Set<Object> found = new HashSet<>((Collection<?>) arguments[0]);
@@ -50,14 +50,14 @@ class StoredDelayTest {
   }
 
   private void run(Duration time, int sent, int taken) {
-    for (long left = time.toNanos(); left > 0; left -= TICK) {
-      nanos += TICK;
+    for (long left = time.toNanos(); left > 0; left -= TICK_NANOS) {
+      nanos += TICK_NANOS;
       for (int i = 0; i < sent; i++) {
         MessageKey key = new MessageKey(new RoomId(7), new UserId(1), UUID.randomUUID());
         if (delay.admits(key)) {
           queue.addLast(key);
         } else {
-          refused++;
+          rejected++;
         }
       }
       for (int i = 0; i < taken && !queue.isEmpty(); i++) {
@@ -67,32 +67,32 @@ class StoredDelayTest {
   }
 
   @Test
-  void shouldAdmitEverythingAndHardlyAskWhileTheStoreKeepsUp() {
+  void shouldAdmitEverythingAndRarelyQueryWhileStoreKeepsUp() {
     run(Duration.ofMinutes(1), 1, 1);
 
-    assertThat(refused).isZero();
-    assertThat(questions).isLessThan(30);
+    assertThat(rejected).isZero();
+    assertThat(queries).isLessThan(30);
   }
 
   @Test
-  void shouldRefuseWhatWouldWaitTooLongUntilTheStoreHasCaughtUp() {
+  void shouldRejectDraftsUntilStoreCatchesUp() {
     run(Duration.ofMinutes(2), 4, 1);
-    assertThat(refused).isPositive();
-    assertThat(queue.size()).as("waiting").isLessThan(6 * (int) (LIMIT.toNanos() / TICK));
+    assertThat(rejected).isPositive();
+    assertThat(queue.size()).as("waiting").isLessThan(6 * (int) (LIMIT.toNanos() / TICK_NANOS));
 
     run(Duration.ofMinutes(2), 0, 1);
-    refused = 0;
+    rejected = 0;
     run(Duration.ofMinutes(1), 1, 1);
-    assertThat(refused).isZero();
+    assertThat(rejected).isZero();
   }
 
   @Test
-  void shouldAdmitWhileTheStoreIsAway() {
+  void shouldAdmitWhileStoreIsUnavailable() {
     run(Duration.ofSeconds(5), 1, 1);
-    isAway = true;
+    isUnavailable = true;
 
     run(Duration.ofMinutes(10), 1, 0);
 
-    assertThat(refused).isZero();
+    assertThat(rejected).isZero();
   }
 }

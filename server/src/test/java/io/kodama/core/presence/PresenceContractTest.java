@@ -3,7 +3,7 @@ package io.kodama.core.presence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.presence.Presence.Connected;
+import io.kodama.core.presence.Presence.ConnectResult;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.model.DeviceId;
@@ -39,11 +39,11 @@ public abstract class PresenceContractTest {
   protected static final UserId CAROL = new UserId(3);
 
   /** How long an implementation coalesces the changes of one user. */
-  protected static final Duration COALESCED = Duration.ofMillis(200);
+  protected static final Duration COALESCE_INTERVAL = Duration.ofMillis(200);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** Users from this id on exist only for {@link Changes#awaitPending}. */
+  /** Users from this id on exist only for {@link RecordedChanges#awaitPending}. */
   private static final long FIRST_MARKER = 9_000_000;
 
   private long nextMarker = FIRST_MARKER;
@@ -62,7 +62,7 @@ public abstract class PresenceContractTest {
 
   /** Advances the clock in small steps until the condition holds. */
   protected final void eventually(Callable<Boolean> condition) {
-    ManualTime.repeatUntil(() -> advance(COALESCED), condition);
+    ManualTime.repeatUntil(() -> advance(COALESCE_INTERVAL), condition);
   }
 
   private Presence open() {
@@ -74,7 +74,7 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldBeOnlineFromTheFirstDeviceOn() {
+  void shouldBeOnlineOnceFirstDeviceConnects() {
     Presence presence = open();
     assertThat(status(presence, ALICE)).isEqualTo(new Status(ALICE, false, null));
     Instant before = Instant.now();
@@ -94,12 +94,12 @@ public abstract class PresenceContractTest {
     get(presence.connect(first));
     get(presence.connect(session(BOB, "phone", 3)));
 
-    assertThat(get(presence.connect(second))).isEqualTo(new Connected.Live(first));
+    assertThat(get(presence.connect(second))).isEqualTo(new ConnectResult.Live(first));
     assertThat(get(presence.connect(session(ALICE, "laptop", 4)))).isEqualTo(live());
   }
 
   @Test
-  void shouldNotEndASessionThatReplacedTheOneThatEnds() {
+  void shouldKeepNewSessionWhenReplacedOneDisconnects() {
     Presence presence = openWithoutGrace();
     Session first = session(ALICE, "phone", 1);
     get(presence.connect(first));
@@ -112,7 +112,7 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldEndASessionThatEndsWhileItConnects() {
+  void shouldEndSessionThatDisconnectsWhileConnecting() {
     Presence presence = openWithoutGrace();
 
     for (int i = 0; i < 20; i++) {
@@ -127,17 +127,17 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldRefuseMoreDevicesThanAllowed() {
+  void shouldRejectDevicesAboveLimit() {
     Presence presence = open();
     for (int i = 1; i <= MAX_DEVICES; i++) {
       assertThat(get(presence.connect(session(ALICE, "device" + i, i)))).isEqualTo(live());
     }
 
     assertThat(get(presence.connect(session(ALICE, "one-more", 9))))
-        .isEqualTo(new Connected.TooManyDevices(MAX_DEVICES));
+        .isEqualTo(new ConnectResult.TooManyDevices(MAX_DEVICES));
     assertThat(get(presence.connect(session(ALICE, "device1", 10))))
         .as("no further device")
-        .isEqualTo(new Connected.Live(session(ALICE, "device1", 1)));
+        .isEqualTo(new ConnectResult.Live(session(ALICE, "device1", 1)));
     assertThat(get(presence.connect(session(BOB, "one-more", 11)))).isEqualTo(live());
 
     presence.disconnect(session(ALICE, "device2", 2));
@@ -151,7 +151,7 @@ public abstract class PresenceContractTest {
   @Test
   void shouldStayOnlineDuringTheGraceAndGoOfflineAfterIt() {
     Presence presence = open();
-    Changes changes = watching(presence, ALICE);
+    RecordedChanges changes = watchUsers(presence, ALICE);
     Session session = session(ALICE, "phone", 1);
     get(presence.connect(session));
     changes.await(true);
@@ -173,9 +173,9 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldNotBlinkWhenAPhoneFlaps() {
+  void shouldStayOnlineWhenDeviceFlaps() {
     Presence presence = open();
-    Changes changes = watching(presence, ALICE);
+    RecordedChanges changes = watchUsers(presence, ALICE);
     get(presence.connect(session(ALICE, "phone", 0)));
     changes.await(true);
 
@@ -206,7 +206,7 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldAnswerInTheOrderAsked() {
+  void shouldReturnStatusesInRequestOrder() {
     Presence presence = open();
     get(presence.connect(session(BOB, "phone", 1)));
 
@@ -218,10 +218,10 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldAnswerForThousandsAtOnce() {
+  void shouldReturnThousandsOfStatusesInOneCall() {
     Presence presence = open();
     List<UserId> users = LongStream.range(1, 5001).mapToObj(UserId::new).toList();
-    List<CompletionStage<Connected>> connecting = new ArrayList<>();
+    List<CompletionStage<ConnectResult>> connecting = new ArrayList<>();
     for (UserId user : users) {
       if (user.value() % 3 == 0) {
         connecting.add(presence.connect(session(user, "phone", user.value())));
@@ -238,9 +238,9 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldTellOfThoseWatchedOnlyAndUntilUnwatched() {
+  void shouldNotifyOnlyOfWatchedUsers() {
     Presence presence = openWithoutGrace();
-    Changes changes = watching(presence, ALICE, CAROL);
+    RecordedChanges changes = watchUsers(presence, ALICE, CAROL);
     get(presence.connect(session(BOB, "phone", 1)));
     get(presence.connect(session(ALICE, "phone", 2)));
     changes.await(true);
@@ -258,10 +258,10 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldTellNothingWithoutAChange() {
+  void shouldNotNotifyWithoutChange() {
     Presence presence = open();
     get(presence.connect(session(ALICE, "phone", 1)));
-    Changes changes = watching(presence, ALICE, BOB);
+    RecordedChanges changes = watchUsers(presence, ALICE, BOB);
     get(presence.watch(List.of(ALICE)));
     get(presence.connect(session(ALICE, "laptop", 2)));
 
@@ -270,9 +270,9 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldTellQuickChangesAsOne() {
+  void shouldCoalesceRapidChanges() {
     Presence presence = openWithoutGrace();
-    Changes changes = watching(presence, ALICE);
+    RecordedChanges changes = watchUsers(presence, ALICE);
 
     get(presence.connect(session(ALICE, "phone", 0)));
     for (int i = 1; i <= 3; i++) {
@@ -287,13 +287,13 @@ public abstract class PresenceContractTest {
   }
 
   @Test
-  void shouldHandOverAnswersAndChangesInOneOrder() {
+  void shouldDeliverResultsAndChangesInOneOrder() {
     Presence presence = open();
-    CountDownLatch telling = new CountDownLatch(1);
+    CountDownLatch notifying = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
     presence.onChange(
         change -> {
-          telling.countDown();
+          notifying.countDown();
           try {
             release.await(60, TimeUnit.SECONDS);
           } catch (InterruptedException e) {
@@ -302,36 +302,37 @@ public abstract class PresenceContractTest {
         });
     get(presence.watch(List.of(ALICE)));
     get(presence.connect(session(ALICE, "phone", 1)));
-    eventually(() -> telling.getCount() == 0);
+    eventually(() -> notifying.getCount() == 0);
 
-    CompletableFuture<List<Status>> asked = presence.statuses(List.of(ALICE)).toCompletableFuture();
+    CompletableFuture<List<Status>> pendingStatuses =
+        presence.statuses(List.of(ALICE)).toCompletableFuture();
     awaitStore();
-    assertThat(asked).isNotDone();
+    assertThat(pendingStatuses).isNotDone();
     release.countDown();
 
-    assertThat(get(asked).getFirst().online()).isTrue();
+    assertThat(get(pendingStatuses).getFirst().online()).isTrue();
   }
 
   @Test
-  void shouldGoOnTellingAfterAListenerFailed() {
+  void shouldKeepNotifyingAfterListenerThrows() {
     Presence presence = open();
-    List<Status> told = new CopyOnWriteArrayList<>();
+    List<Status> notified = new CopyOnWriteArrayList<>();
     presence.onChange(
         change -> {
-          told.add(change);
+          notified.add(change);
           throw new IllegalStateException("thrown by the test");
         });
     get(presence.watch(List.of(ALICE, BOB, CAROL)));
     get(presence.connect(session(ALICE, "phone", 1)));
     get(presence.connect(session(BOB, "phone", 2)));
-    eventually(() -> told.size() == 2);
+    eventually(() -> notified.size() == 2);
 
     get(presence.connect(session(CAROL, "phone", 3)));
-    eventually(() -> told.size() == 3);
+    eventually(() -> notified.size() == 3);
   }
 
   @Test
-  void shouldCountWhoIsOnline() {
+  void shouldCountOnlineUsers() {
     Presence presence = openWithoutGrace();
     get(presence.connect(session(ALICE, "phone", 1)));
     get(presence.connect(session(ALICE, "laptop", 2)));
@@ -369,8 +370,8 @@ public abstract class PresenceContractTest {
     return new Session(user, new DeviceId(device), "gateway-1", connection);
   }
 
-  protected static Connected live() {
-    return new Connected.Live(null);
+  protected static ConnectResult live() {
+    return new ConnectResult.Live(null);
   }
 
   protected static Status status(Presence presence, UserId user) {
@@ -378,14 +379,14 @@ public abstract class PresenceContractTest {
   }
 
   protected static <T> T get(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return stage.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   /**
    * Watches the users as a gateway does: registers a listener, watches, and queries their statuses.
    */
-  protected final Changes watching(Presence presence, UserId... users) {
-    Changes changes = new Changes(presence);
+  protected final RecordedChanges watchUsers(Presence presence, UserId... users) {
+    RecordedChanges changes = new RecordedChanges(presence);
     presence.onChange(changes.received::add);
     get(presence.watch(List.of(users)));
     get(presence.statuses(List.of(users)));
@@ -393,11 +394,11 @@ public abstract class PresenceContractTest {
   }
 
   /** The received changes, in order. */
-  protected final class Changes {
+  protected final class RecordedChanges {
     private final Presence presence;
     private final List<Status> received = new CopyOnWriteArrayList<>();
 
-    private Changes(Presence presence) {
+    private RecordedChanges(Presence presence) {
       this.presence = presence;
     }
 

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.core.live.Keep;
 import io.kodama.core.live.LiveEvent;
-import io.kodama.core.protocol.ServerFrames.Subject;
+import io.kodama.core.live.RetainMode;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.user.ProfileStore.Person;
+import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.docs.Description;
+import io.kodama.docs.ApiSpecification;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
@@ -20,11 +20,11 @@ import io.kodama.model.MessageId;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.Reaction;
-import io.kodama.model.Replies;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -54,7 +54,7 @@ class AsyncApiTest {
   private static final RoomId ROOM = new RoomId(5);
   private static final UserId USER = new UserId(7);
 
-  private final Description description = Description.closed("asyncapi.yaml");
+  private final ApiSpecification description = ApiSpecification.strict("asyncapi.yaml");
 
   /** Returns every frame that the server can write, keyed by its name in the specification. */
   private static Map<String, List<byte[]>> serverFrames() {
@@ -68,7 +68,7 @@ class AsyncApiTest {
                 List.of(
                     new Reaction("👍", 2, List.of(USER)),
                     new Reaction("了解", 1, List.of(USER), true)))
-            .withReplies(new Replies(2, 9, TIME, List.of(USER)))
+            .withReplies(new ThreadSummary(2, 9, TIME, List.of(USER)))
             .with(
                 new Placement(2L, 1L, true, true),
                 List.of(new Mention(0, 4, USER), new Mention(5, 9, null)))
@@ -78,12 +78,12 @@ class AsyncApiTest {
     Map<String, List<byte[]>> frames = new HashMap<>();
     frames.put("welcome", List.of(welcome(false), welcome(true)));
     frames.put("ack", List.of(ServerFrames.ack(UUID.randomUUID().toString(), TIME)));
-    Subject subject = new Subject(UUID.randomUUID().toString(), ROOM.toString(), "price");
+    ErrorSubject subject = new ErrorSubject(UUID.randomUUID().toString(), ROOM.toString(), "price");
     List<byte[]> errors = new ArrayList<>();
     for (ErrorCode code : ErrorCode.values()) {
       errors.add(ServerFrames.error(code, "text", subject, Duration.ofNanos(1)));
     }
-    errors.add(ServerFrames.error(ErrorCode.BAD_REQUEST, "unknown type", Subject.NONE, null));
+    errors.add(ServerFrames.error(ErrorCode.BAD_REQUEST, "unknown type", ErrorSubject.NONE, null));
     frames.put("error", errors);
     frames.put("message", List.of(ServerFrames.message(message)));
     frames.put(
@@ -105,7 +105,8 @@ class AsyncApiTest {
         "presence",
         List.of(ServerFrames.presence(USER, true, TIME), ServerFrames.presence(USER, false, null)));
     User removed = new User(USER, "", "—", false, TIME);
-    frames.put("people", List.of(ServerFrames.people(List.of(new Person(removed, Profile.EMPTY)))));
+    frames.put(
+        "people", List.of(ServerFrames.people(List.of(new UserProfile(removed, Profile.EMPTY)))));
     frames.put(
         "room",
         List.of(
@@ -116,14 +117,14 @@ class AsyncApiTest {
             ServerFrames.roomRemoved(ROOM),
             ServerFrames.roomDeleted(ROOM)));
     LiveEvent kept =
-        EventFrames.event(
-            ROOM, "cursor", "{\"x\":1}".getBytes(US_ASCII), Keep.HERE, USER, "a:1", TIME);
+        LiveEventFrames.event(
+            ROOM, "cursor", "{\"x\":1}".getBytes(US_ASCII), RetainMode.HERE, USER, "a:1", TIME);
     frames.put(
         "event_told",
         List.of(
-            EventFrames.missed(kept.frame(), 3),
-            EventFrames.gone(kept, null, TIME).frame(),
-            EventFrames.watchers(ROOM, 12).frame()));
+            LiveEventFrames.withMissed(kept.frame(), 3),
+            LiveEventFrames.removal(kept, null, TIME).frame(),
+            LiveEventFrames.watchers(ROOM, 12).frame()));
     frames.put(
         "state", List.of(ServerFrames.state("mentions", ROOM), ServerFrames.state("all", null)));
     frames.put("reconnect", List.of(ServerFrames.reconnect(Duration.ZERO)));
@@ -141,7 +142,7 @@ class AsyncApiTest {
             Duration.ofSeconds(25),
             List.of(new ServerFrames.WelcomeRoom(ROOM, new RoomHead(12, 4), 0)),
             more,
-            more ? List.of(Feature.STATE) : List.of()));
+            more ? List.of(ProtocolFeature.STATE) : List.of()));
   }
 
   private JsonNode payload(String message) {
@@ -164,31 +165,31 @@ class AsyncApiTest {
     return names;
   }
 
-  private Set<String> ofClient() {
+  private Set<String> clientMessages() {
     return messages("receive", "/messages");
   }
 
-  private Set<String> ofServer() {
+  private Set<String> serverMessages() {
     Set<String> names = messages("receive", "/reply/messages");
     names.addAll(messages("send", "/messages"));
     return names;
   }
 
   @Test
-  void shouldDescribeEveryFrameOfTheServerAndNoOther() throws IOException {
+  void shouldDocumentExactlyTheServerFrames() throws IOException {
     for (Map.Entry<String, List<byte[]>> frames : serverFrames().entrySet()) {
       for (byte[] frame : frames.getValue()) {
-        assertThat(description.faults(payload(frames.getKey()), JSON.readTree(frame)))
+        assertThat(description.validate(payload(frames.getKey()), JSON.readTree(frame)))
             .as(new String(frame, StandardCharsets.UTF_8))
             .isEmpty();
       }
     }
-    assertThat(ofServer()).isEqualTo(serverFrames().keySet());
+    assertThat(serverMessages()).isEqualTo(serverFrames().keySet());
   }
 
   /** A frame created by a method that this test does not list would go unchecked. */
   @Test
-  void shouldKnowEveryFrameThatTheServerCanWrite() {
+  void shouldCoverEveryServerFrameMethod() {
     Set<String> written =
         Arrays.stream(ServerFrames.class.getDeclaredMethods())
             .filter(method -> Modifier.isPublic(method.getModifiers()))
@@ -219,9 +220,9 @@ class AsyncApiTest {
   }
 
   @Test
-  void shouldReadEveryFrameOfAClientThatIsDescribed() throws IOException {
+  void shouldParseEveryDocumentedClientFrame() throws IOException {
     Set<Class<?>> read = new HashSet<>();
-    for (String name : ofClient()) {
+    for (String name : clientMessages()) {
       JsonNode examples = description.at("/components/messages/" + name + "/examples");
       assertThat(examples.isEmpty()).as(name).isFalse();
       for (JsonNode example : examples) {
@@ -230,12 +231,12 @@ class AsyncApiTest {
         read.add(frame.getClass());
       }
     }
-    assertThat(read).isEqualTo(ClientFrames.ALL);
+    assertThat(read).isEqualTo(ClientFrameTypes.ALL);
   }
 
   @Test
-  void shouldDescribeWhichFieldsOfAClientsFrameMustBeThere() throws IOException {
-    for (String name : ofClient()) {
+  void shouldRejectClientFrameWithoutRequiredField() throws IOException {
+    for (String name : clientMessages()) {
       JsonNode example =
           description.at("/components/messages/" + name + "/examples").get(0).get("payload");
       Set<String> required = new HashSet<>();
@@ -251,7 +252,7 @@ class AsyncApiTest {
   }
 
   @Test
-  void shouldHaveExamplesThatFitTheirSchemas() {
+  void shouldHaveExamplesThatMatchTheirSchemas() {
     description
         .at("/components/messages")
         .properties()
@@ -263,23 +264,23 @@ class AsyncApiTest {
                     .forEach(
                         example ->
                             assertThat(
-                                    description.faults(
+                                    description.validate(
                                         message.getValue().get("payload"), example.get("payload")))
                                 .as(example.toString())
                                 .isEmpty()));
   }
 
   @Test
-  void shouldReferToNothingThatIsNotThere() {
+  void shouldResolveAllReferences() {
     for (String reference : description.references()) {
       JsonNode target = description.at(reference.substring(reference.indexOf('#') + 1));
       assertThat(target.isMissingNode()).as(reference).isFalse();
     }
-    assertThat(ofClient()).doesNotContainAnyElementsOf(ofServer());
+    assertThat(clientMessages()).doesNotContainAnyElementsOf(serverMessages());
   }
 
   @Test
-  void shouldKnowEveryErrorCodeAndNoOther() {
+  void shouldDocumentExactlyTheErrorCodes() {
     Set<String> described = new HashSet<>();
     JsonNode schema = description.at("/components/schemas/ErrorCode");
     schema.get("enum").forEach(code -> described.add(code.textValue()));
@@ -292,7 +293,7 @@ class AsyncApiTest {
   }
 
   @Test
-  void shouldKnowEveryCloseCodeAndNoOther() {
+  void shouldDocumentExactlyTheCloseCodes() {
     Set<Integer> described = new HashSet<>();
     description.at("/info/x-close-codes").forEach(code -> described.add(code.intValue()));
 
@@ -304,7 +305,7 @@ class AsyncApiTest {
   }
 
   @Test
-  void shouldTellTheLimitsOfAMessage() {
+  void shouldDocumentMaxContentLength() {
     assertThat(description.at("/components/schemas/Content/maxLength").intValue())
         .isEqualTo(MessageText.MAX_OTHER_BYTES);
   }

@@ -3,8 +3,8 @@ package io.kodama.core.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.kodama.Seeds;
-import io.kodama.core.protocol.ServerFrames.Subject;
+import io.kodama.SeededProperty;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.RoomId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +21,7 @@ class ClientFrameParserTest {
   /** Any input parses to a frame or to a malformed result, and never throws. */
   @Test
   void shouldNeverThrow() {
-    Seeds.each(
+    SeededProperty.check(
         random -> {
           byte[] frame = new byte[random.nextInt(200)];
           random.nextBytes(frame);
@@ -31,9 +31,9 @@ class ClientFrameParserTest {
 
   @Test
   void shouldNeverThrowForAnyTextInAField() {
-    Seeds.each(
+    SeededProperty.check(
         random -> {
-          String quoted = anyText(random).replace("\\", "\\\\").replace("\"", "\\\"");
+          String quoted = randomText(random).replace("\\", "\\\\").replace("\"", "\\\"");
           assertThatNoException()
               .isThrownBy(
                   () ->
@@ -42,7 +42,7 @@ class ClientFrameParserTest {
   }
 
   /** Returns random UTF-16 code units, including control characters and lone surrogates. */
-  private static String anyText(Random random) {
+  private static String randomText(Random random) {
     return random
         .ints(random.nextInt(100), 0, Character.MAX_VALUE + 1)
         .map(unit -> random.nextInt(4) == 0 ? unit % 128 : unit)
@@ -52,7 +52,7 @@ class ClientFrameParserTest {
   }
 
   @Test
-  void shouldRefuseARoomIdThatCannotBeWrittenBack() {
+  void shouldRejectRoomIdThatCannotBeEchoed() {
     for (String bad : List.of("\\ud800", "x\\udc00", "\\u0000")) {
       ClientFrame frame = parse("{\"type\":\"sync\",\"after_seq\":0,\"room_id\":\"" + bad + "\"}");
       assertThat(frame).as(bad).isInstanceOf(ClientFrame.Malformed.class);
@@ -60,7 +60,7 @@ class ClientFrameParserTest {
   }
 
   @Test
-  void shouldKeepTheRoomIdOfASyncAsItWasSentForTheAnswer() {
+  void shouldEchoSyncRoomIdVerbatim() {
     ClientFrame frame = parse("{\"type\":\"sync\",\"after_seq\":0,\"room_id\":\"007\"}");
 
     assertThat(frame)
@@ -68,16 +68,16 @@ class ClientFrameParserTest {
             ClientFrame.Sync.class,
             sync -> {
               assertThat(sync.roomId()).isEmpty();
-              byte[] answer =
+              byte[] response =
                   ServerFrames.error(
-                      ErrorCode.NOT_MEMBER, "text", new Subject(null, sync.roomText()), null);
-              assertThat(new String(answer, StandardCharsets.UTF_8))
+                      ErrorCode.NOT_MEMBER, "text", new ErrorSubject(null, sync.roomText()), null);
+              assertThat(new String(response, StandardCharsets.UTF_8))
                   .contains("\"room_id\":\"007\"");
             });
   }
 
   @Test
-  void shouldReadWhatItKnowsAndIgnoreTheRest() {
+  void shouldIgnoreUnknownFields() {
     assertThat(
             parse(
                 "{\"type\":\"read\",\"room_id\":\"5\",\"seq\":3,\"x\":{\"y\":[1,{}]},\"z\":null}"))
@@ -85,7 +85,7 @@ class ClientFrameParserTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoFrame() {
+  void shouldRejectMalformedFrames() {
     for (String bad :
         List.of(
             "",

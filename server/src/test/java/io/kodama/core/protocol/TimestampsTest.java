@@ -2,7 +2,7 @@ package io.kodama.core.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.Seeds;
+import io.kodama.SeededProperty;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,7 +24,7 @@ class TimestampsTest {
   void shouldFormatAnyTimeAsThePatternDoes() {
     long last = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
     long first = Instant.parse("0000-01-01T00:00:00Z").toEpochMilli();
-    Seeds.each(
+    SeededProperty.check(
         random -> {
           Instant time = Instant.ofEpochMilli(random.nextLong(first, last));
           assertThat(Timestamps.format(time)).isEqualTo(PATTERN.format(time));

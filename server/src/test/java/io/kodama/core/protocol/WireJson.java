@@ -19,7 +19,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import io.kodama.core.live.Keep;
+import io.kodama.core.live.RetainMode;
 import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageId;
@@ -103,18 +103,18 @@ final class WireJson {
     }
   }
 
-  private static final class KeepWriter extends StdSerializer<Keep> {
+  private static final class KeepWriter extends StdSerializer<RetainMode> {
 
     private static final long serialVersionUID = 1L;
 
     KeepWriter() {
-      super(Keep.class);
+      super(RetainMode.class);
     }
 
     @Override
-    public void serialize(Keep value, JsonGenerator out, SerializerProvider provider)
+    public void serialize(RetainMode value, JsonGenerator out, SerializerProvider provider)
         throws IOException {
-      out.writeString(value == Keep.NO ? null : value.wire());
+      out.writeString(value == RetainMode.NO ? null : value.wire());
     }
   }
 

@@ -22,7 +22,7 @@ public abstract class DeliveryReceiptsContractTest {
   /** Writes the receipts that the implementation has buffered. */
   protected void flush() {}
 
-  private List<Long> of(RoomId room, UserId... users) {
+  private List<Long> deliveredSeqs(RoomId room, UserId... users) {
     return receipts()
         .delivered(Map.of(room, List.of(users), new RoomId(7), List.of(ANN)))
         .toCompletableFuture()
@@ -32,20 +32,20 @@ public abstract class DeliveryReceiptsContractTest {
   }
 
   @Test
-  void shouldKnowTheFurthestOfWhatAnyDeviceSaid() {
+  void shouldReturnHighestSeqOfAnyDevice() {
     receipts().delivered(ROOM, ANN, 4);
     receipts().delivered(ROOM, ANN, 7);
     receipts().delivered(ROOM, ANN, 5);
     receipts().delivered(OTHER, BOB, 1);
     flush();
 
-    assertThat(of(ROOM, BOB, ANN)).containsExactly(0L, 7L);
-    assertThat(of(OTHER, BOB, ANN)).containsExactly(1L, 0L);
+    assertThat(deliveredSeqs(ROOM, BOB, ANN)).containsExactly(0L, 7L);
+    assertThat(deliveredSeqs(OTHER, BOB, ANN)).containsExactly(1L, 0L);
 
     receipts().delivered(ROOM, ANN, 6);
     receipts().delivered(OTHER, ANN, 2);
     flush();
-    assertThat(of(OTHER, ANN)).containsExactly(2L);
-    assertThat(of(ROOM, ANN)).containsExactly(7L);
+    assertThat(deliveredSeqs(OTHER, ANN)).containsExactly(2L);
+    assertThat(deliveredSeqs(ROOM, ANN)).containsExactly(7L);
   }
 }

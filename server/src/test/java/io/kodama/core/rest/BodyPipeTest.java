@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class BodyPipeTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final BodyPipe pipe = new BodyPipe();
 
@@ -21,7 +21,7 @@ class BodyPipeTest {
   }
 
   @Test
-  void shouldHandOnEveryByteInOrderWhateverItsPieces() throws Exception {
+  void shouldDeliverAllBytesInOrderForAnyChunkSize() throws Exception {
     byte[] all = new byte[3_000_000];
     new Random(1).nextBytes(all);
     Thread loop =
@@ -41,9 +41,9 @@ class BodyPipeTest {
                 });
 
     ByteArrayOutputStream read = new ByteArrayOutputStream();
-    byte[] some = new byte[50_000];
-    while (pipe.await(PATIENCE) == State.OPEN || pipe.available() > 0) {
-      read.write(some, 0, pipe.read(some, 0, some.length));
+    byte[] buffer = new byte[50_000];
+    while (pipe.await(TIMEOUT) == State.OPEN || pipe.available() > 0) {
+      read.write(buffer, 0, pipe.read(buffer, 0, buffer.length));
     }
     loop.join();
 
@@ -51,8 +51,8 @@ class BodyPipeTest {
   }
 
   @Test
-  void shouldTakeNoMoreThanItHasRoomFor() {
-    ByteBuffer large = ByteBuffer.allocate(BodyPipe.ROOM + 10);
+  void shouldNotAcceptMoreThanCapacity() {
+    ByteBuffer large = ByteBuffer.allocate(BodyPipe.CAPACITY + 10);
 
     pipe.write(large);
     pipe.write(large);
@@ -63,21 +63,21 @@ class BodyPipeTest {
   }
 
   @Test
-  void shouldEndBehindWhatCame() throws Exception {
+  void shouldReportEndAfterBufferedBytes() throws Exception {
     pipe.write(bytes("abc"));
     pipe.end(State.CUT);
     pipe.end(State.ENDED);
 
     assertThat(pipe.read(new byte[9], 0, 9)).isEqualTo(3);
-    assertThat(pipe.await(PATIENCE)).isEqualTo(State.CUT);
+    assertThat(pipe.await(TIMEOUT)).isEqualTo(State.CUT);
     assertThat(new BodyPipe().await(Duration.ZERO)).as("nothing comes").isNull();
   }
 
   @Test
-  void shouldTakeNothingAfterItsRoomIsTheNextBodys() {
+  void shouldAcceptNothingAfterBufferIsReleased() {
     pipe.write(bytes("late"));
-    pipe.leave();
-    pipe.leave();
+    pipe.release();
+    pipe.release();
     BodyPipe next = new BodyPipe();
     next.write(bytes("next"));
 
@@ -85,6 +85,6 @@ class BodyPipeTest {
     byte[] read = new byte[4];
     assertThat(next.read(read, 0, 4)).isEqualTo(4);
     assertThat(read).asString().isEqualTo("next");
-    assertThat(new BodyPipe().free()).isEqualTo(BodyPipe.ROOM);
+    assertThat(new BodyPipe().free()).isEqualTo(BodyPipe.CAPACITY);
   }
 }

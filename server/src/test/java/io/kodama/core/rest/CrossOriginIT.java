@@ -3,7 +3,7 @@ package io.kodama.core.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.TestResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class CrossOriginIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private Reply from(String origin, String request, String... headers) {
+  private TestResponse requestFrom(String origin, String request, String... headers) {
     return RawRequest.to(
             api.client.base(),
             request
@@ -26,39 +26,39 @@ class CrossOriginIT {
                 + "\r\n"
                 + String.join("", List.of(headers).stream().map(h -> h + "\r\n").toList())
                 + "\r\n")
-        .reply();
+        .readResponse();
   }
 
-  private static String header(Reply reply, String name) {
+  private static String header(TestResponse reply, String name) {
     return reply.headers().firstValue(name).orElse("none");
   }
 
   @Test
-  void shouldLetABrowserAskBeforeItCalls() {
+  void shouldAllowPreflightFromAllowedOrigin() {
     for (String path : List.of("/api/v1/rooms", "/api/v1/rooms/1/members/2", "/openapi.yaml")) {
-      Reply leave =
-          from(
+      TestResponse preflight =
+          requestFrom(
               SHOP,
               "OPTIONS " + path,
               "Access-Control-Request-Method: PUT",
               "Access-Control-Request-Headers: authorization,content-type");
 
-      assertThat(leave.status()).isEqualTo(204);
-      assertThat(leave.body()).isEmpty();
-      assertThat(header(leave, "Access-Control-Allow-Origin")).isEqualTo(SHOP);
-      assertThat(header(leave, "Access-Control-Allow-Methods"))
+      assertThat(preflight.status()).isEqualTo(204);
+      assertThat(preflight.body()).isEmpty();
+      assertThat(header(preflight, "Access-Control-Allow-Origin")).isEqualTo(SHOP);
+      assertThat(header(preflight, "Access-Control-Allow-Methods"))
           .contains("GET", "POST", "PUT", "PATCH", "DELETE");
-      assertThat(header(leave, "Access-Control-Allow-Headers"))
+      assertThat(header(preflight, "Access-Control-Allow-Headers"))
           .startsWith("Authorization, Content-Type, ")
           .contains("Tus-Resumable", "Upload-Length", "Upload-Metadata", "Upload-Offset");
-      assertThat(header(leave, "Vary")).contains("Origin");
+      assertThat(header(preflight, "Vary")).contains("Origin");
     }
   }
 
   @Test
-  void shouldShowThePageEveryAnswerAlsoRefusals() {
+  void shouldAddCorsHeadersToAllResponsesIncludingErrors() {
     for (String path : List.of("/openapi.yaml", "/api/v1/users/me", "/api/v1/nothing")) {
-      Reply reply = from(SHOP, "GET " + path);
+      TestResponse reply = requestFrom(SHOP, "GET " + path);
       assertThat(header(reply, "Access-Control-Allow-Origin")).as(path).isEqualTo(SHOP);
       assertThat(header(reply, "Access-Control-Expose-Headers"))
           .contains("Retry-After", "Location", "Upload-Offset", "Kodama-File-Id");
@@ -66,32 +66,37 @@ class CrossOriginIT {
   }
 
   @Test
-  void shouldLetAllowedPagesSendTheMcpHeaders() {
-    Reply preflight = from(SHOP, "OPTIONS /api/v1/mcp", "Access-Control-Request-Method: POST");
+  void shouldAllowMcpHeadersFromAllowedOrigin() {
+    TestResponse preflight =
+        requestFrom(SHOP, "OPTIONS /api/v1/mcp", "Access-Control-Request-Method: POST");
 
     assertThat(header(preflight, "Access-Control-Allow-Headers"))
         .contains("MCP-Protocol-Version", "Mcp-Method", "Mcp-Name");
-    assertThat(from(SHOP, "POST /api/v1/mcp", "Content-Length: 0").status()).isEqualTo(401);
+    assertThat(requestFrom(SHOP, "POST /api/v1/mcp", "Content-Length: 0").status()).isEqualTo(401);
   }
 
   @Test
-  void shouldRefuseMcpRequestsFromOtherOrigins() {
+  void shouldRejectMcpRequestsFromOtherOrigins() {
     for (String origin : List.of("https://evil.example", "null")) {
       for (String request : List.of("POST /api/v1/mcp", "POST /api/v1/mcp/", "GET /api/v1/mcp")) {
-        assertThat(from(origin, request, "Content-Length: 0").status()).as(request).isEqualTo(403);
+        assertThat(requestFrom(origin, request, "Content-Length: 0").status())
+            .as(request)
+            .isEqualTo(403);
       }
     }
   }
 
   @Test
-  void shouldGiveNoLeaveToOtherPages() {
-    Reply asked =
-        from("https://evil.example", "OPTIONS /api/v1/rooms", "Access-Control-Request-Method: GET");
-    Reply read = from("https://evil.example", "GET /openapi.yaml");
+  void shouldNotAllowOtherOrigins() {
+    TestResponse preflight =
+        requestFrom(
+            "https://evil.example", "OPTIONS /api/v1/rooms", "Access-Control-Request-Method: GET");
+    TestResponse read = requestFrom("https://evil.example", "GET /openapi.yaml");
 
-    assertThat(header(asked, "Access-Control-Allow-Origin")).isEqualTo("none");
+    assertThat(header(preflight, "Access-Control-Allow-Origin")).isEqualTo("none");
     assertThat(header(read, "Access-Control-Allow-Origin")).isEqualTo("none");
     assertThat(header(read, "Vary")).contains("Origin");
-    assertThat(from("http://chat.example:8080", "GET /openapi.yaml").status()).isEqualTo(200);
+    assertThat(requestFrom("http://chat.example:8080", "GET /openapi.yaml").status())
+        .isEqualTo(200);
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.core.rest;
 
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.TestResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,11 +46,11 @@ public final class RawRequest implements AutoCloseable {
   /** Ends the request early and waits until the server has closed the connection. */
   void abort() throws IOException {
     socket.shutdownOutput();
-    text();
+    readAll();
   }
 
   /** Reads until the server closes the connection. */
-  public String text() {
+  public String readAll() {
     ByteArrayOutputStream received = new ByteArrayOutputStream();
     try {
       socket.getInputStream().transferTo(received);
@@ -64,7 +64,7 @@ public final class RawRequest implements AutoCloseable {
   }
 
   /** Reads the status line and headers, up to the first empty line. */
-  public String head() {
+  public String readHead() {
     StringBuilder head = new StringBuilder();
     try {
       while (head.indexOf("\r\n\r\n") < 0) {
@@ -81,8 +81,8 @@ public final class RawRequest implements AutoCloseable {
   }
 
   /** Reads the only response of a connection that the server then closes. */
-  public Reply reply() {
-    String text = text();
+  public TestResponse readResponse() {
+    String text = readAll();
     close();
     int bodyAt = text.indexOf("\r\n\r\n");
     List<String> lines = List.of(text.substring(0, bodyAt).split("\r\n", -1));
@@ -91,7 +91,7 @@ public final class RawRequest implements AutoCloseable {
       String[] header = line.split(": ?", 2);
       headers.computeIfAbsent(header[0], name -> new ArrayList<>()).add(header[1]);
     }
-    return new Reply(
+    return new TestResponse(
         Integer.parseInt(lines.getFirst().split(" ", 3)[1]),
         HttpHeaders.of(headers, (name, value) -> true),
         text.substring(bodyAt + 4));

@@ -9,17 +9,17 @@ class UserLimitTest {
 
   private static final UserId ANN = new UserId(1);
 
-  private final UserLimit limit = new UserLimit(2, "exports");
+  private final UserConcurrencyLimit limit = new UserConcurrencyLimit(2, "exports");
 
   private void assertAnnIsRejected() {
-    assertThatExceptionOfType(Problem.class)
+    assertThatExceptionOfType(ApiException.class)
         .isThrownBy(() -> limit.acquire(ANN))
         .withMessageContaining("RATE_LIMITED: you already have 2 exports in progress");
   }
 
   @Test
-  void shouldRejectOnlyTheUserWhoHasTheMaximumUntilOneFinishes() {
-    UserLimit.Permit first = limit.acquire(ANN);
+  void shouldRejectOnlyUserAtLimitUntilPermitIsReleased() {
+    UserConcurrencyLimit.Permit first = limit.acquire(ANN);
     limit.acquire(ANN);
 
     assertAnnIsRejected();

@@ -2,7 +2,7 @@ package io.kodama.core.room;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.room.CursorStore.Cursor;
+import io.kodama.core.room.DeviceCursorStore.Cursor;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
@@ -29,7 +29,7 @@ class PostgresCursorStoreIT {
   }
 
   @Test
-  void shouldMoveForwardOnlyWithinWhatExistsInTheUsersOwnRooms() {
+  void shouldAdvanceCursorOnlyForwardWithinOwnRooms() {
     UserId ann = store.user();
     RoomId room = store.group(List.of(ann));
     RoomId foreign = store.group(List.of(store.user()));
@@ -37,13 +37,13 @@ class PostgresCursorStoreIT {
       store.send(room, ann, "m" + i);
     }
 
-    assertThat(store.cursors.cursors(ann, PHONE)).containsExactly(new Cursor(room, 0, 4));
+    assertThat(store.cursors.list(ann, PHONE)).containsExactly(new Cursor(room, 0, 4));
     store.cursors.advance(ann, PHONE, Map.of(room, 3L, foreign, 1L));
     store.cursors.advance(ann, PHONE, Map.of(room, 2L));
-    assertThat(store.cursors.cursors(ann, PHONE)).containsExactly(new Cursor(room, 3, 4));
+    assertThat(store.cursors.list(ann, PHONE)).containsExactly(new Cursor(room, 3, 4));
     store.cursors.advance(ann, PHONE, Map.of(room, 99L));
-    assertThat(store.cursors.cursors(ann, PHONE)).containsExactly(new Cursor(room, 4, 4));
-    assertThat(store.cursors.cursors(ann, new DeviceId("laptop")))
+    assertThat(store.cursors.list(ann, PHONE)).containsExactly(new Cursor(room, 4, 4));
+    assertThat(store.cursors.list(ann, new DeviceId("laptop")))
         .containsExactly(new Cursor(room, 0, 4));
   }
 }

@@ -9,21 +9,21 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.RoomStore.Added;
-import io.kodama.core.store.RoomStore.Created;
+import io.kodama.core.store.RoomStore.AdvancedMarker;
+import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.Departure;
-import io.kodama.core.store.RoomStore.LiveTerms;
+import io.kodama.core.store.RoomStore.LiveEventAccess;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.store.RoomStore.MovedMark;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.RoomStore.ReadMark;
-import io.kodama.core.store.RoomStore.Removed;
+import io.kodama.core.store.RoomStore.PutMemberResult;
+import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.core.store.RoomStore.RoomSummary;
-import io.kodama.core.store.RoomStore.Visit;
+import io.kodama.core.store.RoomStore.RoomUser;
 import io.kodama.core.store.postgres.StoreFixture;
-import io.kodama.model.EventsFrom;
+import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -66,7 +66,7 @@ class PostgresRoomStoreIT {
   }
 
   @BeforeEach
-  void makeUsers() {
+  void createUsers() {
     List<UserId> users = store.users(3);
     ann = users.get(0);
     bob = users.get(1);
@@ -78,7 +78,7 @@ class PostgresRoomStoreIT {
   }
 
   private static Role roleOf(RoomId room, UserId user) {
-    return store.rooms.membership(room, user).orElseThrow().role();
+    return store.rooms.findMembership(room, user).orElseThrow().role();
   }
 
   private static int membersCount(RoomId room) {
@@ -86,81 +86,82 @@ class PostgresRoomStoreIT {
   }
 
   @Test
-  void shouldMakeAGroupWithItsOwnerAndEachMemberOnce() {
+  void shouldCreateGroupWithOwnerAndDistinctMembers() {
     RoomId id = newId();
 
-    Created created =
+    CreateResult created =
         store.rooms.create(
             new NewRoom(id, RoomType.GROUP, "Tea", ann, List.of(bob, ann, bob), NOW));
 
     Room room = new Room(id, RoomType.GROUP, "Tea", 2, 0, 0, NOW);
-    assertThat(created).isEqualTo(new Created.New(room, List.of(ann, bob)));
+    assertThat(created).isEqualTo(new CreateResult.New(room, List.of(ann, bob)));
     assertThat(store.rooms.find(id)).contains(room);
     assertThat(roleOf(id, ann)).isEqualTo(Role.OWNER);
     assertThat(roleOf(id, bob)).isEqualTo(Role.MEMBER);
-    assertThat(store.rooms.membership(id, eve)).isEmpty();
-    assertThat(store.rooms.membersAmong(id, List.of(eve, bob, ann)))
+    assertThat(store.rooms.findMembership(id, eve)).isEmpty();
+    assertThat(store.rooms.filterMembers(id, List.of(eve, bob, ann)))
         .containsExactlyInAnyOrder(ann, bob);
   }
 
   @Test
-  void shouldNotMakeARoomWithUnknownUsersButTheOthers() {
-    UserId nobody = new UserId(Long.MAX_VALUE);
+  void shouldSkipOnlyRoomWithUnknownUsers() {
+    UserId unknownUser = new UserId(Long.MAX_VALUE);
     RoomId good = newId();
     RoomId bad = newId();
 
-    List<Created> created =
+    List<CreateResult> created =
         store.rooms.createAll(
             List.of(
-                new NewRoom(bad, RoomType.GROUP, "x", null, List.of(ann, nobody), NOW),
+                new NewRoom(bad, RoomType.GROUP, "x", null, List.of(ann, unknownUser), NOW),
                 new NewRoom(good, RoomType.CHANNEL, "y", null, List.of(bob, ann), NOW)));
 
-    assertThat(created.get(0)).isEqualTo(new Created.UnknownUsers(List.of(nobody)));
+    assertThat(created.get(0)).isEqualTo(new CreateResult.UnknownUsers(List.of(unknownUser)));
     assertThat(store.rooms.find(bad)).isEmpty();
     assertThat(roleOf(good, bob)).isEqualTo(Role.OWNER);
   }
 
   @Test
-  void shouldGiveAPairTheSameDirectRoomWhoeverAsks() {
+  void shouldReturnSameDirectRoomForEitherUser() {
     RoomId id = newId();
     assertThat(store.rooms.findDirect(ann, bob)).isEmpty();
-    Created first = store.rooms.direct(id, bob, ann, NOW);
+    CreateResult first = store.rooms.getOrCreateDirect(id, bob, ann, NOW);
     assertThat(store.rooms.findDirect(ann, bob)).map(Room::roomId).contains(id);
     store.send(id, ann, "hello");
 
-    assertThat(first).isInstanceOf(Created.New.class);
-    Room standing = new Room(id, RoomType.DIRECT, null, 2, 1, 0, NOW);
-    assertThat(store.rooms.direct(newId(), ann, bob, NOW))
-        .isEqualTo(new Created.Existing(standing));
+    assertThat(first).isInstanceOf(CreateResult.New.class);
+    Room existing = new Room(id, RoomType.DIRECT, null, 2, 1, 0, NOW);
+    assertThat(store.rooms.getOrCreateDirect(newId(), ann, bob, NOW))
+        .isEqualTo(new CreateResult.Existing(existing));
     NewRoom bulk = new NewRoom(newId(), RoomType.DIRECT, null, null, List.of(ann, bob), NOW);
     NewRoom other = new NewRoom(newId(), RoomType.DIRECT, null, null, List.of(ann, eve), NOW);
     NewRoom same = new NewRoom(newId(), RoomType.DIRECT, null, null, List.of(eve, ann), NOW);
-    List<Created> created = store.rooms.createAll(List.of(bulk, other, same));
-    assertThat(created.get(0)).isEqualTo(new Created.Existing(standing));
-    assertThat(created.get(1)).isInstanceOf(Created.New.class);
-    assertThat(created.get(2)).isInstanceOf(Created.Existing.class);
+    List<CreateResult> created = store.rooms.createAll(List.of(bulk, other, same));
+    assertThat(created.get(0)).isEqualTo(new CreateResult.Existing(existing));
+    assertThat(created.get(1)).isInstanceOf(CreateResult.New.class);
+    assertThat(created.get(2)).isInstanceOf(CreateResult.Existing.class);
   }
 
   @Test
-  void shouldMakeOneDirectRoomWhenManyAskAtOnce() throws Exception {
-    Callable<Boolean> ask = () -> store.rooms.direct(newId(), ann, bob, NOW) instanceof Created.New;
-    int made = 0;
+  void shouldCreateOneDirectRoomForConcurrentCalls() throws Exception {
+    Callable<Boolean> call =
+        () -> store.rooms.getOrCreateDirect(newId(), ann, bob, NOW) instanceof CreateResult.New;
+    int createdCount = 0;
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Boolean> answer : callers.invokeAll(java.util.Collections.nCopies(16, ask))) {
-        made += answer.get() ? 1 : 0;
+      for (Future<Boolean> result : callers.invokeAll(java.util.Collections.nCopies(16, call))) {
+        createdCount += result.get() ? 1 : 0;
       }
     }
 
-    assertThat(made).isEqualTo(1);
-    assertThat(store.rooms.positionsOf(ann)).hasSize(1);
+    assertThat(createdCount).isEqualTo(1);
+    assertThat(store.rooms.listPositions(ann)).hasSize(1);
   }
 
   @Test
-  void shouldListRoomsByNewestActivityPageByPage() {
+  void shouldPaginateRoomsByLatestActivity() {
     List<RoomId> rooms =
         IntStream.range(0, 7).mapToObj(i -> store.group(List.of(ann, bob))).toList();
     RoomId direct = newId();
-    store.rooms.direct(direct, ann, bob, NOW);
+    store.rooms.getOrCreateDirect(direct, ann, bob, NOW);
     Message last =
         StoreFixture.stored(
             store
@@ -181,7 +182,7 @@ class PostgresRoomStoreIT {
     List<RoomSummary> all = new ArrayList<>();
     String cursor = null;
     do {
-      Slice<RoomSummary> slice = store.rooms.roomsOf(ann, cursor, 3);
+      Slice<RoomSummary> slice = store.rooms.listRooms(ann, cursor, 3);
       all.addAll(slice.items());
       cursor = slice.nextCursor();
     } while (cursor != null);
@@ -199,9 +200,9 @@ class PostgresRoomStoreIT {
     assertThat(all.get(1).directPeer()).isEqualTo(bob);
     assertThat(all.get(2).lastMessage()).isNull();
     assertThat(all.get(2).directPeer()).isNull();
-    assertThat(store.rooms.positionsOf(ann).stream().map(RoomPosition::roomId))
+    assertThat(store.rooms.listPositions(ann).stream().map(RoomPosition::roomId))
         .containsExactlyElementsOf(all.stream().map(line -> line.room().roomId()).toList());
-    assertThat(store.rooms.positionsOf(ann, List.of(rooms.get(2), rooms.get(4))))
+    assertThat(store.rooms.listPositions(ann, List.of(rooms.get(2), rooms.get(4))))
         .containsExactly(new RoomPosition(rooms.get(2), new RoomHead(1, 0), 0, false));
   }
 
@@ -213,7 +214,7 @@ class PostgresRoomStoreIT {
     List<UserId> seen = new ArrayList<>();
     String cursor = null;
     do {
-      Slice<Member> slice = store.rooms.members(room, cursor, 4);
+      Slice<Member> slice = store.rooms.listMembers(room, cursor, 4);
       slice.items().forEach(member -> seen.add(member.userId()));
       cursor = slice.nextCursor();
     } while (cursor != null);
@@ -222,27 +223,28 @@ class PostgresRoomStoreIT {
   }
 
   @Test
-  void shouldFindChannelsByAnyPartOfTheirNameTheBestMatchesFirst() {
+  void shouldFindChannelsBySubstringBestMatchFirst() {
     for (String name :
         List.of("Zebra 100%", "zebra_10", "Zeal", "zebra", "A Zebra", "Unzebra", "ｾﾞﾌﾞﾗ")) {
       store.rooms.create(new NewRoom(newId(), RoomType.CHANNEL, name, ann, List.of(), NOW));
     }
     store.rooms.create(new NewRoom(newId(), RoomType.GROUP, "zebra secret", ann, List.of(), NOW));
 
-    assertThat(store.rooms.channels("ZEB", 10).stream().map(Room::name))
+    assertThat(store.rooms.searchChannels("ZEB", 10).stream().map(Room::name))
         .containsExactly("zebra", "Zebra 100%", "zebra_10", "A Zebra", "Unzebra");
-    assertThat(store.rooms.channels("zebra_", 10)).hasSize(1);
-    assertThat(store.rooms.channels("z", 2)).hasSize(2);
-    assertThat(store.rooms.channels("ぶら", 10).stream().map(Room::name)).containsExactly("ｾﾞﾌﾞﾗ");
-    assertThat(store.rooms.channels("", 200)).hasSizeGreaterThanOrEqualTo(7);
+    assertThat(store.rooms.searchChannels("zebra_", 10)).hasSize(1);
+    assertThat(store.rooms.searchChannels("z", 2)).hasSize(2);
+    assertThat(store.rooms.searchChannels("ぶら", 10).stream().map(Room::name))
+        .containsExactly("ｾﾞﾌﾞﾗ");
+    assertThat(store.rooms.searchChannels("", 200)).hasSizeGreaterThanOrEqualTo(7);
   }
 
   @Test
-  void shouldFindOnesOwnRoomsByTheirNameOrTheOtherOnes() {
+  void shouldFindOwnRoomsByNameOrPeerName() {
     RoomId tea = store.group(List.of(ann, bob));
     store.rooms.rename(tea, "お茶の会", ann, NOW);
     RoomId direct = newId();
-    store.rooms.direct(direct, ann, bob, NOW);
+    store.rooms.getOrCreateDirect(direct, ann, bob, NOW);
     store.users.rename(bob, "Bób Brown");
     RoomId foreign = store.group(List.of(eve));
     store.rooms.rename(foreign, "お茶", eve, NOW);
@@ -255,7 +257,7 @@ class PostgresRoomStoreIT {
   }
 
   private List<RoomId> ownRooms(String text) {
-    return store.rooms.roomsOf(ann, text, null, 10).items().stream()
+    return store.rooms.listRooms(ann, text, null, 10).items().stream()
         .map(summary -> summary.room().roomId())
         .toList();
   }
@@ -264,21 +266,25 @@ class PostgresRoomStoreIT {
   void shouldAddChangeAndRemoveMembersAndCountThem() {
     RoomId room = store.group(List.of(ann));
 
-    assertThat(store.rooms.putMember(room, bob, Role.MEMBER, NOW)).isEqualTo(Added.ADDED);
-    assertThat(store.rooms.putMember(room, bob, Role.MEMBER, NOW)).isEqualTo(Added.UNCHANGED);
-    assertThat(store.rooms.putMember(room, bob, Role.ADMIN, NOW)).isEqualTo(Added.ROLE_CHANGED);
+    assertThat(store.rooms.putMember(room, bob, Role.MEMBER, NOW)).isEqualTo(PutMemberResult.ADDED);
+    assertThat(store.rooms.putMember(room, bob, Role.MEMBER, NOW))
+        .isEqualTo(PutMemberResult.UNCHANGED);
+    assertThat(store.rooms.putMember(room, bob, Role.ADMIN, NOW))
+        .isEqualTo(PutMemberResult.ROLE_CHANGED);
     assertThat(store.rooms.putMember(room, new UserId(99), Role.MEMBER, NOW))
-        .isEqualTo(Added.UNKNOWN_USER);
-    assertThat(store.rooms.putMember(newId(), bob, Role.MEMBER, NOW)).isEqualTo(Added.UNKNOWN_USER);
+        .isEqualTo(PutMemberResult.UNKNOWN_USER);
+    assertThat(store.rooms.putMember(newId(), bob, Role.MEMBER, NOW))
+        .isEqualTo(PutMemberResult.UNKNOWN_USER);
     assertThat(membersCount(room)).isEqualTo(2);
     assertThat(store.rooms.removeMember(room, bob, NOW))
-        .isEqualTo(new Removed.Left(Optional.empty()));
-    assertThat(store.rooms.removeMember(room, bob, NOW)).isEqualTo(new Removed.NotMember());
+        .isEqualTo(new RemoveMemberResult.Left(Optional.empty()));
+    assertThat(store.rooms.removeMember(room, bob, NOW))
+        .isEqualTo(new RemoveMemberResult.NotMember());
     assertThat(membersCount(room)).isEqualTo(1);
   }
 
   @Test
-  void shouldTellWhoLeftLatelyAndDidNotComeBack() {
+  void shouldListRecentDeparturesWithoutRejoinedMembers() {
     RoomId room = store.group(List.of(ann, bob, eve));
     store.rooms.removeMember(room, bob, NOW);
     store.rooms.removeMember(room, eve, NOW.plusSeconds(1));
@@ -295,71 +301,72 @@ class PostgresRoomStoreIT {
 
   /** Filters out the rooms of other tests. */
   private static List<Departure> departedSince(RoomId room, Instant since) {
-    return store.rooms.departedSince(since).stream()
+    return store.rooms.listDeparturesSince(since).stream()
         .filter(departure -> departure.roomId().equals(room))
         .toList();
   }
 
   @Test
-  void shouldNotHaveThePastUnreadForWhoJoins() {
+  void shouldMarkHistoryAsReadForNewMember() {
     RoomId room = store.group(List.of(ann));
     store.send(room, ann, "1");
     store.send(room, ann, "2");
 
     store.rooms.putMember(room, bob, Role.MEMBER, NOW);
 
-    assertThat(store.rooms.positionsOf(bob))
+    assertThat(store.rooms.listPositions(bob))
         .containsExactly(new RoomPosition(room, new RoomHead(2, 0), 2, false));
   }
 
   @Test
-  void shouldKeepTheReadMarkerOfWhoComesBack() {
+  void shouldKeepReadMarkerOfRejoiningMember() {
     RoomId room = store.group(List.of(ann, bob));
     store.send(room, ann, "1");
     store.send(room, ann, "2");
-    store.rooms.advanceReads(List.of(new ReadMark(room, bob, 1)));
+    store.rooms.advanceReadMarkers(List.of(new ReadMarker(room, bob, 1)));
     store.rooms.removeMember(room, bob, NOW);
 
     store.rooms.putMember(room, bob, Role.MEMBER, NOW.plusSeconds(1));
 
-    assertThat(store.rooms.positionsOf(bob))
+    assertThat(store.rooms.listPositions(bob))
         .containsExactly(new RoomPosition(room, new RoomHead(2, 0), 1, false));
   }
 
   @Test
-  void shouldHandTheRoomToTheLongestStandingAdminElseMember() {
+  void shouldPassOwnershipToOldestAdminElseOldestMember() {
     RoomId room = store.group(List.of(ann));
     store.rooms.putMember(room, bob, Role.MEMBER, NOW.plusSeconds(1));
     store.rooms.putMember(room, eve, Role.ADMIN, NOW.plusSeconds(2));
 
     assertThat(store.rooms.removeMember(room, ann, NOW.plusSeconds(3)))
-        .isEqualTo(new Removed.Left(Optional.of(eve)));
+        .isEqualTo(new RemoveMemberResult.Left(Optional.of(eve)));
     assertThat(roleOf(room, eve)).isEqualTo(Role.OWNER);
     assertThat(store.rooms.removeMember(room, eve, NOW.plusSeconds(4)))
-        .isEqualTo(new Removed.Left(Optional.of(bob)));
+        .isEqualTo(new RemoveMemberResult.Left(Optional.of(bob)));
     assertThat(roleOf(room, bob)).isEqualTo(Role.OWNER);
     assertThat(store.rooms.removeMember(room, bob, NOW.plusSeconds(5)))
-        .isEqualTo(new Removed.Left(Optional.empty()));
+        .isEqualTo(new RemoveMemberResult.Left(Optional.empty()));
     assertThat(membersCount(room)).isZero();
   }
 
   @Test
-  void shouldNotTakeTheRoomFromItsOwnerByARole() {
+  void shouldNotDemoteOwnerByRoleChange() {
     RoomId room = store.group(List.of(ann, bob));
 
-    assertThat(store.rooms.putMember(room, ann, Role.MEMBER, NOW)).isEqualTo(Added.OWNS_IT);
+    assertThat(store.rooms.putMember(room, ann, Role.MEMBER, NOW))
+        .isEqualTo(PutMemberResult.OWNS_IT);
 
     assertThat(roleOf(room, ann)).isEqualTo(Role.OWNER);
   }
 
   @Test
-  void shouldRefuseACursorThatNoPageGaveOut() {
+  void shouldRejectInvalidCursor() {
     RoomId room = store.group(List.of(ann, bob));
 
     for (String cursor : List.of("", "x", "0", "MjAyNg", "MjAyNi0wNS0wMVQxMjowMDowMFogeA")) {
-      assertThatThrownBy(() -> store.rooms.roomsOf(ann, cursor, 10))
+      assertThatThrownBy(() -> store.rooms.listRooms(ann, cursor, 10))
           .isInstanceOf(UnknownCursorException.class);
-      assertThatThrownBy(() -> store.rooms.members(room, cursor, 10))
+      assertThatThrownBy(() -> store.rooms.listMembers(room, cursor, 10))
           .isInstanceOf(UnknownCursorException.class);
     }
   }
@@ -369,44 +376,45 @@ class PostgresRoomStoreIT {
     RoomId room = store.group(List.of(ann, bob));
     IntStream.range(0, 5).forEach(i -> store.send(room, ann, "m"));
 
-    assertThat(store.rooms.advanceReads(List.of(mark(room, bob, 3), mark(room, bob, 2))))
-        .containsExactly(new MovedMark(room, bob, 3, true));
-    assertThat(store.rooms.advanceReads(List.of(mark(room, bob, 1), mark(room, eve, 1)))).isEmpty();
-    assertThat(store.rooms.advanceReads(List.of(mark(room, bob, 99))))
-        .containsExactly(new MovedMark(room, bob, 5, true));
+    assertThat(store.rooms.advanceReadMarkers(List.of(mark(room, bob, 3), mark(room, bob, 2))))
+        .containsExactly(new AdvancedMarker(room, bob, 3, true));
+    assertThat(store.rooms.advanceReadMarkers(List.of(mark(room, bob, 1), mark(room, eve, 1))))
+        .isEmpty();
+    assertThat(store.rooms.advanceReadMarkers(List.of(mark(room, bob, 99))))
+        .containsExactly(new AdvancedMarker(room, bob, 5, true));
   }
 
   @Test
-  void shouldMoveAReadMarkerBackForTheReaderAlone() {
+  void shouldMoveReadMarkerBackOnlyForReader() {
     RoomId room = store.group(List.of(ann, bob));
     IntStream.range(0, 5).forEach(i -> store.send(room, ann, "m"));
-    store.rooms.advanceReads(List.of(mark(room, bob, 4)));
+    store.rooms.advanceReadMarkers(List.of(mark(room, bob, 4)));
 
     assertThat(store.rooms.markUnread(mark(room, bob, 5))).as("not read yet").isFalse();
     assertThat(store.rooms.markUnread(mark(room, eve, 1))).isFalse();
     assertThat(store.rooms.markUnread(mark(room, bob, 2))).isTrue();
     assertThat(store.rooms.markUnread(mark(room, bob, 2))).as("again").isFalse();
 
-    assertThat(store.rooms.membership(room, bob).orElseThrow())
+    assertThat(store.rooms.findMembership(room, bob).orElseThrow())
         .extracting(Membership::readSeq, Membership::unread)
         .containsExactly(1L, 4L);
-    assertThat(store.rooms.members(room, null, 9).items())
+    assertThat(store.rooms.listMembers(room, null, 9).items())
         .extracting(Member::userId, Member::readSeq)
         .contains(tuple(bob, 4L));
-    assertThat(store.rooms.advanceReads(List.of(mark(room, bob, 4))))
-        .containsExactly(new MovedMark(room, bob, 4, false));
-    assertThat(store.rooms.advanceReads(List.of(mark(room, bob, 5))))
-        .containsExactly(new MovedMark(room, bob, 5, true));
+    assertThat(store.rooms.advanceReadMarkers(List.of(mark(room, bob, 4))))
+        .containsExactly(new AdvancedMarker(room, bob, 4, false));
+    assertThat(store.rooms.advanceReadMarkers(List.of(mark(room, bob, 5))))
+        .containsExactly(new AdvancedMarker(room, bob, 5, true));
     assertThat(store.rooms.markUnread(mark(room, bob, 0))).isTrue();
-    assertThat(store.rooms.membership(room, bob).orElseThrow().readSeq()).isZero();
+    assertThat(store.rooms.findMembership(room, bob).orElseThrow().readSeq()).isZero();
   }
 
-  private static ReadMark mark(RoomId room, UserId user, long seq) {
-    return new ReadMark(room, user, seq);
+  private static ReadMarker mark(RoomId room, UserId user, long seq) {
+    return new ReadMarker(room, user, seq);
   }
 
   @Test
-  void shouldDeleteARoomAndTellWhoWasInIt() {
+  void shouldDeleteRoomAndReturnItsMembers() {
     RoomId room = store.group(List.of(ann, bob, eve));
     store.rooms.removeMember(room, eve, NOW);
     long messages = store.rooms.totals().messages();
@@ -416,7 +424,7 @@ class PostgresRoomStoreIT {
     assertThat(store.rooms.delete(room, Actor.OPERATOR, NOW)).containsExactlyInAnyOrder(ann, bob);
     assertThat(store.rooms.delete(room, Actor.OPERATOR, NOW)).isEmpty();
     assertThat(store.rooms.find(room)).isEmpty();
-    assertThat(store.rooms.positionsOf(ann)).isEmpty();
+    assertThat(store.rooms.listPositions(ann)).isEmpty();
     assertThat(store.rooms.totals().messages()).isEqualTo(messages);
   }
 
@@ -430,35 +438,35 @@ class PostgresRoomStoreIT {
   }
 
   @Test
-  void shouldKeepTheNewestEventsOfARoomAndNoneOfADeletedOne() {
+  void shouldKeepNewestRoomEventsAndDropThemOnDelete() {
     RoomId room = store.group(List.of(ann));
     RoomId other = store.group(List.of(ann));
     store.rooms.rename(other, "other", ann, NOW);
-    for (int i = 1; i <= RoomEvent.KEPT + 3; i++) {
+    for (int i = 1; i <= RoomEvent.MAX_RETAINED + 3; i++) {
       store.rooms.rename(room, "name " + i, ann, NOW);
     }
 
-    List<RoomEvent> events = store.rooms.events(room, 0, 0, 1_000);
+    List<RoomEvent> events = store.rooms.listEvents(room, 0, 0, 1_000);
 
-    assertThat(events).hasSize(RoomEvent.KEPT);
+    assertThat(events).hasSize(RoomEvent.MAX_RETAINED);
     assertThat(events.getFirst())
         .isEqualTo(
             new RoomEvent(
-                RoomEvent.KEPT + 3,
+                RoomEvent.MAX_RETAINED + 3,
                 0,
                 RoomEvent.Kind.RENAMED,
                 ann,
                 null,
-                "name " + (RoomEvent.KEPT + 3),
+                "name " + (RoomEvent.MAX_RETAINED + 3),
                 NOW));
     assertThat(events.getLast().number()).isEqualTo(4);
-    assertThat(store.rooms.events(other, 0, 0, 1_000)).hasSize(1);
+    assertThat(store.rooms.listEvents(other, 0, 0, 1_000)).hasSize(1);
     store.rooms.delete(room, Actor.OPERATOR, NOW);
-    assertThat(store.rooms.events(room, 0, 0, 1_000)).isEmpty();
+    assertThat(store.rooms.listEvents(room, 0, 0, 1_000)).isEmpty();
   }
 
   @Test
-  void shouldCountMembersRightlyWhenManyComeAndGoAtOnce() throws Exception {
+  void shouldCountMembersCorrectlyUnderConcurrentChanges() throws Exception {
     RoomId room = store.group(List.of(ann));
     List<UserId> users = store.users(24);
     Set<UserId> staying = new HashSet<>(users.subList(0, 12));
@@ -477,34 +485,36 @@ class PostgresRoomStoreIT {
     }
 
     assertThat(membersCount(room)).isEqualTo(13);
-    assertThat(store.rooms.members(room, null, 100).items()).hasSize(13);
+    assertThat(store.rooms.listMembers(room, null, 100).items()).hasSize(13);
   }
 
   @Test
-  void shouldSayWhatRoomsAreToManyWhoComeForLiveEvents() {
+  void shouldReturnLiveEventPermissionsInBatch() {
     RoomId group = newId();
     RoomId channel = newId();
     store.rooms.create(new NewRoom(group, RoomType.GROUP, "g", ann, List.of(ann, bob), NOW));
     store.rooms.create(
         new NewRoom(channel, RoomType.CHANNEL, "c" + channel, ann, List.of(ann), NOW));
-    store.rooms.choosePublishers(group, EventsFrom.BACKEND);
+    store.rooms.setPublishers(group, EventPublishers.BACKEND);
 
-    List<Visit> visits =
+    List<RoomUser> visits =
         List.of(
-            new Visit(channel, eve),
-            new Visit(newId(), ann),
-            new Visit(group, bob),
-            new Visit(channel, ann),
-            new Visit(group, bob));
+            new RoomUser(channel, eve),
+            new RoomUser(newId(), ann),
+            new RoomUser(group, bob),
+            new RoomUser(channel, ann),
+            new RoomUser(group, bob));
 
-    Optional<LiveTerms> ofBob =
-        Optional.of(new LiveTerms(RoomType.GROUP, false, EventsFrom.BACKEND, Role.MEMBER));
-    assertThat(store.rooms.liveTerms(visits))
+    Optional<LiveEventAccess> ofBob =
+        Optional.of(
+            new LiveEventAccess(RoomType.GROUP, false, EventPublishers.BACKEND, Role.MEMBER));
+    assertThat(store.rooms.findLiveEventAccess(visits))
         .containsExactly(
-            Optional.of(new LiveTerms(RoomType.CHANNEL, false, EventsFrom.ADMINS, null)),
+            Optional.of(new LiveEventAccess(RoomType.CHANNEL, false, EventPublishers.ADMINS, null)),
             Optional.empty(),
             ofBob,
-            Optional.of(new LiveTerms(RoomType.CHANNEL, false, EventsFrom.ADMINS, Role.OWNER)),
+            Optional.of(
+                new LiveEventAccess(RoomType.CHANNEL, false, EventPublishers.ADMINS, Role.OWNER)),
             ofBob);
   }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 class RoomStoreWithRemoteIT extends PostgresRoomStoreIT {
 
   @BeforeAll
-  static void keepMessagesElsewhere() {
+  static void useRemoteStore() {
     store.close();
     store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
   }

@@ -2,10 +2,10 @@ package io.kodama.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Outcome;
-import io.kodama.core.store.ChangeStore.Refusal;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.attachments.FileStore;
@@ -41,7 +41,7 @@ public abstract class ChangeStoreContractTest {
   /** The stores of one installation. */
   public interface Stores extends MessageStoreContractTest.Stores {
 
-    ChangeStore changes();
+    MessageChangeStore changes();
 
     FileStore files();
   }
@@ -54,7 +54,7 @@ public abstract class ChangeStoreContractTest {
   protected abstract Stores stores();
 
   @BeforeEach
-  void makeRoom() {
+  void createRoom() {
     ann = user();
     bob = user();
     cem = user();
@@ -66,8 +66,8 @@ public abstract class ChangeStoreContractTest {
 
   private UserId user() {
     long id = stores().newId();
-    NewUser wanted = new NewUser(new UserId(id), "user" + id, "User " + id, null, NOW);
-    return stores().users().createAll(List.of(wanted)).getFirst().userId();
+    NewUser newUser = new NewUser(new UserId(id), "user" + id, "User " + id, null, NOW);
+    return stores().users().createAll(List.of(newUser)).getFirst().userId();
   }
 
   private Message send(UserId user, String content) {
@@ -85,7 +85,7 @@ public abstract class ChangeStoreContractTest {
   private FileId file(String name) {
     FileId id = new FileId(stores().newId());
     Attachment file = new Attachment(id, name, "text/plain", 4, null, null, List.of());
-    stores().files().expect(id);
+    stores().files().registerPending(id);
     stores().files().add(new NewFile(file, room, ann, ByteBuffer.allocate(32), NOW));
     return id;
   }
@@ -96,12 +96,12 @@ public abstract class ChangeStoreContractTest {
     return ((AppendOutcome.Stored) outcome).message();
   }
 
-  private Wanted wanted(long seq, UserId user, Change change) {
-    return new Wanted(room, seq, user, change, false, Instant.EPOCH, NOW);
+  private ChangeRequest changeRequest(long seq, UserId user, Change change) {
+    return new ChangeRequest(room, seq, user, change, false, Instant.EPOCH, NOW);
   }
 
   private Outcome apply(long seq, UserId user, Change change) {
-    return stores().changes().apply(List.of(wanted(seq, user, change))).getFirst();
+    return stores().changes().apply(List.of(changeRequest(seq, user, change))).getFirst();
   }
 
   private Message change(long seq, UserId user, Change change) {
@@ -114,7 +114,7 @@ public abstract class ChangeStoreContractTest {
   }
 
   private MessagePage history() {
-    return stores().messages().page(room, new PageRange.After(0), 200, RoomHead.START);
+    return stores().messages().readPage(room, new PageRange.After(0), 200, RoomHead.START);
   }
 
   private static Change edit(String content) {
@@ -138,11 +138,12 @@ public abstract class ChangeStoreContractTest {
     assertThat(change(1, bob, react("👍")).revision().rev()).isEqualTo(2);
     assertThat(change(2, bob, new Change.Delete()).revision().rev()).isEqualTo(3);
     assertThat(send(ann, "three").seq()).isEqualTo(3);
-    assertThat(stores().messages().heads(List.of(room))).containsEntry(room, new RoomHead(3, 3));
+    assertThat(stores().messages().findHeads(List.of(room)))
+        .containsEntry(room, new RoomHead(3, 3));
   }
 
   @Test
-  void shouldAnswerWhatItStored() {
+  void shouldReturnStoredMessage() {
     send(ann, "one");
     Message edited = change(1, ann, edit("eins"));
 
@@ -150,7 +151,7 @@ public abstract class ChangeStoreContractTest {
     assertThat(edited.revision().editedAt()).isEqualTo(NOW);
     assertThat(history().messages()).containsExactly(edited);
     assertThat(history().rev()).isEqualTo(1);
-    assertThat(stores().messages().run(room, 1, 1, 1)).containsExactly(edited);
+    assertThat(stores().messages().readRange(room, 1, 1, 1)).containsExactly(edited);
   }
 
   private static final Button TAKE = new Button("take", "引き受ける", Button.Style.PRIMARY);
@@ -174,7 +175,7 @@ public abstract class ChangeStoreContractTest {
   }
 
   @Test
-  void shouldKeepTheButtonsOfAMessageUntilItsProgramGivesOthers() {
+  void shouldKeepButtonsUntilBotReplacesThem() {
     send(ann, "plain");
     Message sent = sendWithButtons(bob, "disk full");
     assertThat(sent.buttons()).containsExactly(TAKE, LATER);
@@ -183,34 +184,36 @@ public abstract class ChangeStoreContractTest {
     assertThat(change(2, cem, react("👍")).buttons()).containsExactly(TAKE, LATER);
     assertThat(change(2, bob, edit("disk full again")).buttons()).containsExactly(TAKE, LATER);
 
-    Message taken = change(2, bob, new Change.Answer("Ann takes care of it", List.of(LATER)));
+    Message taken = change(2, bob, new Change.BotUpdate("Ann takes care of it", List.of(LATER)));
     assertThat(taken.content()).isEqualTo("Ann takes care of it");
     assertThat(taken.buttons()).containsExactly(LATER);
     assertThat(taken.revision().editedAt()).isEqualTo(NOW);
-    assertThat(stores().changes().after(room, 0, 0, 10).messages()).containsExactly(taken);
+    assertThat(stores().changes().listChangesAfter(room, 0, 0, 10).messages())
+        .containsExactly(taken);
 
-    Message bare = change(2, bob, new Change.Answer(null, List.of()));
+    Message bare = change(2, bob, new Change.BotUpdate(null, List.of()));
     assertThat(bare.content()).isEqualTo("Ann takes care of it");
     assertThat(bare.buttons()).isEmpty();
-    assertThat(change(2, bob, new Change.Answer(null, List.of()))).isEqualTo(bare);
+    assertThat(change(2, bob, new Change.BotUpdate(null, List.of()))).isEqualTo(bare);
     assertThat(history().messages().getLast()).isEqualTo(bare);
   }
 
   @Test
-  void shouldTakeAnAnswerFromTheSenderAloneAndNoneOnceItIsDeleted() {
+  void shouldAcceptBotUpdateOnlyFromSenderAndBeforeDeletion() {
     sendWithButtons(bob, "disk full");
-    Change answer = new Change.Answer("done", List.of());
+    Change botUpdate = new Change.BotUpdate("done", List.of());
 
-    assertThat(apply(1, ann, answer)).isEqualTo(new Outcome.Refused(Refusal.NOT_ALLOWED));
-    assertThat(apply(1, bob, new Change.Answer(" ", List.of())))
-        .isEqualTo(new Outcome.Refused(Refusal.BLANK));
+    assertThat(apply(1, ann, botUpdate))
+        .isEqualTo(new Outcome.Rejected(RejectionReason.NOT_ALLOWED));
+    assertThat(apply(1, bob, new Change.BotUpdate(" ", List.of())))
+        .isEqualTo(new Outcome.Rejected(RejectionReason.BLANK));
     assertThat(change(1, bob, new Change.Delete()).buttons()).isEmpty();
     assertThat(history().messages().getLast().buttons()).isEmpty();
-    assertThat(apply(1, bob, answer)).isEqualTo(new Outcome.Refused(Refusal.DELETED));
+    assertThat(apply(1, bob, botUpdate)).isEqualTo(new Outcome.Rejected(RejectionReason.DELETED));
   }
 
   @Test
-  void shouldChangeNothingASecondTime() {
+  void shouldApplyChangesIdempotently() {
     send(ann, "one");
     Message edited = change(1, ann, edit("eins"));
     assertThat(change(1, ann, new Change.Edit("eins", 0L))).isEqualTo(edited);
@@ -232,7 +235,7 @@ public abstract class ChangeStoreContractTest {
   }
 
   @Test
-  void shouldLeaveTheFilesWhereTheTextIsTakenAway() {
+  void shouldKeepFilesWhenTextIsRemoved() {
     String name = "plan.txt";
     send("Here it is, @user" + bob.value(), file(name));
     send(name, file(name));
@@ -252,16 +255,16 @@ public abstract class ChangeStoreContractTest {
   }
 
   @Test
-  void shouldNotTakeAwayATextThatIsAllThereIs() {
+  void shouldRejectBlankEditOfMessageWithoutFiles() {
     Message sent = send(ann, "one");
 
-    assertThat(apply(1, ann, edit(""))).isEqualTo(new Outcome.Refused(Refusal.BLANK));
-    assertThat(apply(1, ann, edit(" "))).isEqualTo(new Outcome.Refused(Refusal.BLANK));
+    assertThat(apply(1, ann, edit(""))).isEqualTo(new Outcome.Rejected(RejectionReason.BLANK));
+    assertThat(apply(1, ann, edit(" "))).isEqualTo(new Outcome.Rejected(RejectionReason.BLANK));
     assertThat(history().messages()).containsExactly(sent);
   }
 
   @Test
-  void shouldLeaveNothingOfADeletedMessage() {
+  void shouldEraseAllContentOfDeletedMessage() {
     Message sent = send(ann, "a secret");
     change(1, bob, react("👍"));
     change(1, bob, new Change.Pin(true));
@@ -273,11 +276,13 @@ public abstract class ChangeStoreContractTest {
         .returns("deleted", Message::messageType)
         .returns("—", Message::content);
     assertThat(history().messages()).containsExactly(deleted);
-    assertThat(stores().changes().pinned(room)).isEmpty();
-    assertThat(stores().changes().reactors(room, 1, "👍", null, 10).items()).isEmpty();
-    assertThat(apply(1, ann, edit("back"))).isEqualTo(new Outcome.Refused(Refusal.DELETED));
-    assertThat(apply(1, ann, react("👍"))).isEqualTo(new Outcome.Refused(Refusal.DELETED));
-    assertThat(apply(1, ann, new Change.Pin(true))).isEqualTo(new Outcome.Refused(Refusal.DELETED));
+    assertThat(stores().changes().listPinned(room)).isEmpty();
+    assertThat(stores().changes().listReactors(room, 1, "👍", null, 10).items()).isEmpty();
+    assertThat(apply(1, ann, edit("back")))
+        .isEqualTo(new Outcome.Rejected(RejectionReason.DELETED));
+    assertThat(apply(1, ann, react("👍"))).isEqualTo(new Outcome.Rejected(RejectionReason.DELETED));
+    assertThat(apply(1, ann, new Change.Pin(true)))
+        .isEqualTo(new Outcome.Rejected(RejectionReason.DELETED));
     assertThat(change(1, bob, unreact("👍"))).isEqualTo(deleted);
     assertThat(change(1, bob, new Change.Pin(false))).isEqualTo(deleted);
   }
@@ -286,30 +291,33 @@ public abstract class ChangeStoreContractTest {
   void shouldLetOnlyTheAuthorEditAndModeratorsDelete() {
     send(ann, "one");
 
-    assertThat(apply(1, bob, edit("mine"))).isEqualTo(new Outcome.Refused(Refusal.NOT_ALLOWED));
+    assertThat(apply(1, bob, edit("mine")))
+        .isEqualTo(new Outcome.Rejected(RejectionReason.NOT_ALLOWED));
     assertThat(apply(1, bob, new Change.Delete()))
-        .isEqualTo(new Outcome.Refused(Refusal.NOT_ALLOWED));
-    assertThat(apply(2, bob, react("👍"))).isEqualTo(new Outcome.Refused(Refusal.NO_MESSAGE));
-    Wanted late = new Wanted(room, 1, ann, edit("late"), false, NOW.plusMillis(1), NOW);
+        .isEqualTo(new Outcome.Rejected(RejectionReason.NOT_ALLOWED));
+    assertThat(apply(2, bob, react("👍")))
+        .isEqualTo(new Outcome.Rejected(RejectionReason.NO_MESSAGE));
+    ChangeRequest late =
+        new ChangeRequest(room, 1, ann, edit("late"), false, NOW.plusMillis(1), NOW);
     assertThat(stores().changes().apply(List.of(late)))
-        .containsExactly(new Outcome.Refused(Refusal.TOO_LATE));
-    Wanted moderated = new Wanted(room, 1, bob, new Change.Delete(), true, Instant.EPOCH, NOW);
+        .containsExactly(new Outcome.Rejected(RejectionReason.TOO_LATE));
+    ChangeRequest moderated =
+        new ChangeRequest(room, 1, bob, new Change.Delete(), true, Instant.EPOCH, NOW);
     assertThat(assertDone(stores().changes().apply(List.of(moderated)).getFirst()).isDeleted())
         .isTrue();
   }
 
   @Test
-  void shouldNotOverwriteWhatTheAuthorHasNotSeen() {
+  void shouldRejectEditBasedOnStaleRevision() {
     send(ann, "one");
     Message edited = change(1, ann, new Change.Edit("eins", 0L));
 
-    assertThat(apply(1, ann, new Change.Edit("uno", 0L)))
-        .isEqualTo(new Outcome.ChangedSince(edited));
+    assertThat(apply(1, ann, new Change.Edit("uno", 0L))).isEqualTo(new Outcome.Conflict(edited));
     assertThat(change(1, ann, new Change.Edit("uno", 1L)).content()).isEqualTo("uno");
   }
 
   @Test
-  void shouldNameTheLastThreeWhoReacted() {
+  void shouldListLastThreeReactors() {
     send(ann, "one");
     List<UserId> users = IntStream.range(0, 5).mapToObj(i -> user()).toList();
     users.forEach(user -> change(1, user, react("👍")));
@@ -323,102 +331,102 @@ public abstract class ChangeStoreContractTest {
             .changes()
             .apply(
                 List.of(
-                    wanted(1, users.get(3), unreact("👍")),
-                    wanted(1, users.get(4), unreact("👍")),
-                    wanted(1, users.get(0), unreact("👍")),
-                    wanted(1, users.get(0), react("👍"))));
+                    changeRequest(1, users.get(3), unreact("👍")),
+                    changeRequest(1, users.get(4), unreact("👍")),
+                    changeRequest(1, users.get(0), unreact("👍")),
+                    changeRequest(1, users.get(0), react("👍"))));
 
     assertThat(assertDone(outcomes.getLast()).revision().reactions().getFirst())
         .isEqualTo(new Reaction("👍", 3, List.of(users.get(0), users.get(2), users.get(1))));
     assertThat(history().messages()).containsExactly(assertDone(outcomes.getLast()));
-    Slice<UserId> first = stores().changes().reactors(room, 1, "👍", null, 2);
+    Slice<UserId> first = stores().changes().listReactors(room, 1, "👍", null, 2);
     assertThat(first.items()).containsExactly(users.get(0), users.get(2));
-    assertThat(stores().changes().reactors(room, 1, "👍", first.nextCursor(), 2).items())
+    assertThat(stores().changes().listReactors(room, 1, "👍", first.nextCursor(), 2).items())
         .containsExactly(users.get(1));
   }
 
   @Test
-  void shouldTellReadersWhichReactionsAreTheirOwn() {
+  void shouldMarkReadersOwnReactions() {
     send(ann, "one");
     send(ann, "two");
     change(1, bob, react("👍"));
     change(1, ann, react("🌲"));
 
-    List<Message> seen = stores().changes().seenBy(bob, history().messages());
+    List<Message> seen = stores().changes().withOwnReactions(bob, history().messages());
 
     assertThat(seen.getFirst().revision().reactions())
         .containsExactly(
             new Reaction("👍", 1, List.of(bob), true), new Reaction("🌲", 1, List.of(ann), false));
     assertThat(seen.getLast()).isEqualTo(history().messages().getLast());
     change(1, bob, unreact("👍"));
-    assertThat(stores().changes().ownReactions(room, 2, 3))
-        .containsExactly(new ChangeStore.OwnReaction(1, "👍", bob, false));
-    assertThat(stores().changes().reactionsTo(room, history().messages()))
-        .containsExactly(new ChangeStore.OwnReaction(1, "🌲", ann, true));
+    assertThat(stores().changes().listReactionChanges(room, 2, 3))
+        .containsExactly(new MessageChangeStore.OwnReaction(1, "👍", bob, false));
+    assertThat(stores().changes().listReactions(room, history().messages()))
+        .containsExactly(new MessageChangeStore.OwnReaction(1, "🌲", ann, true));
   }
 
   @Test
-  void shouldTakeTwentyDifferentReactionsAndAHundredPins() {
+  void shouldLimitToTwentyDistinctReactionsAndHundredPins() {
     IntStream.range(0, 101).forEach(i -> send(ann, "m" + i));
     IntStream.range(0, 20).forEach(i -> change(1, ann, react("r" + i)));
     IntStream.rangeClosed(1, 100).forEach(i -> change(i, ann, new Change.Pin(true)));
 
     assertThat(apply(1, ann, react("one more")))
-        .isEqualTo(new Outcome.Refused(Refusal.TOO_MANY_REACTIONS));
+        .isEqualTo(new Outcome.Rejected(RejectionReason.TOO_MANY_REACTIONS));
     assertThat(change(1, bob, react("r0")).revision().reactions()).hasSize(20);
     assertThat(apply(101, ann, new Change.Pin(true)))
-        .isEqualTo(new Outcome.Refused(Refusal.TOO_MANY_PINS));
+        .isEqualTo(new Outcome.Rejected(RejectionReason.TOO_MANY_PINS));
     change(7, bob, new Change.Pin(false));
     change(101, ann, new Change.Pin(true));
-    assertThat(stores().changes().pinned(room).getFirst().seq()).isEqualTo(101);
+    assertThat(stores().changes().listPinned(room).getFirst().seq()).isEqualTo(101);
   }
 
   @Test
-  void shouldLeaveOutWhatIsOlderThanTheCallerKeeps() {
+  void shouldOmitChangesBelowCallersOldestSeq() {
     IntStream.range(0, 4).forEach(i -> send(ann, "m" + i));
     IntStream.rangeClosed(1, 4).forEach(i -> change(i, ann, edit("x" + i)));
 
-    ChangePage page = stores().changes().after(room, 0, 3, 1);
+    ChangePage page = stores().changes().listChangesAfter(room, 0, 3, 1);
     assertThat(page.messages()).extracting(Message::seq).containsExactly(3L);
     assertThat(page).returns(3L, ChangePage::rev).returns(true, ChangePage::hasMore);
-    ChangePage rest = stores().changes().after(room, page.rev(), 3, 10);
+    ChangePage rest = stores().changes().listChangesAfter(room, page.rev(), 3, 10);
     assertThat(rest.messages()).extracting(Message::seq).containsExactly(4L);
     assertThat(rest).returns(4L, ChangePage::rev).returns(false, ChangePage::hasMore);
-    assertThat(stores().changes().after(room, 4, 0, 10))
+    assertThat(stores().changes().listChangesAfter(room, 4, 0, 10))
         .isEqualTo(new ChangePage(List.of(), 4, 4, false));
   }
 
   /** An old page plus all later changes must equal a fresh read. */
   @Test
-  void shouldBringAnOldPageToThePresent() {
+  void shouldConvergeOldPageByApplyingChanges() {
     long seed = new Random().nextLong();
     Random random = new Random(seed);
     IntStream.range(0, 10).forEach(i -> send(i % 2 == 0 ? ann : bob, "m" + i));
     MessagePage old = history();
-    Map<Long, Message> held = new TreeMap<>();
-    old.messages().forEach(message -> held.put(message.seq(), message));
+    Map<Long, Message> cached = new TreeMap<>();
+    old.messages().forEach(message -> cached.put(message.seq(), message));
     long rev = old.rev();
     for (int round = 0; round < 60; round++) {
-      List<Wanted> batch = new ArrayList<>();
+      List<ChangeRequest> batch = new ArrayList<>();
       for (int i = random.nextInt(5); i >= 0; i--) {
         UserId user = List.of(ann, bob, cem).get(random.nextInt(3));
-        batch.add(wanted(1 + random.nextInt(10), user, randomChange(random)));
+        batch.add(changeRequest(1 + random.nextInt(10), user, randomChange(random)));
       }
       stores().changes().apply(batch);
       if (random.nextInt(3) == 0) {
-        rev = takeChanges(held, rev, 1 + random.nextInt(4));
+        rev = takeChanges(cached, rev, 1 + random.nextInt(4));
       }
     }
 
-    takeChanges(held, rev, 3);
+    takeChanges(cached, rev, 3);
 
-    assertThat(held.values()).as("seed " + seed).containsExactlyElementsOf(history().messages());
+    assertThat(cached.values()).as("seed " + seed).containsExactlyElementsOf(history().messages());
   }
 
-  private long takeChanges(Map<Long, Message> held, long after, int limit) {
-    ChangePage page = stores().changes().after(room, after, 0, limit);
-    page.messages().forEach(message -> held.put(message.seq(), message));
-    return page.hasMore() ? takeChanges(held, page.rev(), limit) : page.rev();
+  private long takeChanges(Map<Long, Message> cached, long after, int limit) {
+    ChangePage page = stores().changes().listChangesAfter(room, after, 0, limit);
+    page.messages().forEach(message -> cached.put(message.seq(), message));
+    return page.hasMore() ? takeChanges(cached, page.rev(), limit) : page.rev();
   }
 
   private static Change randomChange(Random random) {

@@ -24,7 +24,7 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
    *
    * @param message the message, or null if it was erased
    */
-  private record Written(long number, @Nullable Message message, List<GivenReaction> reactions) {
+  private record Written(long number, @Nullable Message message, List<MemberReaction> reactions) {
 
     static Written later(Written one, Written other) {
       return other.number >= one.number ? other : one;
@@ -35,9 +35,9 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
   private final Map<RoomId, NavigableMap<Long, Long>> changes = new ConcurrentHashMap<>();
   private final Map<RoomId, Long> forgotten = new ConcurrentHashMap<>();
 
-  private void write(MessagePlace place, Written written) {
-    if (forgotten.getOrDefault(place.roomId(), Long.MIN_VALUE) < written.number()) {
-      room(place.roomId()).merge(place.seq(), written, Written::later);
+  private void write(MessagePosition position, Written written) {
+    if (forgotten.getOrDefault(position.roomId(), Long.MIN_VALUE) < written.number()) {
+      room(position.roomId()).merge(position.seq(), written, Written::later);
     }
   }
 
@@ -51,12 +51,12 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
 
   @Override
   public void put(
-      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
+      long number, List<Message> messages, Map<MessagePosition, List<MemberReaction>> reactions) {
     for (Message message : messages) {
-      MessagePlace place = MessagePlace.of(message);
-      write(place, new Written(number, message, reactions.getOrDefault(place, List.of())));
+      MessagePosition position = MessagePosition.of(message);
+      write(position, new Written(number, message, reactions.getOrDefault(position, List.of())));
       if (message.revision().rev() > 0) {
-        changes(place.roomId()).put(message.revision().rev(), place.seq());
+        changes(position.roomId()).put(message.revision().rev(), position.seq());
       }
     }
   }
@@ -66,35 +66,36 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
   }
 
   @Override
-  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+  public List<ChangeEntry> readChanges(RoomId room, long afterRev, long toRev) {
     return changes(room).subMap(afterRev, false, toRev, true).entrySet().stream()
-        .map(entry -> new Changed(entry.getKey(), entry.getValue()))
+        .map(entry -> new ChangeEntry(entry.getKey(), entry.getValue()))
         .toList();
   }
 
   @Override
-  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
-    Map<MessagePlace, List<GivenReaction>> found = new HashMap<>();
-    for (MessagePlace place : places) {
-      Written written = room(place.roomId()).get(place.seq());
+  public Map<MessagePosition, List<MemberReaction>> readReactions(
+      Collection<MessagePosition> places) {
+    Map<MessagePosition, List<MemberReaction>> found = new HashMap<>();
+    for (MessagePosition position : places) {
+      Written written = room(position.roomId()).get(position.seq());
       if (written != null && written.message() != null) {
-        found.put(place, written.reactions());
+        found.put(position, written.reactions());
       }
     }
     return found;
   }
 
   @Override
-  public List<Message> run(RoomId room, long fromSeq, long toSeq) {
+  public List<Message> readRange(RoomId room, long fromSeq, long toSeq) {
     return fromSeq > toSeq
         ? List.of()
         : messages(room(room).subMap(fromSeq, true, toSeq, true).values()).toList();
   }
 
   @Override
-  public List<Message> at(Collection<MessagePlace> places) {
+  public List<Message> readAt(Collection<MessagePosition> places) {
     return Set.copyOf(places).stream()
-        .flatMap(place -> run(place.roomId(), place.seq(), place.seq()).stream())
+        .flatMap(position -> readRange(position.roomId(), position.seq(), position.seq()).stream())
         .toList();
   }
 
@@ -102,18 +103,18 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
   public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
     Set<MessageKey> wanted = new HashSet<>(keys);
     return ends.entrySet().stream()
-        .flatMap(end -> run(end.getKey(), 1, end.getValue()).stream())
+        .flatMap(end -> readRange(end.getKey(), 1, end.getValue()).stream())
         .filter(message -> wanted.contains(MessageKey.of(message)))
         .toList();
   }
 
   @Override
-  public void erase(long number, Collection<MessagePlace> places) {
-    places.forEach(place -> write(place, new Written(number, null, List.of())));
+  public void erase(long number, Collection<MessagePosition> places) {
+    places.forEach(position -> write(position, new Written(number, null, List.of())));
   }
 
   @Override
-  public void forget(long number, RoomId room, RoomHead end) {
+  public void deleteRoom(long number, RoomId room, RoomHead end) {
     changes(room).clear();
     forgotten.merge(room, number, Math::max);
     room(room).values().removeIf(written -> written.number() <= number);

@@ -48,7 +48,7 @@ public abstract class MessageStoreContractTest {
   protected abstract Stores stores();
 
   @BeforeEach
-  void makeRoom() {
+  void createRoom() {
     ann = user();
     bob = user();
     room = group(List.of(ann, bob));
@@ -56,8 +56,8 @@ public abstract class MessageStoreContractTest {
 
   private UserId user() {
     long id = stores().newId();
-    NewUser wanted = new NewUser(new UserId(id), "user" + id, "User " + id, null, NOW);
-    return stores().users().createAll(List.of(wanted)).getFirst().userId();
+    NewUser newUser = new NewUser(new UserId(id), "user" + id, "User " + id, null, NOW);
+    return stores().users().createAll(List.of(newUser)).getFirst().userId();
   }
 
   /** Creates a group owned by the first member. */
@@ -89,7 +89,7 @@ public abstract class MessageStoreContractTest {
   }
 
   @Test
-  void shouldNumberEachRoomFromOneInTheOrderOfTheBatch() {
+  void shouldNumberEachRoomFromOneInBatchOrder() {
     RoomId other = group(List.of(ann));
 
     List<AppendOutcome> outcomes =
@@ -104,21 +104,21 @@ public abstract class MessageStoreContractTest {
 
     assertThat(outcomes.stream().map(outcome -> stored(outcome).seq()))
         .containsExactly(1L, 1L, 2L, 3L);
-    assertThat(stores().messages().heads(List.of(room, other, new RoomId(9))))
+    assertThat(stores().messages().findHeads(List.of(room, other, new RoomId(9))))
         .containsOnly(Map.entry(room, new RoomHead(3, 0)), Map.entry(other, new RoomHead(1, 0)));
     assertThat(send(room, bob, "e").seq()).isEqualTo(4);
   }
 
   @Test
-  void shouldReadBackWhatItReported() {
+  void shouldReadBackStoredMessage() {
     Message message = send(room, ann, "こだま 🌲 \\ \" ' { } %s ,");
 
-    assertThat(stores().messages().run(room, 1, 1, 10)).containsExactly(message);
+    assertThat(stores().messages().readRange(room, 1, 1, 10)).containsExactly(message);
     assertThat(message.timestamp()).isEqualTo(NOW);
   }
 
   @Test
-  void shouldAnswerARepeatedDraftWithTheMessageItBecame() {
+  void shouldReturnOriginalMessageForDuplicateDraft() {
     Draft first = draft(room, ann, "once");
     Draft again = draft(room, ann, first.clientId(), "once, said differently");
 
@@ -131,17 +131,18 @@ public abstract class MessageStoreContractTest {
   }
 
   @Test
-  void shouldStoreADraftOnceThatStandsTwiceInABatch() {
+  void shouldDeduplicateWithinBatch() {
     Draft draft = draft(room, ann, "once");
 
     List<AppendOutcome> outcomes = stores().messages().append(List.of(draft, draft));
 
     assertThat(outcomes.get(1)).isEqualTo(new AppendOutcome.Duplicate(stored(outcomes.get(0))));
-    assertThat(stores().messages().heads(List.of(room))).containsEntry(room, new RoomHead(1, 0));
+    assertThat(stores().messages().findHeads(List.of(room)))
+        .containsEntry(room, new RoomHead(1, 0));
   }
 
   @Test
-  void shouldNotTakeTheSameClientIdOfAnotherSenderOrRoomForARepetition() {
+  void shouldScopeClientIdToSenderAndRoom() {
     UUID clientId = UUID.randomUUID();
     RoomId other = group(List.of(ann));
 
@@ -158,20 +159,20 @@ public abstract class MessageStoreContractTest {
   }
 
   @Test
-  void shouldRefuseStrangersAndUnknownRoomsWithoutUsingASeq() {
-    Draft stranger = draft(room, user(), "x");
-    Draft nowhere = draft(new RoomId(77), ann, "x");
+  void shouldRejectNonMemberAndUnknownRoomWithoutUsingSeq() {
+    Draft fromNonMember = draft(room, user(), "x");
+    Draft toUnknownRoom = draft(new RoomId(77), ann, "x");
 
     List<AppendOutcome> outcomes =
-        stores().messages().append(List.of(stranger, nowhere, draft(room, ann, "y")));
+        stores().messages().append(List.of(fromNonMember, toUnknownRoom, draft(room, ann, "y")));
 
-    assertThat(outcomes.get(0)).isEqualTo(new AppendOutcome.NotMember(stranger));
-    assertThat(outcomes.get(1)).isEqualTo(new AppendOutcome.NotMember(nowhere));
+    assertThat(outcomes.get(0)).isEqualTo(new AppendOutcome.NotMember(fromNonMember));
+    assertThat(outcomes.get(1)).isEqualTo(new AppendOutcome.NotMember(toUnknownRoom));
     assertThat(stored(outcomes.get(2)).seq()).isEqualTo(1);
   }
 
   @Test
-  void shouldStoreWhatWasAcceptedBeforeTheSenderWasRemovedAndNothingLater() {
+  void shouldStoreOnlyDraftsAcceptedBeforeSenderWasRemoved() {
     stores().rooms().removeMember(room, bob, NOW);
     Draft before = draft(room, bob, "acked before");
     Draft after =
@@ -184,7 +185,7 @@ public abstract class MessageStoreContractTest {
   }
 
   @Test
-  void shouldStoreNothingOfABatchThatHoldsWhatCannotBeStored() {
+  void shouldStoreNothingWhenBatchHasUnstorableDraft() {
     for (String bad : List.of("nul \0", "half \ud83d", "", "x".repeat(4001))) {
       assertThatThrownBy(
               () ->
@@ -193,12 +194,12 @@ public abstract class MessageStoreContractTest {
                       .append(List.of(draft(room, ann, "good"), draft(room, ann, bad))))
           .isInstanceOf(UnstorableException.class);
     }
-    assertThat(stores().messages().heads(List.of(room))).containsEntry(room, RoomHead.START);
+    assertThat(stores().messages().findHeads(List.of(room))).containsEntry(room, RoomHead.START);
     assertThat(send(room, ann, "good").seq()).isEqualTo(1);
   }
 
   @Test
-  void shouldCutPagesLikeAListWouldBeCut() {
+  void shouldPaginateLikeSublists() {
     List<Message> all = new ArrayList<>();
     IntStream.range(0, 60).forEach(i -> all.add(send(room, ann, "m" + i)));
     Random random = new Random(20260501);
@@ -214,7 +215,7 @@ public abstract class MessageStoreContractTest {
           false);
       check(new PageRange.Newest(), limit, all, false);
       long to = seq + random.nextInt(12) - 1;
-      assertThat(stores().messages().run(room, seq, to, limit))
+      assertThat(stores().messages().readRange(room, seq, to, limit))
           .isEqualTo(
               all.stream().filter(m -> m.seq() >= seq && m.seq() <= to).limit(limit).toList());
     }
@@ -223,44 +224,45 @@ public abstract class MessageStoreContractTest {
   private void check(PageRange range, int limit, List<Message> matching, boolean fromStart) {
     int size = Math.min(limit, matching.size());
     int start = fromStart ? 0 : matching.size() - size;
-    assertThat(stores().messages().page(room, range, limit, new RoomHead(60, 0)))
+    assertThat(stores().messages().readPage(room, range, limit, new RoomHead(60, 0)))
         .as("%s limit %d", range, limit)
         .isEqualTo(
             new MessagePage(matching.subList(start, start + size), matching.size() > limit, 0));
   }
 
   /** Runs the assertion once. Stores that read from replicas override this to retry. */
-  protected void soon(ThrowingRunnable assertion) throws Throwable {
+  protected void eventually(ThrowingRunnable assertion) throws Throwable {
     assertion.run();
   }
 
   @Test
-  void shouldLetNobodyReadTheMessagesOfADeletedRoom() throws Throwable {
+  void shouldHideMessagesOfDeletedRoom() throws Throwable {
     send(room, ann, "gone");
 
     stores().rooms().delete(room, Actor.OPERATOR, NOW);
 
-    soon(
+    eventually(
         () ->
             assertThat(
                     stores()
                         .messages()
-                        .page(room, new PageRange.Newest(), 10, new RoomHead(1, 0))
+                        .readPage(room, new PageRange.Newest(), 10, new RoomHead(1, 0))
                         .messages())
                 .isEmpty());
-    assertThat(stores().messages().run(room, 1, 10, 10)).isEmpty();
+    assertThat(stores().messages().readRange(room, 1, 10, 10)).isEmpty();
     assertThat(stores().messages().append(List.of(draft(room, ann, "x"))).getFirst())
         .isInstanceOf(AppendOutcome.NotMember.class);
   }
 
   @Test
-  void shouldKnowWhichMessagesItHas() {
+  void shouldReportWhichKeysAreStored() {
     Message message = send(room, ann, "here");
     MessageKey here = MessageKey.of(message);
     MessageKey elsewhere = new MessageKey(group(List.of(ann)), ann, message.clientId());
     MessageKey others = new MessageKey(room, bob, message.clientId());
 
-    assertThat(stores().messages().stored(List.of(elsewhere, here, others))).containsExactly(here);
-    assertThat(stores().messages().stored(List.of())).isEmpty();
+    assertThat(stores().messages().findStoredKeys(List.of(elsewhere, here, others)))
+        .containsExactly(here);
+    assertThat(stores().messages().findStoredKeys(List.of())).isEmpty();
   }
 }

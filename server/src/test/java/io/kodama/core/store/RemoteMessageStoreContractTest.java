@@ -2,7 +2,7 @@ package io.kodama.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.store.RemoteMessageStore.Changed;
+import io.kodama.core.store.RemoteMessageStore.ChangeEntry;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
@@ -12,9 +12,9 @@ import io.kodama.model.MessageId;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
 import io.kodama.model.Reaction;
-import io.kodama.model.Replies;
 import io.kodama.model.Revision;
 import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,9 +36,9 @@ public abstract class RemoteMessageStoreContractTest {
   private static final UserId ANN = new UserId(1);
   private static final UserId BOB = new UserId(2);
 
-  /** The reactions to {@link #withEverything}. */
-  public static final List<GivenReaction> GIVEN =
-      List.of(new GivenReaction(BOB, "👍", 8, true), new GivenReaction(ANN, "承知", 9, false));
+  /** The reactions to {@link #withAllFields}. */
+  public static final List<MemberReaction> REACTIONS =
+      List.of(new MemberReaction(BOB, "👍", 8, true), new MemberReaction(ANN, "承知", 9, false));
 
   private final RoomId room = new RoomId(IDS.incrementAndGet());
   private final RoomId other = new RoomId(IDS.incrementAndGet());
@@ -66,7 +66,7 @@ public abstract class RemoteMessageStoreContractTest {
   }
 
   /** Adds every optional field to a text message. */
-  public static Message withEverything(Message text, long rev) {
+  public static Message withAllFields(Message text, long rev) {
     return text.with(
             new Placement(1L, 2L, true, true),
             List.of(new Mention(0, 4, BOB), new Mention(5, 9, null)))
@@ -77,7 +77,7 @@ public abstract class RemoteMessageStoreContractTest {
                     "木 \"1\".png",
                     "image/png",
                     900,
-                    new Attachment.Shape(40, 30),
+                    new Attachment.Dimensions(40, 30),
                     null,
                     List.of(160, 480)),
                 new Attachment(new FileId(8), "a.ogg", "audio/ogg", 5, null, 1_500L, List.of())))
@@ -89,42 +89,45 @@ public abstract class RemoteMessageStoreContractTest {
                 NOW.plusNanos(456_000),
                 NOW.plusSeconds(1),
                 List.of(new Reaction("👍", 1, List.of(BOB))),
-                new Replies(4, 11, NOW, List.of(BOB, ANN))));
+                new ThreadSummary(4, 11, NOW, List.of(BOB, ANN))));
   }
 
   @Test
-  void shouldKeepAMessageWithAllThatHappenedToIt() {
-    Message whole = withEverything(message(room, 3, "@bob @all"), 9);
+  void shouldStoreMessageWithAllFields() {
+    Message whole = withAllFields(message(room, 3, "@bob @all"), 9);
     Message plain = message(room, 4, "plain");
-    MessagePlace place = MessagePlace.of(whole);
+    MessagePosition position = MessagePosition.of(whole);
 
-    store().put(1, List.of(whole, plain), Map.of(place, GIVEN));
+    store().put(1, List.of(whole, plain), Map.of(position, REACTIONS));
 
     assertThat(all()).containsExactly(whole, plain);
-    assertThat(store().reactions(List.of(place, MessagePlace.of(plain), new MessagePlace(room, 5))))
-        .isEqualTo(Map.of(place, GIVEN, MessagePlace.of(plain), List.of()));
+    assertThat(
+            store()
+                .readReactions(
+                    List.of(position, MessagePosition.of(plain), new MessagePosition(room, 5))))
+        .isEqualTo(Map.of(position, REACTIONS, MessagePosition.of(plain), List.of()));
   }
 
   @Test
-  void shouldLeaveNothingOfAnEarlierMessageInItsPlace() {
-    MessagePlace place = new MessagePlace(room, 3);
+  void shouldFullyOverwriteEarlierMessageAtSamePosition() {
+    MessagePosition position = new MessagePosition(room, 3);
     store()
         .put(
             1,
-            List.of(withEverything(message(room, 3, "before a backup came back"), 9)),
-            Map.of(place, GIVEN));
+            List.of(withAllFields(message(room, 3, "before a backup came back"), 9)),
+            Map.of(position, REACTIONS));
     Message plain = message(room, 3, "plain");
 
     store().put(2, List.of(plain));
     assertThat(all()).containsExactly(plain);
-    assertThat(store().reactions(List.of(place))).isEqualTo(Map.of(place, List.of()));
+    assertThat(store().readReactions(List.of(position))).isEqualTo(Map.of(position, List.of()));
 
-    store().erase(3, List.of(place));
-    assertThat(store().reactions(List.of(place))).isEmpty();
+    store().erase(3, List.of(position));
+    assertThat(store().readReactions(List.of(position))).isEmpty();
   }
 
   @Test
-  void shouldSayWhichMessageHadWhichRevUntilTheRoomIsForgotten() {
+  void shouldListRevisionsUntilRoomIsPurged() {
     Message first = message(room, 1, "a");
     store()
         .put(
@@ -135,21 +138,23 @@ public abstract class RemoteMessageStoreContractTest {
                 message(room, 3, "c")));
     store().put(2, List.of(first.withRev(30_002), message(other, 1, "d").withRev(10_002)));
 
-    assertThat(store().changes(room, 0, 30_002))
-        .containsExactly(new Changed(10_000, 2), new Changed(10_001, 1), new Changed(30_002, 1));
-    assertThat(store().changes(room, 10_000, 30_001)).containsExactly(new Changed(10_001, 1));
-    assertThat(store().changes(room, 10_000, 10_000)).isEmpty();
+    assertThat(store().readChanges(room, 0, 30_002))
+        .containsExactly(
+            new ChangeEntry(10_000, 2), new ChangeEntry(10_001, 1), new ChangeEntry(30_002, 1));
+    assertThat(store().readChanges(room, 10_000, 30_001))
+        .containsExactly(new ChangeEntry(10_001, 1));
+    assertThat(store().readChanges(room, 10_000, 10_000)).isEmpty();
 
-    store().forget(3, room, new RoomHead(3, 30_002));
-    assertThat(store().changes(room, 0, 30_002)).isEmpty();
+    store().deleteRoom(3, room, new RoomHead(3, 30_002));
+    assertThat(store().readChanges(room, 0, 30_002)).isEmpty();
   }
 
   private List<Message> all() {
-    return store().run(room, 1, 1_000);
+    return store().readRange(room, 1, 1_000);
   }
 
   @Test
-  void shouldReadBackWhatWasPut() {
+  void shouldReadBackWrittenMessages() {
     Message first = message(room, 1, "こだま 🌲 \\ \" ' { } %s ,\n");
     Message second = message(room, 2, BOB, UUID.randomUUID(), "x".repeat(4_000));
     Message elsewhere = message(other, 1, "elsewhere");
@@ -157,12 +162,12 @@ public abstract class RemoteMessageStoreContractTest {
     store().put(1, List.of(second, elsewhere, first));
 
     assertThat(all()).containsExactly(first, second);
-    assertThat(store().run(other, 1, 9)).containsExactly(elsewhere);
-    assertThat(store().run(new RoomId(IDS.incrementAndGet()), 1, 9)).isEmpty();
+    assertThat(store().readRange(other, 1, 9)).containsExactly(elsewhere);
+    assertThat(store().readRange(new RoomId(IDS.incrementAndGet()), 1, 9)).isEmpty();
   }
 
   @Test
-  void shouldReadRunsAsAListWouldBeCut() {
+  void shouldReadRangesLikeSublists() {
     List<Message> all = messages(room, 1, 60);
     List<Message> mixed = new ArrayList<>(all);
     Random random = new Random(20260501);
@@ -173,19 +178,19 @@ public abstract class RemoteMessageStoreContractTest {
     for (int i = 0; i < 50; i++) {
       long from = random.nextLong(1, 64);
       long to = from + random.nextLong(-1, 20);
-      assertThat(store().run(room, from, to))
+      assertThat(store().readRange(room, from, to))
           .isEqualTo(all.stream().filter(m -> m.seq() >= from && m.seq() <= to).toList());
     }
   }
 
   /** How the store partitions a long room must not be visible to callers. */
   @Test
-  void shouldReadOnInALongRoom() {
+  void shouldReadAcrossPartitionsOfLongRoom() {
     for (long middle : new long[] {1_000, 10_000, 100_000, 1_000_000, 4_000_000_000L}) {
       List<Message> messages = messages(room, middle - 3, middle + 3);
       store().put(1, messages);
 
-      assertThat(store().run(room, middle - 3, middle + 3)).isEqualTo(messages);
+      assertThat(store().readRange(room, middle - 3, middle + 3)).isEqualTo(messages);
       assertThat(
               store().find(List.of(MessageKey.of(messages.getLast())), Map.of(room, middle + 10)))
           .containsExactly(messages.getLast());
@@ -193,7 +198,7 @@ public abstract class RemoteMessageStoreContractTest {
   }
 
   @Test
-  void shouldSayWhatLiesInPlacesOfManyRooms() {
+  void shouldReadPositionsAcrossRooms() {
     List<Message> here = messages(room, 1, 5);
     List<Message> there = messages(other, 1, 5);
     store().put(1, here);
@@ -201,19 +206,19 @@ public abstract class RemoteMessageStoreContractTest {
 
     assertThat(
             store()
-                .at(
+                .readAt(
                     List.of(
-                        new MessagePlace(other, 2),
-                        new MessagePlace(room, 5),
-                        new MessagePlace(room, 1),
-                        new MessagePlace(room, 6),
-                        new MessagePlace(new RoomId(IDS.incrementAndGet()), 1))))
+                        new MessagePosition(other, 2),
+                        new MessagePosition(room, 5),
+                        new MessagePosition(room, 1),
+                        new MessagePosition(room, 6),
+                        new MessagePosition(new RoomId(IDS.incrementAndGet()), 1))))
         .containsExactlyInAnyOrder(there.get(1), here.get(0), here.get(4));
-    assertThat(store().at(List.of())).isEmpty();
+    assertThat(store().readAt(List.of())).isEmpty();
   }
 
   @Test
-  void shouldKeepTheGreaterNumberWhicheverArrivesLast() {
+  void shouldKeepHighestWriteNumberRegardlessOfOrder() {
     Message first = message(room, 1, "a");
     Message second = message(room, 1, "b");
     Message late = message(room, 1, "late");
@@ -223,11 +228,11 @@ public abstract class RemoteMessageStoreContractTest {
     store().put(6, List.of(late));
 
     assertThat(all()).containsExactly(second);
-    assertThat(store().at(List.of(new MessagePlace(room, 1)))).containsExactly(second);
+    assertThat(store().readAt(List.of(new MessagePosition(room, 1)))).containsExactly(second);
   }
 
   @Test
-  void shouldTakeTheSameWriteTwice() {
+  void shouldApplyWritesIdempotently() {
     List<Message> messages = messages(room, 1, 3);
 
     store().put(1, messages);
@@ -239,7 +244,7 @@ public abstract class RemoteMessageStoreContractTest {
   }
 
   @Test
-  void shouldFindMessagesByWhoSentThemWhereUnderWhichId() {
+  void shouldFindMessagesBySenderRoomAndClientId() {
     UUID clientId = UUID.randomUUID();
     Message anns = message(room, 1, ANN, clientId, "ann's");
     Message bobs = message(room, 2, BOB, clientId, "bob's");
@@ -274,7 +279,7 @@ public abstract class RemoteMessageStoreContractTest {
   }
 
   @Test
-  void shouldFindAMessageWhereItStandsAndNotWhereAnotherTookItsPlace() {
+  void shouldFindMessageOnlyAtItsCurrentPosition() {
     Message lost = message(room, 1, "came to no commit");
     store().put(1, List.of(lost));
     Message instead = message(room, 1, "was faster");
@@ -291,14 +296,14 @@ public abstract class RemoteMessageStoreContractTest {
   }
 
   @Test
-  void shouldHaveNothingInAPlaceThatWasErased() {
+  void shouldReturnNothingForErasedPosition() {
     List<Message> messages = messages(room, 1, 4);
     store().put(1, messages);
 
-    store().erase(2, List.of(new MessagePlace(room, 2), new MessagePlace(room, 3)));
+    store().erase(2, List.of(new MessagePosition(room, 2), new MessagePosition(room, 3)));
 
     assertThat(all()).containsExactly(messages.get(0), messages.get(3));
-    assertThat(store().at(List.of(new MessagePlace(room, 2), new MessagePlace(room, 4))))
+    assertThat(store().readAt(List.of(new MessagePosition(room, 2), new MessagePosition(room, 4))))
         .containsExactly(messages.get(3));
     assertThat(store().find(messages.stream().map(MessageKey::of).toList(), Map.of(room, 4L)))
         .containsExactlyInAnyOrder(messages.get(0), messages.get(3));
@@ -306,32 +311,32 @@ public abstract class RemoteMessageStoreContractTest {
 
   /** A delayed write must not restore erased text, but a later write may reuse the position. */
   @Test
-  void shouldKeepAPlaceErasedUntilSomethingIsPutThereAfterwards() {
+  void shouldKeepPositionErasedUntilLaterWrite() {
     Message message = message(room, 1, "text");
-    store().erase(5, List.of(new MessagePlace(room, 1)));
+    store().erase(5, List.of(new MessagePosition(room, 1)));
 
     store().put(4, List.of(message));
     assertThat(all()).isEmpty();
 
     store().put(6, List.of(message));
-    store().erase(5, List.of(new MessagePlace(room, 1)));
+    store().erase(5, List.of(new MessagePosition(room, 1)));
     assertThat(all()).containsExactly(message);
   }
 
   @Test
-  void shouldForgetARoomWithAllThatWasEverWrittenToIt() {
+  void shouldPurgeAllWritesOfRoom() {
     List<Message> messages = messages(room, 1, 25);
     List<Message> others = messages(other, 1, 2);
     store().put(1, messages);
     store().put(2, others);
 
-    store().forget(3, room, new RoomHead(20, 0));
-    store().forget(3, room, new RoomHead(20, 0));
+    store().deleteRoom(3, room, new RoomHead(20, 0));
+    store().deleteRoom(3, room, new RoomHead(20, 0));
     store().put(2, messages.subList(0, 3));
 
-    assertThat(store().run(room, 1, 20)).isEmpty();
+    assertThat(store().readRange(room, 1, 20)).isEmpty();
     assertThat(store().find(List.of(MessageKey.of(messages.getFirst())), Map.of(room, 20L)))
         .isEmpty();
-    assertThat(store().run(other, 1, 9)).isEqualTo(others);
+    assertThat(store().readRange(other, 1, 9)).isEqualTo(others);
   }
 }

@@ -10,11 +10,11 @@ import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.core.user.TokenStore.ApiKey;
-import io.kodama.core.user.TokenStore.Exchange;
-import io.kodama.core.user.TokenStore.NewSignIn;
-import io.kodama.core.user.TokenStore.RevokedSignIn;
-import io.kodama.core.user.TokenStore.Rotation;
-import io.kodama.core.user.TokenStore.SignIn;
+import io.kodama.core.user.TokenStore.NewSession;
+import io.kodama.core.user.TokenStore.RevokedSession;
+import io.kodama.core.user.TokenStore.RotationRequest;
+import io.kodama.core.user.TokenStore.RotationResult;
+import io.kodama.core.user.TokenStore.Session;
 import io.kodama.feature.signin.session.CredentialStore;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
@@ -69,22 +69,22 @@ class PostgresTokenStoreIT {
   }
 
   private static void start(Family family) {
-    store.tokens.startFamily(
-        new NewSignIn(
+    store.tokens.createSession(
+        new NewSession(
             family.id(), family.user(), PHONE, "a phone", "192.0.2.7", family.first(), EXPIRY, 0),
         NOW);
   }
 
-  private static Rotation rotate(TokenHash from, TokenHash to) {
+  private static RotationResult rotate(TokenHash from, TokenHash to) {
     return rotate(from, to, NOW);
   }
 
-  private static Rotation rotate(TokenHash from, TokenHash to, Instant now) {
-    return store.tokens.rotate(new Exchange(from, to, EXPIRY, now, GRACE));
+  private static RotationResult rotate(TokenHash from, TokenHash to, Instant now) {
+    return store.tokens.rotate(new RotationRequest(from, to, EXPIRY, now, GRACE));
   }
 
   @Test
-  void shouldChangeAPasswordAndEndOtherSignInsTogetherOrNeither() {
+  void shouldChangePasswordAndRevokeOtherSessionsAtomically() {
     Family one = family();
     Family other = new Family(store.ids.incrementAndGet(), one.user(), hash());
     start(other);
@@ -94,75 +94,75 @@ class PostgresTokenStoreIT {
     assertThatThrownBy(
             () -> store.users.changePassword(one.user(), "new", one.credential(), unstorable))
         .isInstanceOf(UnstorableException.class);
-    assertThat(store.users.credentials(name).orElseThrow().passwordHash()).isNotEqualTo("new");
-    assertThat(store.tokens.signIns(one.user(), NOW)).hasSize(2);
+    assertThat(store.users.findCredentials(name).orElseThrow().passwordHash()).isNotEqualTo("new");
+    assertThat(store.tokens.listSessions(one.user(), NOW)).hasSize(2);
 
     store.users.changePassword(one.user(), "new", one.credential(), NOW);
-    assertThat(store.users.credentials(name).orElseThrow().passwordHash()).isEqualTo("new");
-    assertThat(store.tokens.signIns(one.user(), NOW))
-        .extracting(SignIn::id)
+    assertThat(store.users.findCredentials(name).orElseThrow().passwordHash()).isEqualTo("new");
+    assertThat(store.tokens.listSessions(one.user(), NOW))
+        .extracting(Session::id)
         .containsExactly(one.id());
   }
 
   @Test
-  void shouldNotStartASessionWithAPasswordThatWasChangedMeanwhile() {
+  void shouldNotStartSessionAfterPasswordWasChanged() {
     Family late = new Family(store.ids.incrementAndGet(), store.user(), hash());
     store.users.changePassword(late.user(), "new", Credential.NONE, NOW);
 
     start(late);
 
-    assertThat(store.tokens.signIns(late.user(), NOW)).isEmpty();
+    assertThat(store.tokens.listSessions(late.user(), NOW)).isEmpty();
   }
 
   @Test
-  void shouldListAndRevokeAUsersSignIns() {
+  void shouldListAndRevokeSessions() {
     Family one = family();
     Family other = new Family(store.ids.incrementAndGet(), one.user(), hash());
     start(other);
     rotate(other.first(), hash());
 
-    assertThat(store.tokens.signIns(one.user(), NOW))
+    assertThat(store.tokens.listSessions(one.user(), NOW))
         .containsExactly(
-            new SignIn(other.id(), PHONE, "a phone", "192.0.2.7", NOW, NOW),
-            new SignIn(one.id(), PHONE, "a phone", "192.0.2.7", NOW, NOW));
-    assertThat(store.tokens.signIns(one.user(), EXPIRY)).isEmpty();
+            new Session(other.id(), PHONE, "a phone", "192.0.2.7", NOW, NOW),
+            new Session(one.id(), PHONE, "a phone", "192.0.2.7", NOW, NOW));
+    assertThat(store.tokens.listSessions(one.user(), EXPIRY)).isEmpty();
 
-    assertThat(store.tokens.revokeSignIn(store.user(), one.id(), NOW)).isFalse();
-    assertThat(store.tokens.revokeSignIn(one.user(), one.id(), NOW)).isTrue();
-    assertThat(store.tokens.revokeSignIn(one.user(), one.id(), NOW)).isFalse();
-    assertThat(store.tokens.signIns(one.user(), NOW))
-        .extracting(SignIn::id)
+    assertThat(store.tokens.revokeSession(store.user(), one.id(), NOW)).isFalse();
+    assertThat(store.tokens.revokeSession(one.user(), one.id(), NOW)).isTrue();
+    assertThat(store.tokens.revokeSession(one.user(), one.id(), NOW)).isFalse();
+    assertThat(store.tokens.listSessions(one.user(), NOW))
+        .extracting(Session::id)
         .containsExactly(other.id());
 
     CredentialStore credentials = new CredentialStore(store.database);
     credentials.revokeAll(one.user(), other.credential(), Actor.OPERATOR, NOW);
-    assertThat(store.tokens.signIns(one.user(), NOW)).hasSize(1);
+    assertThat(store.tokens.listSessions(one.user(), NOW)).hasSize(1);
     credentials.revokeAll(one.user(), Credential.NONE, Actor.OPERATOR, NOW);
-    assertThat(store.tokens.signIns(one.user(), NOW)).isEmpty();
-    assertThat(store.tokens.revokedSince(NOW))
-        .contains(new RevokedSignIn(one.id(), NOW), new RevokedSignIn(other.id(), NOW));
-    assertThat(store.tokens.revokedSince(NOW.plusMillis(1)))
-        .extracting(RevokedSignIn::id)
+    assertThat(store.tokens.listSessions(one.user(), NOW)).isEmpty();
+    assertThat(store.tokens.listRevokedSince(NOW))
+        .contains(new RevokedSession(one.id(), NOW), new RevokedSession(other.id(), NOW));
+    assertThat(store.tokens.listRevokedSince(NOW.plusMillis(1)))
+        .extracting(RevokedSession::id)
         .doesNotContain(one.id(), other.id());
   }
 
   @Test
-  void shouldRevokeTheFamilyOfATokenThatComesBackAfterItsSuccessorWasUsed() {
+  void shouldRevokeFamilyWhenTokenIsReusedAfterItsSuccessor() {
     Family family = family();
-    Rotation good = new Rotation.Rotated(family.id(), family.user(), PHONE);
+    RotationResult good = new RotationResult.Rotated(family.id(), family.user(), PHONE);
     TokenHash second = hash();
     TokenHash third = hash();
 
     assertThat(rotate(family.first(), second)).isEqualTo(good);
     assertThat(rotate(second, third)).isEqualTo(good);
-    assertThat(rotate(family.first(), hash())).isEqualTo(new Rotation.Reused(family.user()));
-    assertThat(rotate(third, hash())).isEqualTo(new Rotation.Unknown());
+    assertThat(rotate(family.first(), hash())).isEqualTo(new RotationResult.Reused(family.user()));
+    assertThat(rotate(third, hash())).isEqualTo(new RotationResult.Unknown());
   }
 
   @Test
-  void shouldRepeatAnExchangeWhoseAnswerWasLost() {
+  void shouldAllowRetryOfRotationWhoseResponseWasLost() {
     Family family = family();
-    Rotation good = new Rotation.Rotated(family.id(), family.user(), PHONE);
+    RotationResult good = new RotationResult.Rotated(family.id(), family.user(), PHONE);
     TokenHash lost = hash();
     TokenHash arrived = hash();
 
@@ -173,22 +173,22 @@ class PostgresTokenStoreIT {
 
     assertThat(rotate(lost, hash(), later.plus(GRACE).plusMillis(1)))
         .as("a successor that somebody else holds")
-        .isEqualTo(new Rotation.Reused(family.user()));
+        .isEqualTo(new RotationResult.Reused(family.user()));
   }
 
   @Test
-  void shouldRevokeTheFamilyOfATokenThatComesBackTooLate() {
+  void shouldRevokeFamilyWhenTokenIsReusedAfterGracePeriod() {
     Family family = family();
     TokenHash next = hash();
     rotate(family.first(), next);
 
     assertThat(rotate(family.first(), hash(), NOW.plus(GRACE).plusMillis(1)))
-        .isEqualTo(new Rotation.Reused(family.user()));
-    assertThat(rotate(next, hash())).isEqualTo(new Rotation.Unknown());
+        .isEqualTo(new RotationResult.Reused(family.user()));
+    assertThat(rotate(next, hash())).isEqualTo(new RotationResult.Unknown());
   }
 
   @Test
-  void shouldKnowTheOrderOfExchangesByServersWhoseClocksDiffer() {
+  void shouldOrderRotationsDespiteClockSkew() {
     Family family = family();
     Instant behind = NOW.minusSeconds(5);
     TokenHash second = hash();
@@ -196,42 +196,45 @@ class PostgresTokenStoreIT {
     rotate(second, hash(), behind);
 
     assertThat(rotate(family.first(), hash(), behind))
-        .isEqualTo(new Rotation.Reused(family.user()));
+        .isEqualTo(new RotationResult.Reused(family.user()));
   }
 
   @Test
-  void shouldAnswerAllOfManySimultaneousExchangesAndThenOnlyWhatCameOfThem() throws Exception {
+  void shouldAcceptConcurrentRotationsThenOnlyTheirSuccessors() throws Exception {
     for (int round = 0; round < 10; round++) {
       Family family = family();
-      Rotation good = new Rotation.Rotated(family.id(), family.user(), PHONE);
+      RotationResult good = new RotationResult.Rotated(family.id(), family.user(), PHONE);
       List<TokenHash> next = List.of(hash(), hash(), hash(), hash());
 
-      assertThat(together(next, to -> rotate(family.first(), to))).containsOnly(good);
-      assertThat(together(next, from -> rotate(from, hash()))).containsOnly(good);
-      assertThat(rotate(family.first(), hash())).isEqualTo(new Rotation.Reused(family.user()));
+      assertThat(runConcurrently(next, to -> rotate(family.first(), to))).containsOnly(good);
+      assertThat(runConcurrently(next, from -> rotate(from, hash()))).containsOnly(good);
+      assertThat(rotate(family.first(), hash()))
+          .isEqualTo(new RotationResult.Reused(family.user()));
     }
   }
 
-  private static List<Rotation> together(List<TokenHash> tokens, Function<TokenHash, Rotation> call)
-      throws Exception {
+  private static List<RotationResult> runConcurrently(
+      List<TokenHash> tokens, Function<TokenHash, RotationResult> call) throws Exception {
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Rotation> answers = new ArrayList<>();
-      for (Future<Rotation> answer :
+      List<RotationResult> results = new ArrayList<>();
+      for (Future<RotationResult> result :
           callers.invokeAll(
-              tokens.stream().<Callable<Rotation>>map(token -> () -> call.apply(token)).toList())) {
-        answers.add(answer.get());
+              tokens.stream()
+                  .<Callable<RotationResult>>map(token -> () -> call.apply(token))
+                  .toList())) {
+        results.add(result.get());
       }
-      return answers;
+      return results;
     }
   }
 
   @Test
-  void shouldNotKnowExpiredAndForeignTokens() {
+  void shouldRejectExpiredAndUnknownTokens() {
     Family family = family();
 
     assertThat(rotate(family.first(), hash(), EXPIRY.plusMillis(1)))
-        .isEqualTo(new Rotation.Unknown());
-    assertThat(rotate(hash(), hash())).isEqualTo(new Rotation.Unknown());
+        .isEqualTo(new RotationResult.Unknown());
+    assertThat(rotate(hash(), hash())).isEqualTo(new RotationResult.Unknown());
   }
 
   @Test
@@ -240,25 +243,25 @@ class PostgresTokenStoreIT {
 
     assertThat(store.tokens.revokeFamily(family.first(), NOW)).isTrue();
     assertThat(store.tokens.revokeFamily(hash(), NOW)).isFalse();
-    assertThat(rotate(family.first(), hash())).isEqualTo(new Rotation.Unknown());
+    assertThat(rotate(family.first(), hash())).isEqualTo(new RotationResult.Unknown());
   }
 
   @Test
-  void shouldKnowApiKeysUntilTheyAreRevoked() {
+  void shouldFindApiKeyUntilRevoked() {
     TokenHash hash = hash();
     store.tokens.addApiKey("shop", hash, Set.of(Right.READ), NOW);
 
-    assertThat(store.tokens.apiKey(hash))
+    assertThat(store.tokens.findApiKey(hash))
         .contains(new ApiKey(1, "shop", Set.of(Right.READ), NOW, Optional.empty()));
-    assertThat(store.tokens.apiKey(hash())).isEmpty();
+    assertThat(store.tokens.findApiKey(hash())).isEmpty();
     assertThatThrownBy(
             () -> store.tokens.addApiKey("shop", hash(), EnumSet.allOf(Right.class), NOW))
         .isInstanceOf(UnstorableException.class);
     assertThat(store.tokens.revokeApiKey("shop", NOW.plusSeconds(1))).isTrue();
     assertThat(store.tokens.revokeApiKey("shop", NOW)).isFalse();
-    assertThat(store.tokens.apiKey(hash)).isEmpty();
+    assertThat(store.tokens.findApiKey(hash)).isEmpty();
     store.tokens.addApiKey("shop", hash(), EnumSet.allOf(Right.class), NOW.plusSeconds(2));
-    assertThat(store.tokens.apiKeys())
+    assertThat(store.tokens.listApiKeys())
         .containsExactly(
             new ApiKey(1, "shop", Set.of(Right.READ), NOW, Optional.of(NOW.plusSeconds(1))),
             new ApiKey(

@@ -4,11 +4,11 @@ import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.postgres.SearchKeys;
+import io.kodama.core.store.postgres.SearchKeyRepair;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.core.user.UserStore.Credentials;
-import io.kodama.core.user.UserStore.NewAdmins;
 import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.PromotionResult;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class PostgresUserStoreIT {
     store.close();
   }
 
-  private NewUser named(String username, String displayName) {
+  private NewUser newUser(String username, String displayName) {
     return new NewUser(
         new UserId(store.ids.incrementAndGet()), username, displayName, "hash of " + username, NOW);
   }
@@ -45,7 +45,7 @@ class PostgresUserStoreIT {
   void shouldMakeTheFirstUserAdministratorAndNoOther() throws Exception {
     List<Callable<Optional<User>>> calls = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
-      NewUser user = named("first" + i, "x");
+      NewUser user = newUser("first" + i, "x");
       calls.add(() -> store.register(user));
     }
     int admins = 0;
@@ -59,33 +59,33 @@ class PostgresUserStoreIT {
   }
 
   @Test
-  void shouldNotMakeAnAdministratorOfWhoComesAfterABulkOfUsers() {
+  void shouldNotMakeAdminAfterBulkCreation() {
     store.users(3);
 
-    assertThat(store.register(named("late", "x")).orElseThrow().admin()).isFalse();
+    assertThat(store.register(newUser("late", "x")).orElseThrow().admin()).isFalse();
   }
 
   @Test
-  void shouldRefuseANameThatIsTakenInAnotherCase() {
-    User ann = store.register(named("Ann", "Ann A.")).orElseThrow();
+  void shouldRejectTakenUsernameIgnoringCase() {
+    User ann = store.register(newUser("Ann", "Ann A.")).orElseThrow();
 
-    assertThat(store.register(named("aNN", "x"))).isEmpty();
-    assertThat(store.users.credentials("ANN")).contains(new Credentials(ann, "hash of Ann", 0));
-    assertThat(store.users.credentials("bob")).isEmpty();
+    assertThat(store.register(newUser("aNN", "x"))).isEmpty();
+    assertThat(store.users.findCredentials("ANN")).contains(new Credentials(ann, "hash of Ann", 0));
+    assertThat(store.users.findCredentials("bob")).isEmpty();
     assertThat(store.users.find(ann.userId())).contains(ann);
   }
 
   @Test
-  void shouldReturnAllInTheOrderGivenAndThoseThatExistAsTheyAre() {
-    User ann = store.register(named("ann", "Ann")).orElseThrow();
+  void shouldReturnUsersInOrderAndKeepExistingUnchanged() {
+    User ann = store.register(newUser("ann", "Ann")).orElseThrow();
 
     List<User> users =
         store.users.createAll(
             List.of(
-                named("zoe", "Z"),
-                named("ANN", "other"),
-                named("bob", "B"),
-                named("Zoe", "again")));
+                newUser("zoe", "Z"),
+                newUser("ANN", "other"),
+                newUser("bob", "B"),
+                newUser("Zoe", "again")));
 
     assertThat(users.stream().map(User::username)).containsExactly("zoe", "ann", "bob", "zoe");
     assertThat(users.get(1)).isEqualTo(ann);
@@ -94,16 +94,16 @@ class PostgresUserStoreIT {
   }
 
   @Test
-  void shouldSearchByAnyPartOfEitherNameTheBestMatchesFirst() {
+  void shouldSearchNamesBySubstringBestMatchFirst() {
     store.users.createAll(
         List.of(
-            named("alice", "Wonder"),
-            named("bob", "Alan"),
-            named("al_x", "x"),
-            named("carl", "Bal"),
-            named("dora", "Van Alst"),
-            named("ålex", "木霊さん"),
-            named("zed", "AL")));
+            newUser("alice", "Wonder"),
+            newUser("bob", "Alan"),
+            newUser("al_x", "x"),
+            newUser("carl", "Bal"),
+            newUser("dora", "Van Alst"),
+            newUser("ålex", "木霊さん"),
+            newUser("zed", "AL")));
 
     assertThat(names("AL")).containsExactly("zed", "al_x", "alice", "bob", "ålex", "dora", "carl");
     assertThat(names("al_")).containsExactly("al_x");
@@ -117,9 +117,9 @@ class PostgresUserStoreIT {
   }
 
   @Test
-  void shouldFindNamesHoweverTheyAreWritten() {
+  void shouldFindNamesInAnySpelling() {
     store.users.createAll(
-        List.of(named("tanaka", "田中　太郎"), named("sato", "サトウ ガク"), named("jose", "José")));
+        List.of(newUser("tanaka", "田中　太郎"), newUser("sato", "サトウ ガク"), newUser("jose", "José")));
 
     for (String text : List.of("田中", "太郎", "田中太郎", "中 太", "ＴＡＮＡ")) {
       assertThat(names(text)).as(text).containsExactly("tanaka");
@@ -134,8 +134,8 @@ class PostgresUserStoreIT {
 
   /** The previous version writes no search keys, and leaves a stale key after a rename. */
   @Test
-  void shouldFindWhatAServerOfTheVersionBeforeWrote() {
-    store.users.createAll(List.of(named("ann", "Ann"), named("bob", "Bob")));
+  void shouldFindUsersWrittenByPreviousVersion() {
+    store.users.createAll(List.of(newUser("ann", "Ann"), newUser("bob", "Bob")));
     execute(
         "UPDATE users SET search_key = NULL WHERE username = 'ann'",
         "UPDATE users SET display_name = 'Robert', display_key = 'robert' WHERE username = 'bob'");
@@ -143,7 +143,7 @@ class PostgresUserStoreIT {
     assertThat(names("robe")).containsExactly("bob");
     assertThat(names("nn")).isEmpty();
 
-    SearchKeys keys = new SearchKeys(() -> StoreFixture.NOW);
+    SearchKeyRepair keys = new SearchKeyRepair(() -> StoreFixture.NOW);
     while (store.database.transact("mend", keys::step)) {}
 
     assertThat(names("nn")).containsExactly("ann");
@@ -170,7 +170,7 @@ class PostgresUserStoreIT {
 
   @Test
   void shouldRename() {
-    User ann = store.register(named("ann", "Ann")).orElseThrow();
+    User ann = store.register(newUser("ann", "Ann")).orElseThrow();
 
     assertThat(store.users.rename(ann.userId(), "Annie").orElseThrow().displayName())
         .isEqualTo("Annie");
@@ -179,14 +179,14 @@ class PostgresUserStoreIT {
   }
 
   @Test
-  void shouldNameAdministratorsAndReturnUnknownNames() {
-    store.users.createAll(List.of(named("ann", "A"), named("bob", "B")));
+  void shouldAppointAdminsAndReturnUnknownNames() {
+    store.users.createAll(List.of(newUser("ann", "A"), newUser("bob", "B")));
 
-    assertThat(store.users.makeAdmins(List.of("ANN", "nobody", "ann"), Actor.OPERATOR, NOW))
-        .isEqualTo(new NewAdmins(List.of("ann"), List.of("nobody")));
-    assertThat(store.users.makeAdmins(List.of("ann"), Actor.OPERATOR, NOW))
-        .isEqualTo(new NewAdmins(List.of(), List.of()));
-    assertThat(store.users.credentials("ann").orElseThrow().user().admin()).isTrue();
-    assertThat(store.users.credentials("bob").orElseThrow().user().admin()).isFalse();
+    assertThat(store.users.promoteToAdmin(List.of("ANN", "nobody", "ann"), Actor.OPERATOR, NOW))
+        .isEqualTo(new PromotionResult(List.of("ann"), List.of("nobody")));
+    assertThat(store.users.promoteToAdmin(List.of("ann"), Actor.OPERATOR, NOW))
+        .isEqualTo(new PromotionResult(List.of(), List.of()));
+    assertThat(store.users.findCredentials("ann").orElseThrow().user().admin()).isTrue();
+    assertThat(store.users.findCredentials("bob").orElseThrow().user().admin()).isFalse();
   }
 }

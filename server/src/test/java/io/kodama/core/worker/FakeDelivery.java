@@ -1,7 +1,7 @@
 package io.kodama.core.worker;
 
+import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.Delivery;
-import io.kodama.core.delivery.Directive;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
@@ -19,7 +19,7 @@ final class FakeDelivery implements Delivery {
   volatile boolean isBroken;
 
   @Override
-  public CompletionStage<Void> committed(List<Message> messages, Instant committedAt) {
+  public CompletionStage<Void> publishMessages(List<Message> messages, Instant committedAt) {
     if (isBroken) {
       return CompletableFuture.failedFuture(new IllegalStateException("no bus"));
     }
@@ -28,22 +28,22 @@ final class FakeDelivery implements Delivery {
   }
 
   @Override
-  public CompletionStage<Void> signal(RoomSignal signal) {
+  public CompletionStage<Void> publishSignal(RoomSignal signal) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public CompletionStage<Void> changed(RoomChange change) {
+  public CompletionStage<Void> publishChange(RoomChange change) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public CompletionStage<Void> stateChanged(StateChange change) {
+  public CompletionStage<Void> publishStateChange(StateChange change) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public CompletionStage<Void> direct(String gatewayId, Directive directive) {
+  public CompletionStage<Void> sendDirective(String gatewayId, ConnectionDirective directive) {
     throw new UnsupportedOperationException();
   }
 

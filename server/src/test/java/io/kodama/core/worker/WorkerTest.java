@@ -1,21 +1,21 @@
 package io.kodama.core.worker;
 
-import static io.kodama.core.ingest.Drafts.ROOM;
-import static io.kodama.core.ingest.Drafts.drafts;
+import static io.kodama.core.ingest.TestDrafts.ROOM;
+import static io.kodama.core.ingest.TestDrafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.balance.Rendezvous;
-import io.kodama.core.balance.WorkerRoster;
-import io.kodama.core.ingest.Drafts;
+import io.kodama.core.balance.RendezvousHashing;
+import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.ingest.IngestBatch;
 import io.kodama.core.ingest.PartitionReader;
-import io.kodama.core.ingest.Partitions;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.core.ingest.RoomPartitioner;
+import io.kodama.core.ingest.TestDrafts;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftRejection;
 import io.kodama.model.Message;
-import io.kodama.model.Refusal;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.config.WorkerConfig;
@@ -40,9 +40,9 @@ class WorkerTest {
   private static final int PARTITIONS = 4;
 
   private final Metrics metrics = new Metrics();
-  private final FakeStore store = new FakeStore();
+  private final FakeMessageStore store = new FakeMessageStore();
   private final FakeDelivery delivery = new FakeDelivery();
-  private final FakeRoster roster = new FakeRoster();
+  private final FakeWorkerRegistry registry = new FakeWorkerRegistry();
   private final MemoryIngestLog log =
       new MemoryIngestLog(
           new IngestConfig(PARTITIONS, 20_000, 1 << 24, 500, 1 << 18, Duration.ofMinutes(10)),
@@ -58,7 +58,7 @@ class WorkerTest {
           log,
           store,
           delivery,
-          roster,
+          registry,
           new WorkerConfig(500, 32, Duration.ofMillis(20)),
           metrics,
           nanos::get,
@@ -76,7 +76,7 @@ class WorkerTest {
   }
 
   @Test
-  void shouldStoreInOrderTellAndAck() {
+  void shouldStoreInOrderPublishAndAck() {
     worker.start();
     List<CompletableFuture<Receipt>> receipts = append(drafts(ROOM, 0, 1000));
 
@@ -86,20 +86,20 @@ class WorkerTest {
   }
 
   @Test
-  void shouldFindTheBadDraftsAndStoreTheOthersInOrder() {
+  void shouldIsolateBadDraftsAndStoreOthersInOrder() {
     List<Draft> sent = new ArrayList<>(drafts(ROOM, 0, 500));
-    sent.set(250, withContent(sent.get(250), FakeStore.POISON));
-    sent.set(499, withContent(sent.get(499), FakeStore.POISON));
-    sent.set(100, withContent(sent.get(100), FakeStore.STRANGER));
+    sent.set(250, withContent(sent.get(250), FakeMessageStore.POISON));
+    sent.set(499, withContent(sent.get(499), FakeMessageStore.POISON));
+    sent.set(100, withContent(sent.get(100), FakeMessageStore.NON_MEMBER));
     List<CompletableFuture<Receipt>> receipts = append(sent);
     worker.start();
 
-    List<Receipt> answers = join(receipts);
+    List<Receipt> results = join(receipts);
 
-    assertThat(answers.get(100)).isEqualTo(new Receipt.Refused(Refusal.NOT_MEMBER));
-    assertThat(answers.get(250)).isEqualTo(new Receipt.Refused(Refusal.UNSTORABLE));
-    assertThat(answers.get(499)).isEqualTo(new Receipt.Refused(Refusal.UNSTORABLE));
-    assertThat(answers.stream().filter(new Receipt.Durable()::equals)).hasSize(497);
+    assertThat(results.get(100)).isEqualTo(new Receipt.Refused(DraftRejection.NOT_MEMBER));
+    assertThat(results.get(250)).isEqualTo(new Receipt.Refused(DraftRejection.UNSTORABLE));
+    assertThat(results.get(499)).isEqualTo(new Receipt.Refused(DraftRejection.UNSTORABLE));
+    assertThat(results.stream().filter(new Receipt.Durable()::equals)).hasSize(497);
     List<String> expected = new ArrayList<>(numbers(0, 500));
     expected.removeAll(List.of("100", "250", "499"));
     assertThat(contents(store.messages)).isEqualTo(expected);
@@ -107,24 +107,24 @@ class WorkerTest {
   }
 
   @Test
-  void shouldWaitForAStoreThatIsAway() {
-    store.isAway = true;
+  void shouldRetryWhileStoreIsUnavailable() {
+    store.isUnavailable = true;
     worker.start();
     List<CompletableFuture<Receipt>> receipts = append(drafts(ROOM, 0, 100));
     await().until(() -> store.batches.size() > 3);
     assertThat(receipts).allSatisfy(receipt -> assertThat(receipt).isNotDone());
 
-    store.isAway = false;
+    store.isUnavailable = false;
 
     assertThat(join(receipts)).containsOnly(new Receipt.Durable());
     assertThat(contents(store.messages)).isEqualTo(numbers(0, 100));
   }
 
   @Test
-  void shouldTellAgainWhatAnotherCommittedBeforeItDied() throws Exception {
+  void shouldRepublishMessagesCommittedByDeadWorker() throws Exception {
     List<CompletableFuture<Receipt>> receipts = append(drafts(ROOM, 0, 100));
-    try (PartitionReader dying = log.open(Partitions.of(ROOM, PARTITIONS))) {
-      IngestBatch batch = dying.take(60, Duration.ZERO);
+    try (PartitionReader dying = log.open(RoomPartitioner.partitionOf(ROOM, PARTITIONS))) {
+      IngestBatch batch = dying.poll(60, Duration.ZERO);
       store.append(batch.drafts());
     }
     worker.start();
@@ -135,7 +135,7 @@ class WorkerTest {
   }
 
   @Test
-  void shouldSurviveABug() {
+  void shouldSurviveUnexpectedException() {
     store.hasBug = true;
     worker.start();
 
@@ -152,55 +152,59 @@ class WorkerTest {
   }
 
   @Test
-  void shouldReadOnlyItsShareAndTakeOverFromTheDead() throws Exception {
-    roster.live = Optional.of(List.of(roster.workerId(), "other-1", "other-2", "other-3"));
+  void shouldReadOnlyItsShareAndTakeOverFromDeadWorkers() throws Exception {
+    registry.live = Optional.of(List.of(registry.workerId(), "other-1", "other-2", "other-3"));
     worker.start();
     List<CompletableFuture<Receipt>> receipts =
         append(
             IntStream.range(0, PARTITIONS)
-                .mapToObj(p -> Drafts.draft(Drafts.roomOf(p, PARTITIONS), p))
+                .mapToObj(p -> TestDrafts.draft(TestDrafts.roomOf(p, PARTITIONS), p))
                 .toList());
     await().until(() -> store.messages.size() == 1);
     awaitBalancing();
-    Set<Integer> share = Rendezvous.share(roster.workerId(), roster.live.orElseThrow(), PARTITIONS);
+    Set<Integer> share =
+        RendezvousHashing.partitionsOf(
+            registry.workerId(), registry.live.orElseThrow(), PARTITIONS);
     for (int partition = 0; partition < PARTITIONS; partition++) {
       if (!share.contains(partition)) {
         // This would block if the worker had opened the partition.
         try (PartitionReader reader = log.open(partition)) {
-          assertThat(reader.take(1, Duration.ZERO).drafts()).hasSize(1);
+          assertThat(reader.poll(1, Duration.ZERO).drafts()).hasSize(1);
         }
       }
     }
     assertThat(store.messages).hasSize(1);
 
-    roster.live = Optional.of(List.of(roster.workerId()));
+    registry.live = Optional.of(List.of(registry.workerId()));
 
     assertThat(join(receipts)).containsOnly(new Receipt.Durable());
   }
 
   @Test
-  void shouldReadEverythingWhenItNeverKnewWhoLives() {
-    roster.live = Optional.empty();
+  void shouldReadAllPartitionsWhenLiveWorkersAreUnknown() {
+    registry.live = Optional.empty();
     worker.start();
     for (int p = 0; p < PARTITIONS; p++) {
-      assertThat(join(append(drafts(Drafts.roomOf(p, PARTITIONS), 0, 2))))
+      assertThat(join(append(drafts(TestDrafts.roomOf(p, PARTITIONS), 0, 2))))
           .containsOnly(new Receipt.Durable());
     }
   }
 
   @Test
-  void shouldReadOnUntilOthersCanHaveItsPartitions() {
-    roster.live = Optional.of(List.of(roster.workerId(), "other"));
+  void shouldKeepReadingDuringHandoverOnClose() {
+    registry.live = Optional.of(List.of(registry.workerId(), "other"));
     handoverEnd = new CompletableFuture<>();
     worker.start();
     int mine =
-        Rendezvous.share(roster.workerId(), List.of("me", "other"), PARTITIONS).iterator().next();
-    RoomId room = Drafts.roomOf(mine, PARTITIONS);
+        RendezvousHashing.partitionsOf(registry.workerId(), List.of("me", "other"), PARTITIONS)
+            .iterator()
+            .next();
+    RoomId room = TestDrafts.roomOf(mine, PARTITIONS);
     assertThat(join(append(drafts(room, 0, 1)))).containsOnly(new Receipt.Durable());
     CompletableFuture<Void> closing =
         CompletableFuture.runAsync(worker::close, Thread::startVirtualThread);
     assertThat(handoverWait.join()).as("two heartbeats").isGreaterThan(Duration.ofMillis(40));
-    assertThat(roster.isLeft).isTrue();
+    assertThat(registry.hasLeft).isTrue();
 
     assertThat(join(append(drafts(room, 1, 2)))).containsOnly(new Receipt.Durable());
     handoverEnd.complete(null);
@@ -208,13 +212,13 @@ class WorkerTest {
   }
 
   @Test
-  void shouldReadOnUntilANewWorkerStandsByForItsShare() throws Exception {
+  void shouldKeepReadingUntilNewWorkerIsReady() throws Exception {
     worker.start();
-    List<String> both = List.of(roster.workerId(), "new");
-    int lost = Rendezvous.share("new", both, PARTITIONS).iterator().next();
-    RoomId room = Drafts.roomOf(lost, PARTITIONS);
+    List<String> both = List.of(registry.workerId(), "new");
+    int lost = RendezvousHashing.partitionsOf("new", both, PARTITIONS).iterator().next();
+    RoomId room = TestDrafts.roomOf(lost, PARTITIONS);
     assertThat(join(append(drafts(room, 0, 1)))).containsOnly(new Receipt.Durable());
-    roster.live = Optional.of(both);
+    registry.live = Optional.of(both);
     awaitBalancing();
 
     assertThat(join(append(drafts(room, 1, 2)))).containsOnly(new Receipt.Durable());
@@ -226,29 +230,29 @@ class WorkerTest {
               () -> {
                 int n = number.getAndIncrement();
                 append(drafts(room, n, n + 1));
-                return !next.take(1, Duration.ZERO).drafts().isEmpty();
+                return !next.poll(1, Duration.ZERO).drafts().isEmpty();
               });
     }
   }
 
   @Test
-  void shouldGiveBackWhatIsNotCommittedWhenItStops() throws Exception {
-    store.isAway = true;
+  void shouldReleaseUncommittedDraftsOnClose() throws Exception {
+    store.isUnavailable = true;
     append(drafts(ROOM, 0, 100));
     worker.start();
     await().until(() -> !store.batches.isEmpty());
 
     worker.close();
 
-    try (PartitionReader next = log.open(Partitions.of(ROOM, PARTITIONS))) {
-      assertThat(next.take(100, Duration.ZERO).drafts()).isEqualTo(drafts(ROOM, 0, 100));
+    try (PartitionReader next = log.open(RoomPartitioner.partitionOf(ROOM, PARTITIONS))) {
+      assertThat(next.poll(100, Duration.ZERO).drafts()).isEqualTo(drafts(ROOM, 0, 100));
     }
   }
 
   /** Waits until the worker has completed a balancing round with the current list of workers. */
   private void awaitBalancing() {
-    int asked = roster.asked.get();
-    await().until(() -> roster.asked.get() > asked + 1);
+    int polls = registry.polls.get();
+    await().until(() -> registry.polls.get() > polls + 1);
   }
 
   private List<CompletableFuture<Receipt>> append(List<Draft> drafts) {
@@ -272,11 +276,11 @@ class WorkerTest {
         d.roomId(), d.userId(), d.clientId(), d.messageType(), content, d.acceptedAt(), d.origin());
   }
 
-  private static final class FakeRoster implements WorkerRoster {
+  private static final class FakeWorkerRegistry implements WorkerRegistry {
 
     volatile Optional<List<String>> live = Optional.of(List.of(workerId()));
-    volatile boolean isLeft;
-    final AtomicInteger asked = new AtomicInteger();
+    volatile boolean hasLeft;
+    final AtomicInteger polls = new AtomicInteger();
 
     @Override
     public String workerId() {
@@ -287,8 +291,8 @@ class WorkerTest {
     public void join() {}
 
     @Override
-    public Optional<List<String>> live() {
-      asked.incrementAndGet();
+    public Optional<List<String>> liveWorkers() {
+      polls.incrementAndGet();
       return live;
     }
 
@@ -299,7 +303,7 @@ class WorkerTest {
 
     @Override
     public void close() {
-      isLeft = true;
+      hasLeft = true;
     }
   }
 }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.client.http.AdminApi;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.NewUser;
@@ -31,7 +31,7 @@ class AdministrationIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private Reply post(String path, Object body) {
+  private TestResponse post(String path, Object body) {
     return api.client.call(ApiFixture.CONFIGURED_KEY, "POST", path, body);
   }
 
@@ -39,24 +39,24 @@ class AdministrationIT {
     return Map.of("users", names.stream().map(name -> Map.of("username", name)).toList());
   }
 
-  private static Map<String, Object> group(Person... members) {
+  private static Map<String, Object> group(ApiUser... members) {
     return Map.of(
         "room_type",
         "group",
         "name",
         "g",
         "member_ids",
-        List.of(members).stream().map(Person::id).toList());
+        List.of(members).stream().map(ApiUser::id).toList());
   }
 
   @Test
-  void shouldMakeUsersInTheOrderAskedAndLeaveStandingOnesAsTheyAre() {
-    Person ann = api.person();
+  void shouldCreateUsersInRequestOrderAndKeepExistingOnes() {
+    ApiUser ann = api.createUser();
     ann.patch("/users/me", Map.of("display_name", "Ann"));
-    String one = api.newName();
-    String two = api.newName();
+    String one = api.newUsername();
+    String two = api.newUsername();
 
-    Reply made =
+    TestResponse created =
         post(
             "/admin/users",
             Map.of(
@@ -67,9 +67,10 @@ class AdministrationIT {
                     Map.of("username", one),
                     Map.of("username", two))));
 
-    assertThat(made.status()).isEqualTo(201);
-    assertThat(made.each("users", "username")).containsExactly(two, ann.username(), one, two);
-    List<String> ids = made.each("users", "user_id");
+    assertThat(created.status()).isEqualTo(201);
+    assertThat(created.fieldValues("users", "username"))
+        .containsExactly(two, ann.username(), one, two);
+    List<String> ids = created.fieldValues("users", "user_id");
     assertThat(ids.get(1)).isEqualTo(ann.id());
     assertThat(ids.get(3)).isEqualTo(ids.getFirst());
     assertThat(ann.get("/users/" + ids.getFirst()).text("display_name")).isEqualTo("Two");
@@ -77,18 +78,18 @@ class AdministrationIT {
   }
 
   @Test
-  void shouldMakeNoneOfTheUsersWhenOneIsWrong() {
-    String good = api.newName();
+  void shouldCreateNoUsersWhenOneIsInvalid() {
+    String good = api.newUsername();
 
-    Reply refused = post("/admin/users", users(List.of(good, "not a name")));
+    TestResponse rejected = post("/admin/users", users(List.of(good, "not a name")));
 
-    assertThat(refused.status()).isEqualTo(422);
-    assertThat(api.person().get("/users?query=" + good).each("users", "username"))
+    assertThat(rejected.status()).isEqualTo(422);
+    assertThat(api.createUser().get("/users?query=" + good).fieldValues("users", "username"))
         .doesNotContain(good);
   }
 
   @Test
-  void shouldMakeTenThousandUsersAndTheirTokensQuickly() {
+  void shouldCreateTenThousandUsersAndTokens() {
     createTenThousandUsersAndTokens();
   }
 
@@ -106,16 +107,16 @@ class AdministrationIT {
   /** Uses the Java client, which does not validate responses against the OpenAPI description. */
   private void createTenThousandUsersAndTokens() {
     AdminApi admin = KodamaApi.at(api.client.base()).as(ApiFixture.CONFIGURED_KEY).admin();
-    String mark = api.newName() + "-";
-    List<NewUser> wanted =
-        IntStream.range(0, 10_000).mapToObj(i -> new NewUser(mark + i, null)).toList();
+    String prefix = api.newUsername() + "-";
+    List<NewUser> requested =
+        IntStream.range(0, 10_000).mapToObj(i -> new NewUser(prefix + i, null)).toList();
 
-    List<String> ids = admin.createUsers(wanted).stream().map(User::userId).toList();
+    List<String> ids = admin.createUsers(requested).stream().map(User::userId).toList();
     List<UserToken> tokens = admin.createTokens(ids, null);
 
     assertThat(tokens.stream().map(UserToken::userId)).isEqualTo(ids);
-    Reply last = api.client.call(tokens.getLast().accessToken(), "GET", "/users/me");
-    assertThat(last.text("username")).isEqualTo(wanted.getLast().username());
+    TestResponse last = api.client.call(tokens.getLast().accessToken(), "GET", "/users/me");
+    assertThat(last.text("username")).isEqualTo(requested.getLast().username());
   }
 
   private static Duration cpuTime() {
@@ -123,8 +124,8 @@ class AdministrationIT {
   }
 
   @Test
-  void shouldTakeNoMoreThanTheLimits() {
-    Person ann = api.person();
+  void shouldRejectRequestsOverLimits() {
+    ApiUser ann = api.createUser();
     List<String> tooMany = Collections.nCopies(10_001, ann.username());
     assertThat(post("/admin/users", users(tooMany)).status()).isEqualTo(422);
     assertThat(
@@ -151,35 +152,35 @@ class AdministrationIT {
   }
 
   @Test
-  void shouldIssueTokensForAsLongAsWanted() {
-    Person ann = api.person();
+  void shouldIssueTokensWithRequestedLifetime() {
+    ApiUser ann = api.createUser();
 
-    Reply issued =
+    TestResponse issued =
         post("/admin/tokens", Map.of("user_ids", List.of(ann.id(), ann.id()), "expires_in", 600));
 
-    assertThat(issued.each("tokens", "user_id")).containsExactly(ann.id(), ann.id());
-    String token = issued.each("tokens", "access_token").getFirst();
+    assertThat(issued.fieldValues("tokens", "user_id")).containsExactly(ann.id(), ann.id());
+    String token = issued.fieldValues("tokens", "access_token").getFirst();
     assertThat(api.client.call(token, "GET", "/users/me").text("user_id")).isEqualTo(ann.id());
     for (Object wrong : List.of(0, -1, 2_592_001, 1.5, "600")) {
-      Reply refused =
+      TestResponse rejected =
           post("/admin/tokens", Map.of("user_ids", List.of(ann.id()), "expires_in", wrong));
-      assertThat(refused.status()).as(wrong.toString()).isEqualTo(422);
+      assertThat(rejected.status()).as(wrong.toString()).isEqualTo(422);
     }
     for (String id : List.of("1", "x", "", "0" + ann.id())) {
-      Reply unknown = post("/admin/tokens", Map.of("user_ids", List.of(ann.id(), id)));
+      TestResponse unknown = post("/admin/tokens", Map.of("user_ids", List.of(ann.id(), id)));
       assertThat(unknown.status()).as(id).isEqualTo(422);
     }
   }
 
   @Test
-  void shouldMakeRoomsInTheOrderAsked() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId standing = api.direct(ann, bob);
+  void shouldCreateRoomsInRequestOrder() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId existing = api.createDirectRoom(ann, bob);
     Map<String, Object> direct =
         Map.of("room_type", "direct", "member_ids", List.of(bob.id(), ann.id()));
 
-    Reply made =
+    TestResponse created =
         post(
             "/admin/rooms",
             Map.of(
@@ -190,36 +191,36 @@ class AdministrationIT {
                     Map.of("room_type", "channel", "name", "c", "member_ids", List.of(ann.id())),
                     direct)));
 
-    assertThat(made.status()).isEqualTo(201);
-    List<String> rooms = made.each("rooms", "room_id");
+    assertThat(created.status()).isEqualTo(201);
+    List<String> rooms = created.fieldValues("rooms", "room_id");
     assertThat(rooms).hasSize(4);
-    assertThat(rooms.get(1)).isEqualTo(standing.toString());
-    assertThat(rooms.get(3)).isEqualTo(standing.toString());
+    assertThat(rooms.get(1)).isEqualTo(existing.toString());
+    assertThat(rooms.get(3)).isEqualTo(existing.toString());
     assertThat(bob.get("/rooms/" + rooms.getFirst()).text("role")).isEqualTo("owner");
     assertThat(ann.get("/rooms/" + rooms.getFirst()).text("role")).isEqualTo("member");
     assertThat(ann.get("/rooms/" + rooms.get(2)).text("room_type")).isEqualTo("channel");
     RoomId first = RoomId.parse(rooms.getFirst()).orElseThrow();
-    assertThat(api.heard.changesOf(first))
+    assertThat(api.deliveries.changesOf(first))
         .singleElement()
         .isInstanceOf(RoomChange.MembersAdded.class);
   }
 
   @Test
-  void shouldMakeAChannelForThoseWhoWillJoin() {
+  void shouldCreateChannelWithoutMembers() {
     Map<String, Object> lobby =
         Map.of("room_type", "channel", "name", "lobby", "member_ids", List.of());
-    Reply made = post("/admin/rooms", Map.of("rooms", List.of(lobby)));
+    TestResponse created = post("/admin/rooms", Map.of("rooms", List.of(lobby)));
 
-    assertThat(made.status()).isEqualTo(201);
-    String room = made.each("rooms", "room_id").getFirst();
-    Person ann = api.person();
+    assertThat(created.status()).isEqualTo(201);
+    String room = created.fieldValues("rooms", "room_id").getFirst();
+    ApiUser ann = api.createUser();
     assertThat(ann.post("/rooms/" + room + "/join").status()).isEqualTo(204);
     assertThat(ann.get("/rooms/" + room).json().get("members_count").intValue()).isEqualTo(1);
   }
 
   @Test
-  void shouldMakeNoneOfTheRoomsWhenOneIsWrong() {
-    Person ann = api.person();
+  void shouldCreateNoRoomsWhenOneIsInvalid() {
+    ApiUser ann = api.createUser();
     Map<String, Object> unknown =
         Map.of("room_type", "group", "member_ids", List.of(ann.id(), "1"));
     Map<String, Object> empty = Map.of("room_type", "group", "member_ids", List.of());
@@ -227,69 +228,70 @@ class AdministrationIT {
         Map.of("room_type", "direct", "member_ids", List.of(ann.id(), ann.id()));
 
     for (Map<String, Object> wrong : List.of(unknown, empty, lonely)) {
-      Reply refused = post("/admin/rooms", Map.of("rooms", List.of(group(ann), wrong)));
-      assertThat(refused.status()).as(wrong.toString()).isEqualTo(422);
+      TestResponse rejected = post("/admin/rooms", Map.of("rooms", List.of(group(ann), wrong)));
+      assertThat(rejected.status()).as(wrong.toString()).isEqualTo(422);
     }
-    assertThat(ann.get("/rooms").each("rooms", "room_id")).isEmpty();
+    assertThat(ann.get("/rooms").fieldValues("rooms", "room_id")).isEmpty();
   }
 
   @Test
-  void shouldMakeAThousandRoomsWithAHundredThousandMembersAndNotOneMore() {
-    List<Person> people = api.people(101);
-    List<String> hundred = people.stream().limit(100).map(Person::id).toList();
+  void shouldCreateRoomsUpToMaximumCountAndMembers() {
+    List<ApiUser> people = api.createUsers(101);
+    List<String> hundred = people.stream().limit(100).map(ApiUser::id).toList();
     List<Map<String, Object>> rooms =
         new ArrayList<>(
             Collections.nCopies(1_000, Map.of("room_type", "group", "member_ids", hundred)));
 
-    Reply made = post("/admin/rooms", Map.of("rooms", rooms));
+    TestResponse created = post("/admin/rooms", Map.of("rooms", rooms));
 
-    assertThat(made.status()).isEqualTo(201);
-    assertThat(made.each("rooms", "room_id")).hasSize(1_000).doesNotHaveDuplicates();
-    String last = made.each("rooms", "room_id").getLast();
+    assertThat(created.status()).isEqualTo(201);
+    assertThat(created.fieldValues("rooms", "room_id")).hasSize(1_000).doesNotHaveDuplicates();
+    String last = created.fieldValues("rooms", "room_id").getLast();
     JsonNode room = people.get(99).get("/rooms/" + last).json();
     assertThat(room.get("members_count").intValue()).isEqualTo(100);
     rooms.set(
-        0, Map.of("room_type", "group", "member_ids", people.stream().map(Person::id).toList()));
+        0, Map.of("room_type", "group", "member_ids", people.stream().map(ApiUser::id).toList()));
     assertThat(post("/admin/rooms", Map.of("rooms", rooms)).status()).isEqualTo(422);
   }
 
   @Test
-  void shouldNameAdministrators() {
-    Person ann = api.person();
+  void shouldPromoteUsersToAdministrator() {
+    ApiUser ann = api.createUser();
 
-    Reply named = post("/admin/admins", Map.of("usernames", List.of(ann.username(), "nobody-yet")));
+    TestResponse promoted =
+        post("/admin/admins", Map.of("usernames", List.of(ann.username(), "nobody-yet")));
 
-    assertThat(named.json().get("unknown").get(0).textValue()).isEqualTo("nobody-yet");
-    assertThat(named.json().get("unknown").size()).isEqualTo(1);
+    assertThat(promoted.json().get("unknown").get(0).textValue()).isEqualTo("nobody-yet");
+    assertThat(promoted.json().get("unknown").size()).isEqualTo(1);
     await().until(() -> ann.get("/stats").status() == 200);
   }
 
   @Test
-  void shouldCountMessagesRoomsAndWhoIsOnline() throws Exception {
-    Person ann = api.person();
-    RoomId room = api.group(ann);
+  void shouldCountMessagesRoomsAndOnlineUsers() throws Exception {
+    ApiUser ann = api.createUser();
+    RoomId room = api.createGroup(ann);
     JsonNode before = api.admin().get("/stats").json();
     api.presence
         .connect(new Session(ann.userId(), new DeviceId("phone"), "test", 1))
         .toCompletableFuture()
         .get();
-    ApiFixture.say(ann, room, 3);
+    ApiFixture.sendMessages(ann, room, 3);
 
     JsonNode after = api.admin().get("/stats").json();
 
-    assertThat(grown(before, after, "total_messages")).isEqualTo(3);
-    assertThat(grown(before, after, "active_rooms")).isEqualTo(1);
-    assertThat(grown(before, after, "online_users")).isEqualTo(1);
+    assertThat(delta(before, after, "total_messages")).isEqualTo(3);
+    assertThat(delta(before, after, "active_rooms")).isEqualTo(1);
+    assertThat(delta(before, after, "online_users")).isEqualTo(1);
     assertThat(after.get("service").textValue()).isEqualTo("kodama");
     assertThat(after.get("version").textValue()).isEqualTo("test");
   }
 
   @Test
-  void shouldShowAdministratorsEveryProcessAndWhatTheSystemDidOfLate() {
-    Person ann = api.person();
+  void shouldShowProcessesAndRecentMetricsToAdministrators() {
+    ApiUser ann = api.createUser();
     assertThat(ann.get("/admin/metrics").status()).isEqualTo(403);
     assertThat(api.admin().get("/admin/metrics?after=yesterday").status()).isEqualTo(422);
-    ApiFixture.say(ann, api.group(ann), 3);
+    ApiFixture.sendMessages(ann, api.createGroup(ann), 3);
 
     JsonNode operations =
         await()
@@ -311,7 +313,7 @@ class AdministrationIT {
     return sum;
   }
 
-  private static long grown(JsonNode before, JsonNode after, String field) {
+  private static long delta(JsonNode before, JsonNode after, String field) {
     return after.get(field).longValue() - before.get(field).longValue();
   }
 }

@@ -3,8 +3,8 @@ package io.kodama.feature.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,39 +16,39 @@ class ProvisioningIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private Reply create(boolean rejectExisting, List<Map<String, String>> users) {
+  private TestResponse create(boolean rejectExisting, List<Map<String, String>> users) {
     Map<String, Object> body = Map.of("users", users, "reject_existing", rejectExisting);
     return api.client.call(ApiFixture.CONFIGURED_KEY, "POST", "/admin/users", body);
   }
 
   private Map<String, String> withNewId(String username) {
-    return Map.of("username", username, "external_id", "customer-" + api.newName());
+    return Map.of("username", username, "external_id", "customer-" + api.newUsername());
   }
 
-  private static String id(Reply reply) {
+  private static String id(TestResponse reply) {
     assertThat(reply.status()).as(reply.body()).isEqualTo(201);
-    return reply.each("users", "user_id").getFirst();
+    return reply.fieldValues("users", "user_id").getFirst();
   }
 
   @Test
-  void shouldNeverGiveANewExternalIdAnAdministratorOrABot() {
-    String innocent = api.newName();
-    for (Person privileged : List.of(api.admin(), api.newBot("read"))) {
+  void shouldNeverLinkNewExternalIdToAdminOrBot() {
+    String innocent = api.newUsername();
+    for (ApiUser privileged : List.of(api.admin(), api.createBot("read"))) {
       String name = privileged.username().toUpperCase(Locale.ROOT);
 
-      Reply reply = create(false, List.of(withNewId(innocent), withNewId(name)));
+      TestResponse reply = create(false, List.of(withNewId(innocent), withNewId(name)));
 
       assertThat(reply.code()).isEqualTo("username_taken");
-      assertThat(api.users.credentials(innocent)).as("all or none").isEmpty();
+      assertThat(api.users.findCredentials(innocent)).as("all or none").isEmpty();
     }
   }
 
   @Test
   void shouldNotGiveOneAccountTwoExternalIds() {
-    String name = api.newName();
+    String name = api.newUsername();
 
     assertThat(create(false, List.of(withNewId(name), withNewId(name))).status()).isEqualTo(422);
-    assertThat(api.users.credentials(name)).isEmpty();
+    assertThat(api.users.findCredentials(name)).isEmpty();
 
     id(create(false, List.of(withNewId(name))));
     assertThat(create(false, List.of(withNewId(name))).status()).isEqualTo(422);
@@ -56,29 +56,29 @@ class ProvisioningIT {
 
   @Test
   void shouldAdoptAnExistingUserOnlyWithoutRejectExisting() {
-    Person member = api.person();
-    List<Map<String, String>> wanted = List.of(withNewId(member.username()));
+    ApiUser member = api.createUser();
+    List<Map<String, String>> requested = List.of(withNewId(member.username()));
 
-    assertThat(create(true, wanted).code()).isEqualTo("username_taken");
+    assertThat(create(true, requested).code()).isEqualTo("username_taken");
     assertThat(create(true, List.of(Map.of("username", member.username()))).code())
         .isEqualTo("username_taken");
-    assertThat(id(create(false, wanted))).isEqualTo(member.id());
-    assertThat(id(create(true, wanted))).as("its id is known now").isEqualTo(member.id());
+    assertThat(id(create(false, requested))).isEqualTo(member.id());
+    assertThat(id(create(true, requested))).as("its id is known now").isEqualTo(member.id());
   }
 
   @Test
   void shouldCreateAndAuditOneUserForConcurrentCalls() {
-    List<Map<String, String>> wanted = List.of(withNewId(api.newName()));
+    List<Map<String, String>> requested = List.of(withNewId(api.newUsername()));
 
     List<String> ids =
         IntStream.range(0, 8)
             .parallel()
-            .mapToObj(_ -> id(create(true, wanted)))
+            .mapToObj(_ -> id(create(true, requested)))
             .distinct()
             .toList();
 
     assertThat(ids).hasSize(1);
-    Reply audit = api.admin().get("/admin/audit?user_id=" + ids.getFirst());
-    assertThat(audit.each("entries", "action")).containsExactly("user_created");
+    TestResponse audit = api.admin().get("/admin/audit?user_id=" + ids.getFirst());
+    assertThat(audit.fieldValues("entries", "action")).containsExactly("user_created");
   }
 }

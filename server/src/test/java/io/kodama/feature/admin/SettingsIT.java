@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
-import io.kodama.platform.config.TeamChoices;
-import io.kodama.platform.config.TeamConfig.Circle;
-import io.kodama.platform.config.TeamConfig.Registration;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import io.kodama.platform.config.TeamOverrides;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
  */
 class SettingsIT {
 
-  private static final TeamChoices CLOSED =
-      new TeamChoices(
+  private static final TeamOverrides CLOSED =
+      new TeamOverrides(
           Optional.of("Hanami"),
-          Optional.of(Registration.CLOSED),
-          Optional.of(Circle.ADMINS),
+          Optional.of(RegistrationPolicy.CLOSED),
+          Optional.of(PermittedUsers.ADMINS),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -37,12 +37,12 @@ class SettingsIT {
   private final ApiFixture api = ApiFixture.shared();
 
   @Test
-  void shouldKeepWhatIsChosenAndLeaveTheRest() {
+  void shouldUpdateOnlyGivenSettings() {
     JsonNode before = api.admin().get("/admin/settings").json();
     assertThat(before.get("registration").textValue()).isEqualTo("open");
     assertThat(before.get("max_file_size").longValue()).isEqualTo(100 * 1024 * 1024);
 
-    Reply changed =
+    TestResponse changed =
         api.admin().patch("/admin/settings", Map.of("edit_window_s", 60, "emoji", "admins"));
 
     assertThat(changed.json().get("edit_window_s").longValue()).isEqualTo(60);
@@ -53,8 +53,8 @@ class SettingsIT {
   }
 
   @Test
-  void shouldTellOfAChangeOnceInTheAuditLog() {
-    String name = api.newName();
+  void shouldAuditChangeOnce() {
+    String name = api.newUsername();
     api.admin().patch("/admin/settings", Map.of("name", name));
     api.admin().patch("/admin/settings", Map.of("name", name));
 
@@ -72,9 +72,9 @@ class SettingsIT {
   }
 
   @Test
-  void shouldReadTheAuditLogPageByPage() {
+  void shouldPaginateAuditLog() {
     for (int i = 0; i < 3; i++) {
-      api.admin().patch("/admin/settings", Map.of("name", api.newName()));
+      api.admin().patch("/admin/settings", Map.of("name", api.newUsername()));
     }
     JsonNode first = api.admin().get("/admin/audit?limit=2").json();
 
@@ -89,8 +89,8 @@ class SettingsIT {
   }
 
   @Test
-  void shouldFindInTheAuditLogWhatIsAskedFor() {
-    Person ann = api.registered();
+  void shouldFilterAuditLog() {
+    ApiUser ann = api.registerUser();
     api.admin().patch("/admin/users/" + ann.id(), Map.of("display_name", "Ann"));
     api.admin().delete("/admin/users/" + ann.id() + "/sign-ins");
     String ofAnn = "/admin/audit?user_id=" + ann.id();
@@ -109,7 +109,7 @@ class SettingsIT {
   }
 
   @Test
-  void shouldRefuseWhatIsNone() {
+  void shouldRejectInvalidSettings() {
     for (Map<String, Object> wrong :
         List.<Map<String, Object>>of(
             Map.of("registration", "OPEN"),
@@ -130,8 +130,8 @@ class SettingsIT {
   }
 
   @Test
-  void shouldHoldWhatFilesSayWhateverIsChosen() {
-    Person admin = api.admin().at(api.serve(CLOSED));
+  void shouldPreferConfiguredValuesOverAdminSettings() {
+    ApiUser admin = api.admin().withClient(api.serve(CLOSED));
 
     JsonNode settings =
         admin.patch("/admin/settings", Map.of("registration", "open", "emoji", "members")).json();

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.RawRequest;
 import io.kodama.model.FileId;
@@ -46,9 +46,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 public class FilesIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
-  private final Person bob = api.person();
-  private final RoomId room = api.direct(ann, bob);
+  private final ApiUser ann = api.createUser();
+  private final ApiUser bob = api.createUser();
+  private final RoomId room = api.createDirectRoom(ann, bob);
 
   private static JsonNode json(String text) {
     try {
@@ -62,21 +62,21 @@ public class FilesIT {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private Reply send(Person person, String name, Object bytes) {
+  private TestResponse send(ApiUser person, String name, Object bytes) {
     return person.post("/rooms/" + room + "/files?name=" + encoded(name), bytes);
   }
 
-  private JsonNode sent(String name, Object bytes) {
-    Reply reply = send(ann, name, bytes);
+  private JsonNode upload(String name, Object bytes) {
+    TestResponse reply = send(ann, name, bytes);
     assertThat(reply.status()).as(reply.body()).isEqualTo(201);
     return reply.json();
   }
 
-  private JsonNode message(Person person, Map<String, Object> fields) {
+  private JsonNode message(ApiUser person, Map<String, Object> fields) {
     UUID clientId = UUID.randomUUID();
     Map<String, Object> body = new HashMap<>(fields);
     body.put("client_id", clientId.toString());
-    Reply reply = person.post("/rooms/" + room + "/messages", body);
+    TestResponse reply = person.post("/rooms/" + room + "/messages", body);
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
     return await()
         .until(
@@ -92,7 +92,7 @@ public class FilesIT {
             found -> found != null);
   }
 
-  private String link(Person person, String file) {
+  private String link(ApiUser person, String file) {
     JsonNode links = person.post("/files/links", Map.of("file_ids", List.of(file))).json();
     return links.at("/links/0/url").textValue();
   }
@@ -107,16 +107,16 @@ public class FilesIT {
     }
   }
 
-  private static byte[] picture(int width, int height) throws IOException {
+  private static byte[] createImage(int width, int height) throws IOException {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB), "png", png);
     return png.toByteArray();
   }
 
   @Test
-  void shouldReachTheOthersWithAMessage() throws Exception {
-    byte[] bytes = picture(40, 30);
-    JsonNode file = sent("花見.png", bytes);
+  void shouldShareFileWithMembersOnceAttached() throws Exception {
+    byte[] bytes = createImage(40, 30);
+    JsonNode file = upload("花見.png", bytes);
     String id = file.get("file_id").textValue();
 
     assertThat(file.get("name").textValue()).isEqualTo("花見.png");
@@ -143,8 +143,8 @@ public class FilesIT {
   }
 
   @Test
-  void shouldMakeSmallerOnesOfPictures() throws Exception {
-    JsonNode file = sent("wide.png", picture(1600, 400));
+  void shouldCreateThumbnails() throws Exception {
+    JsonNode file = upload("wide.png", createImage(1600, 400));
     String link = link(ann, file.get("file_id").textValue());
 
     assertThat(file.get("preview")).isEqualTo(json("[360,1280]"));
@@ -152,25 +152,27 @@ public class FilesIT {
         ImageIO.read(new ByteArrayInputStream(download(link + "&preview=360").body()));
     assertThat(List.of(small.getWidth(), small.getHeight())).containsExactly(360, 90);
     assertThat(download(link + "&preview=100").statusCode()).isEqualTo(404);
-    assertThat(sent("small.png", picture(300, 200)).has("preview")).isFalse();
+    assertThat(upload("small.png", createImage(300, 200)).has("preview")).isFalse();
   }
 
   /** A decompression bomb: one kilobyte that declares 100,000 by 100,000 pixels. */
   @Test
-  void shouldStandAPictureThatUnpacksToGigabytes() throws Exception {
-    byte[] bomb = picture(400, 300);
+  void shouldSurviveDecompressionBomb() throws Exception {
+    byte[] bomb = createImage(400, 300);
     ByteBuffer.wrap(bomb).putInt(16, 100_000).putInt(20, 100_000);
     CRC32 sum = new CRC32();
     sum.update(bomb, 12, 17);
     ByteBuffer.wrap(bomb).putInt(29, (int) sum.getValue());
 
-    assertThat(sent("bomb.png", bomb).has("preview")).isFalse();
-    assertThat(sent("wide.png", picture(800, 400)).has("preview")).as("the next one").isTrue();
+    assertThat(upload("bomb.png", bomb).has("preview")).isFalse();
+    assertThat(upload("wide.png", createImage(800, 400)).has("preview"))
+        .as("the next one")
+        .isTrue();
   }
 
   @Test
-  void shouldAnswerParts() throws Exception {
-    String id = sent("numbers.txt", "0123456789").get("file_id").textValue();
+  void shouldSupportRangeRequests() throws Exception {
+    String id = upload("numbers.txt", "0123456789").get("file_id").textValue();
     String link = link(ann, id);
 
     assertThat(download(link, "Range", "bytes=2-4").body()).asString().isEqualTo("234");
@@ -184,7 +186,7 @@ public class FilesIT {
   }
 
   @Test
-  void shouldTakeAFormToo() {
+  void shouldAcceptMultipartUpload() {
     String form =
         """
         --x
@@ -196,7 +198,7 @@ public class FilesIT {
         """
             .replace("\n", "\r\n");
 
-    Reply reply = form(form);
+    TestResponse reply = form(form);
 
     assertThat(reply.status()).as(reply.body()).isEqualTo(201);
     assertThat(reply.json().get("name").textValue()).isEqualTo("a.txt");
@@ -213,8 +215,8 @@ public class FilesIT {
         "a:b?.txt | a%3Ab%3F.txt",
         "a;b=c, <d>*.txt | a%3Bb%3Dc%2C%20%3Cd%3E%2A.txt"
       })
-  void shouldKeepANameAndEscapeItInTheHeader(String name, String escaped) throws Exception {
-    JsonNode file = sent(name, "hello");
+  void shouldKeepFileNameAndEscapeItInHeader(String name, String escaped) throws Exception {
+    JsonNode file = upload(name, "hello");
     String form =
         "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"%s\"\r\n\r\nhello\r\n--x--\r\n"
             .formatted(name);
@@ -227,12 +229,12 @@ public class FilesIT {
   }
 
   @Test
-  void shouldUseTheExtensionOfANameThatResemblesAUri() {
-    assertThat(sent("Q1: why? #2.csv", "a,b").get("content_type").textValue())
+  void shouldUseExtensionOfNameThatResemblesUri() {
+    assertThat(upload("Q1: why? #2.csv", "a,b").get("content_type").textValue())
         .isEqualTo("text/csv");
   }
 
-  private Reply form(String body) {
+  private TestResponse form(String body) {
     return api.client.exchange(
         "POST",
         Api.BASE + "/rooms/" + room + "/files",
@@ -276,7 +278,7 @@ public class FilesIT {
 
   /** A later upload's bytes start to arrive before its request is handled. */
   @Test
-  void shouldTakeFilesThatFollowEachOtherOnOneConnection() throws Exception {
+  void shouldAcceptPipelinedUploads() throws Exception {
     String content =
         new Random(1).ints(1_000_000, 'a', 'z').mapToObj(Character::toString).collect(joining());
     byte[] digest =
@@ -290,7 +292,7 @@ public class FilesIT {
     String last = "GET /api/v1/nothing HTTP/1.1\r\nHost: kodama\r\nConnection: close\r\n\r\n";
 
     try (RawRequest request = RawRequest.to(api.client.base(), upload.repeat(3) + last)) {
-      assertThat(request.text().split("HTTP/1.1 ", -1))
+      assertThat(request.readAll().split("HTTP/1.1 ", -1))
           .extracting(answer -> answer.isEmpty() ? "" : answer.substring(0, 3))
           .containsExactly("", "201", "201", "201", "404");
     }
@@ -303,9 +305,9 @@ public class FilesIT {
     "photo.jpg, GIF89a, inline",
     "notes.txt, just words, inline"
   })
-  void shouldShowNothingInPlaceThatRuns(String name, String content, String disposition)
+  void shouldNotServeActiveContentInline(String name, String content, String disposition)
       throws Exception {
-    String id = sent(name, content).get("file_id").textValue();
+    String id = upload(name, content).get("file_id").textValue();
 
     HttpResponse<byte[]> shown = download(link(ann, id));
 
@@ -316,25 +318,25 @@ public class FilesIT {
   }
 
   @Test
-  void shouldTellBrowsersHowTextIsWritten() throws Exception {
-    String id = sent("メモ.txt", "こんにちは").get("file_id").textValue();
+  void shouldDeclareCharsetOfTextFile() throws Exception {
+    String id = upload("メモ.txt", "こんにちは").get("file_id").textValue();
 
     assertThat(download(link(ann, id)).headers().firstValue("Content-Type"))
         .contains("text/plain;charset=utf-8");
   }
 
   @Test
-  void shouldBelongToItsRoomAndMessage() throws Exception {
-    Person eve = api.person();
-    String id = sent("secret.txt", "text").get("file_id").textValue();
-    String other = sent("other.txt", "text").get("file_id").textValue();
-    RoomId elsewhere = api.direct(ann, eve);
+  void shouldRestrictFileToItsRoomAndMessage() throws Exception {
+    ApiUser eve = api.createUser();
+    String id = upload("secret.txt", "text").get("file_id").textValue();
+    String other = upload("other.txt", "text").get("file_id").textValue();
+    RoomId otherRoom = api.createDirectRoom(ann, eve);
 
     assertThat(send(eve, "x", "x").status()).isEqualTo(404);
-    for (Person stranger : List.of(bob, eve)) {
-      Reply taken =
+    for (ApiUser stranger : List.of(bob, eve)) {
+      TestResponse taken =
           stranger.post(
-              "/rooms/" + (stranger.equals(bob) ? room : elsewhere) + "/messages",
+              "/rooms/" + (stranger.equals(bob) ? room : otherRoom) + "/messages",
               Map.of("client_id", UUID.randomUUID(), "file_ids", List.of(id)));
       assertThat(taken.status()).as(taken.body()).isEqualTo(422);
     }
@@ -364,8 +366,8 @@ public class FilesIT {
   }
 
   @Test
-  void shouldRefuseLinksThatSomebodyMadeUp() throws Exception {
-    String id = sent("a.txt", "text").get("file_id").textValue();
+  void shouldRejectForgedLinks() throws Exception {
+    String id = upload("a.txt", "text").get("file_id").textValue();
     String link = link(ann, id);
 
     assertThat(download(link.replace(ann.id().toString(), bob.id().toString())).statusCode())
@@ -375,17 +377,17 @@ public class FilesIT {
   }
 
   @Test
-  void shouldTakeAnEmptyFileAndNameIt() throws IOException {
-    JsonNode file = sent("../..\\etc/.\u202egpj.exe", "");
+  void shouldAcceptEmptyFileAndSanitizeName() throws IOException {
+    JsonNode file = upload("../..\\etc/.\u202egpj.exe", "");
 
     assertThat(file.get("size").intValue()).isZero();
     assertThat(file.get("name").textValue()).isEqualTo(".gpj.exe");
-    assertThat(api.vault.find(FileId.parse(file.get("file_id").textValue()).orElseThrow()))
+    assertThat(api.blobStore.find(FileId.parse(file.get("file_id").textValue()).orElseThrow()))
         .isPresent();
   }
 
   @Test
-  void shouldEndWhatComesWithoutItsRest() throws Exception {
+  void shouldDiscardTruncatedUpload() throws Exception {
     byte[] half = new byte[100_000];
     HttpRequest request =
         HttpRequest.newBuilder(
@@ -393,7 +395,7 @@ public class FilesIT {
             .header("Authorization", "Bearer " + ann.token())
             .POST(
                 BodyPublishers.fromPublisher(
-                    BodyPublishers.ofInputStream(() -> breaking(half)), 200_000))
+                    BodyPublishers.ofInputStream(() -> failingAfter(half)), 200_000))
             .build();
     try (HttpClient http = HttpClient.newHttpClient()) {
       http.sendAsync(request, BodyHandlers.ofString()).exceptionally(cut -> null).join();
@@ -402,7 +404,7 @@ public class FilesIT {
   }
 
   /** Returns a stream that fails after the bytes, like a phone that loses its network. */
-  private static InputStream breaking(byte[] bytes) {
+  private static InputStream failingAfter(byte[] bytes) {
     return new SequenceInputStream(
         new ByteArrayInputStream(bytes),
         new InputStream() {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.feature.attachments.FileReceiver.IncomingFile;
+import io.kodama.feature.attachments.FileStore.DeleteResult;
 import io.kodama.feature.attachments.FileStore.NewFile;
-import io.kodama.feature.attachments.FileStore.Removal;
-import io.kodama.feature.attachments.Receiver.Incoming;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
@@ -15,9 +15,9 @@ import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.folder.FolderVault;
+import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.image.Previews;
+import io.kodama.platform.image.ThumbnailGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,11 +41,11 @@ class PostgresFileStoreIT {
   private final RoomId room = store.group(List.of(ann));
 
   @TempDir private Path folder;
-  private FolderVault vault;
+  private FolderBlobStore blobStore;
 
   @BeforeEach
   void open() throws IOException {
-    vault = new FolderVault(folder);
+    blobStore = new FolderBlobStore(folder);
   }
 
   @AfterEach
@@ -53,11 +53,11 @@ class PostgresFileStoreIT {
     store.close();
   }
 
-  private FileId sent() throws IOException {
+  private FileId upload() throws IOException {
     FileId id = new FileId(store.ids.incrementAndGet());
     Attachment file = new Attachment(id, "plan.txt", "text/plain", 4, null, null, List.of());
-    files.expect(id);
-    vault.keep(id, Files.writeString(vault.newDraft(), "plan"));
+    files.registerPending(id);
+    blobStore.put(id, Files.writeString(blobStore.createTempFile(), "plan"));
     files.add(new NewFile(file, room, ann, ByteBuffer.allocate(32), NOW));
     return id;
   }
@@ -67,21 +67,21 @@ class PostgresFileStoreIT {
   }
 
   private void removeAt(Instant time, Duration ttl) {
-    try (Remover remover = new Remover(vault, files, () -> time, ttl)) {
-      remover.removeAll();
+    try (FileCleaner remover = new FileCleaner(blobStore, files, () -> time, ttl)) {
+      remover.runOnce();
     }
   }
 
-  private boolean mayTake(FileId file, Instant time) {
-    return store.messages.haveFiles(
+  private boolean isAttachable(FileId file, Instant time) {
+    return store.messages.areFilesAttachable(
         room, ann, List.of(file), time.minus(Attachment.MAX_UNATTACHED_AGE));
   }
 
   @Test
-  void shouldStayForAMessageThatWaitsForAWorkerAfterItsAck() throws IOException {
-    FileId file = sent();
+  void shouldKeepFileForAckedMessageAwaitingWorker() throws IOException {
+    FileId file = upload();
     Instant acked = NOW.plus(Attachment.MAX_UNATTACHED_AGE).minusSeconds(1);
-    assertThat(mayTake(file, acked)).isTrue();
+    assertThat(isAttachable(file, acked)).isTrue();
 
     removeAt(acked.plus(Duration.ofHours(20)));
 
@@ -90,18 +90,18 @@ class PostgresFileStoreIT {
             room, ann, UUID.randomUUID(), "text", "x", acked, null, Placement.PLAIN, List.of(file));
     Message message = StoreFixture.stored(store.messages.append(List.of(draft)).getFirst());
     assertThat(message.files()).extracting(Attachment::fileId).containsExactly(file);
-    assertThat(vault.find(file)).isPresent();
+    assertThat(blobStore.find(file)).isPresent();
   }
 
   @Test
-  void shouldGoWhereNoMessageCame() throws IOException {
-    FileId file = sent();
-    assertThat(mayTake(file, NOW.plus(Attachment.MAX_UNATTACHED_AGE))).isFalse();
+  void shouldDeleteFileThatWasNeverAttached() throws IOException {
+    FileId file = upload();
+    assertThat(isAttachable(file, NOW.plus(Attachment.MAX_UNATTACHED_AGE))).isFalse();
 
     removeAt(NOW.plus(Duration.ofDays(3)));
 
     assertThat(files.find(file, ann)).isEmpty();
-    assertThat(vault.find(file)).isEmpty();
+    assertThat(blobStore.find(file)).isEmpty();
   }
 
   /**
@@ -109,34 +109,36 @@ class PostgresFileStoreIT {
    * database.
    */
   @Test
-  void shouldLeaveTheBytesOfRemovedFilesForAWhile() throws IOException {
-    FileId file = sent();
-    assertThat(files.remove(file, ann)).isEqualTo(Removal.DONE);
+  void shouldDelayDeletingBytesOfRemovedFile() throws IOException {
+    FileId file = upload();
+    assertThat(files.delete(file, ann)).isEqualTo(DeleteResult.DONE);
 
     removeAt(NOW, Duration.ofMinutes(1));
     assertThat(files.find(file, ann)).isEmpty();
-    assertThat(vault.find(file)).isPresent();
+    assertThat(blobStore.find(file)).isPresent();
 
     removeAt(NOW, Duration.ZERO);
-    assertThat(vault.find(file)).isEmpty();
+    assertThat(blobStore.find(file)).isEmpty();
   }
 
   /** Simulates a process crash or a disk failure during the upload. */
   @Test
-  void shouldLeaveNothingThatAMessageCouldNameWhenItsBytesAreNotKept() throws IOException {
+  void shouldLeaveNoAttachableFileWhenStoringBytesFails() throws IOException {
     FileId next = new FileId(store.ids.get() + 1);
     Files.createFile(folder.resolve("%02x".formatted(next.value() % 256)));
-    try (Previews previews = new Previews(List.of())) {
-      Quotas quotas =
-          new Quotas(new FileFigureStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
-      Receiver receiver =
-          new Receiver(vault, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
-      Incoming plan =
-          new Incoming(room, ann, "plan.txt", 4, new ByteArrayInputStream(new byte[4]), null);
+    try (ThumbnailGenerator previews = new ThumbnailGenerator(List.of())) {
+      StorageQuotas quotas =
+          new StorageQuotas(
+              new StorageUsageStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
+      FileReceiver receiver =
+          new FileReceiver(
+              blobStore, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
+      IncomingFile plan =
+          new IncomingFile(room, ann, "plan.txt", 4, new ByteArrayInputStream(new byte[4]), null);
 
       assertThatThrownBy(() -> receiver.receive(plan, 100)).isInstanceOf(IOException.class);
     }
 
-    assertThat(mayTake(next, NOW)).isFalse();
+    assertThat(isAttachable(next, NOW)).isFalse();
   }
 }

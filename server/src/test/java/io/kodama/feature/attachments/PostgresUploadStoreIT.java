@@ -4,13 +4,13 @@ import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.feature.attachments.ResumableUploads.Outcome;
 import io.kodama.feature.attachments.UploadStore.Upload;
-import io.kodama.feature.attachments.Uploads.Outcome;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.folder.FolderVault;
+import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.image.Previews;
+import io.kodama.platform.image.ThumbnailGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,28 +32,35 @@ class PostgresUploadStoreIT {
   private final StoreFixture fixture = new StoreFixture();
   private final FileStore files = new FileStore(fixture.database);
   private final UploadStore store = new UploadStore(fixture.database);
-  private final Previews previews = new Previews(List.of());
+  private final ThumbnailGenerator previews = new ThumbnailGenerator(List.of());
   private final UserId ann = fixture.user();
   private final RoomId room = fixture.group(List.of(ann));
   private Instant now = NOW;
 
   @TempDir private Path folder;
-  private Uploads uploads;
+  private ResumableUploads uploads;
 
   @BeforeEach
   void open() throws IOException {
-    FolderVault vault = new FolderVault(folder);
-    Receiver receiver =
-        new Receiver(
-            vault,
+    FolderBlobStore blobStore = new FolderBlobStore(folder);
+    FileReceiver receiver =
+        new FileReceiver(
+            blobStore,
             files,
-            new Quotas(new FileFigureStore(fixture.database), () -> TeamConfig.DEFAULT, () -> now),
+            new StorageQuotas(
+                new StorageUsageStore(fixture.database), () -> TeamConfig.DEFAULT, () -> now),
             previews,
             fixture.ids::incrementAndGet,
             () -> now);
     uploads =
-        new Uploads(
-            vault, vault.parts(), store, files, receiver, fixture.ids::incrementAndGet, () -> now);
+        new ResumableUploads(
+            blobStore,
+            blobStore.parts(),
+            store,
+            files,
+            receiver,
+            fixture.ids::incrementAndGet,
+            () -> now);
   }
 
   @AfterEach
@@ -64,7 +71,7 @@ class PostgresUploadStoreIT {
   }
 
   private Upload begin(long length) {
-    if (uploads.begin(room, ann, length, "") instanceof Outcome.Begun(Upload upload)) {
+    if (uploads.create(room, ann, length, "") instanceof Outcome.InProgress(Upload upload)) {
       return upload;
     }
     throw new AssertionError("it was refused");
@@ -78,14 +85,14 @@ class PostgresUploadStoreIT {
     return uploads.find(upload.uploadId(), room, ann).orElseThrow().received();
   }
 
-  private long kept() throws IOException {
+  private long storedPartCount() throws IOException {
     try (Stream<Path> all = Files.walk(folder.resolve("uploads"))) {
       return all.filter(Files::isRegularFile).count();
     }
   }
 
   /** Returns a stream that yields one byte per read, and runs the action before each read. */
-  private static InputStream letters(String text, Runnable before) {
+  private static InputStream byteByByte(String text, Runnable before) {
     InputStream all = bytes(text);
     return new InputStream() {
       @Override
@@ -102,57 +109,58 @@ class PostgresUploadStoreIT {
   }
 
   @Test
-  void shouldKeepWhatIsSecondsOldWhileMoreIsOnItsWay() throws IOException {
+  void shouldPersistProgressDuringSlowRequest() throws IOException {
     Upload upload = begin(9);
-    long[] most = new long[1];
+    long[] lastReceived = new long[1];
 
     uploads.append(
         upload,
         0,
-        letters(
+        byteByByte(
             "abcdef",
             () -> {
               now = now.plusSeconds(1);
-              most[0] = received(upload);
+              lastReceived[0] = received(upload);
             }));
 
-    assertThat(most[0]).as("before the request ended").isBetween(3L, 6L);
+    assertThat(lastReceived[0]).as("before the request ended").isBetween(3L, 6L);
     assertThat(received(upload)).isEqualTo(6);
   }
 
   @Test
-  void shouldAddNothingForARequestThatAnotherServerHasOvertaken() throws IOException {
+  void shouldDiscardRequestSupersededByAnotherServer() throws IOException {
     Upload upload = begin(3);
 
     Outcome outcome =
-        uploads.append(upload, 0, letters("abc", () -> store.takeTurn(upload.uploadId())));
+        uploads.append(
+            upload, 0, byteByByte("abc", () -> store.acquireFencingToken(upload.uploadId())));
 
-    assertThat(outcome).isEqualTo(new Outcome.Overtaken());
+    assertThat(outcome).isEqualTo(new Outcome.Superseded());
     assertThat(received(upload)).isZero();
     assertThat(uploads.append(upload, 0, bytes("abc"))).isInstanceOf(Outcome.Complete.class);
-    assertThat(kept()).isZero();
+    assertThat(storedPartCount()).isZero();
   }
 
   @Test
-  void shouldForgetAfterADayWithoutMore() throws IOException {
+  void shouldExpireUploadAfterOneIdleDay() throws IOException {
     Upload upload = begin(9);
     now = now.plus(Duration.ofHours(20));
     uploads.append(upload, 0, bytes("abc"));
     now = now.plus(Duration.ofHours(20));
-    uploads.removeExpired();
+    uploads.deleteExpired();
     assertThat(received(upload)).isEqualTo(3);
 
     now = now.plus(Duration.ofHours(4));
     assertThat(uploads.find(upload.uploadId(), room, ann)).isEmpty();
-    assertThat(uploads.append(upload, 3, bytes("def"))).isEqualTo(new Outcome.Absent());
-    uploads.removeExpired();
+    assertThat(uploads.append(upload, 3, bytes("def"))).isEqualTo(new Outcome.NotFound());
+    uploads.deleteExpired();
 
-    assertThat(kept()).isZero();
-    assertThat(store.expired(now, 10)).isEmpty();
+    assertThat(storedPartCount()).isZero();
+    assertThat(store.listExpired(now, 10)).isEmpty();
   }
 
   @Test
-  void shouldForgetTheOldestOfWhoBeginsWithoutEnd() {
+  void shouldEvictOldestUploadAboveLimit() {
     Upload first = begin(9);
     List<Upload> later =
         Stream.generate(
@@ -160,7 +168,7 @@ class PostgresUploadStoreIT {
                   now = now.plusSeconds(1);
                   return begin(9);
                 })
-            .limit(UploadStore.MOST)
+            .limit(UploadStore.MAX_UPLOADS_PER_USER)
             .toList();
 
     assertThat(uploads.find(first.uploadId(), room, ann)).isEmpty();

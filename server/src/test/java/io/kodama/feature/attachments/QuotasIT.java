@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.app.api.ApiClient;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.core.rest.Api;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamOverrides;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,9 +36,9 @@ class QuotasIT {
   private static final int QUOTA = 100_000;
 
   private final ApiFixture api = ApiFixture.shared();
-  private final ApiClient limited =
+  private final ValidatingApiClient limited =
       api.serve(
-          new TeamChoices(
+          new TeamOverrides(
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
@@ -50,24 +50,24 @@ class QuotasIT {
               Optional.empty(),
               Optional.empty(),
               Optional.of((long) QUOTA)));
-  private final Person ann = api.person().at(limited);
-  private final RoomId room = api.direct(ann, api.person());
+  private final ApiUser ann = api.createUser().withClient(limited);
+  private final RoomId room = api.createDirectRoom(ann, api.createUser());
 
-  private Reply send(int bytes) {
+  private TestResponse send(int bytes) {
     return ann.post("/rooms/" + room + "/files?name=x", new byte[bytes]);
   }
 
   @Test
-  void shouldRefuseWhatDoesNotFitAndSayWhatIsLeft() {
+  void shouldRejectUploadOverQuotaAndReportRemainingBytes() {
     assertThat(send(60_000).status()).isEqualTo(201);
 
-    Reply refused = send(40_001);
+    TestResponse rejected = send(40_001);
 
-    assertThat(refused.status()).isEqualTo(413);
-    assertThat(refused.json().get("code").textValue()).isEqualTo("over_quota");
-    assertThat(refused.json().at("/quota/of").textValue()).isEqualTo("person");
-    assertThat(refused.json().at("/quota/bytes").intValue()).isEqualTo(QUOTA);
-    assertThat(refused.json().at("/quota/left").intValue()).isEqualTo(40_000);
+    assertThat(rejected.status()).isEqualTo(413);
+    assertThat(rejected.json().get("code").textValue()).isEqualTo("over_quota");
+    assertThat(rejected.json().at("/quota/of").textValue()).isEqualTo("person");
+    assertThat(rejected.json().at("/quota/bytes").intValue()).isEqualTo(QUOTA);
+    assertThat(rejected.json().at("/quota/left").intValue()).isEqualTo(40_000);
     assertThat(send(40_000).status()).isEqualTo(201);
     JsonNode own = ann.get("/users/me/files").json();
     assertThat(own.get("files_bytes").intValue()).isEqualTo(QUOTA);
@@ -76,7 +76,7 @@ class QuotasIT {
   }
 
   @Test
-  void shouldEndAtTheLimitWhatDoesNotSayHowLongItIs() throws Exception {
+  void shouldAbortUploadOfUnknownLengthAtQuota() throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(
                 URI.create(limited.base() + Api.BASE + "/rooms/" + room + "/files?name=x"))
@@ -84,27 +84,27 @@ class QuotasIT {
             .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(new byte[QUOTA + 1])))
             .build();
     try (HttpClient http = HttpClient.newHttpClient()) {
-      HttpResponse<String> refused = http.send(request, BodyHandlers.ofString());
-      assertThat(refused.statusCode()).as(refused.body()).isEqualTo(413);
+      HttpResponse<String> rejected = http.send(request, BodyHandlers.ofString());
+      assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(413);
     }
     assertThat(send(QUOTA).status()).as("nothing is held for it any more").isEqualTo(201);
   }
 
   @Test
-  void shouldNotBeOutrunByTenAtOnce() throws Exception {
+  void shouldEnforceQuotaForConcurrentUploads() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Callable<Reply>> ten =
-          IntStream.range(0, 10).<Callable<Reply>>mapToObj(i -> () -> send(30_000)).toList();
-      int kept = 0;
-      for (Future<Reply> reply : threads.invokeAll(ten)) {
-        kept += reply.get().status() == 201 ? 1 : 0;
+      List<Callable<TestResponse>> ten =
+          IntStream.range(0, 10).<Callable<TestResponse>>mapToObj(i -> () -> send(30_000)).toList();
+      int stored = 0;
+      for (Future<TestResponse> reply : threads.invokeAll(ten)) {
+        stored += reply.get().status() == 201 ? 1 : 0;
       }
-      assertThat(kept).isEqualTo(3);
+      assertThat(stored).isEqualTo(3);
     }
   }
 
   @Test
-  void shouldHaveRoomAgainWhenAMessageIsDeleted() {
+  void shouldReleaseQuotaWhenMessageIsDeleted() {
     String file = send(QUOTA).json().get("file_id").textValue();
     String messages = "/rooms/" + room + "/messages";
     ann.post(messages, Map.of("client_id", UUID.randomUUID(), "file_ids", List.of(file)));
@@ -117,12 +117,12 @@ class QuotasIT {
   }
 
   @Test
-  void shouldTellAdministratorsWhichRoomsAreLargest() {
-    RoomId small = api.group(ann);
-    RoomId large = api.group(ann);
+  void shouldListLargestRoomsForAdmins() {
+    RoomId small = api.createGroup(ann);
+    RoomId large = api.createGroup(ann);
     ann.post("/rooms/" + small + "/files?name=x", new byte[10]);
     ann.post("/rooms/" + large + "/files?name=x", new byte[50_000]);
-    new FileFigureStore(api.database).addUp();
+    new StorageUsageStore(api.database).aggregate();
 
     JsonNode first = api.admin().get("/admin/rooms?sort=largest&limit=1").json();
 

@@ -3,10 +3,10 @@ package io.kodama.feature.attachments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.EncodedAnswer;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.EncodedResponse;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.Source;
+import io.kodama.platform.blob.Blob;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -38,9 +38,10 @@ class SlowDownloadIT {
   }
 
   @Test
-  void shouldHandTheKernelLittleMoreThanTheReaderTakes(@TempDir Path folder) throws IOException {
-    Source file = new Source.Local(Files.write(folder.resolve("file"), new byte[BYTES]), BYTES);
-    Answer answer = Answer.ok(new Answer.FilePart(file, 0, BYTES, "text/plain", new UserId(1)));
+  void shouldBoundKernelSendQueueForSlowReader(@TempDir Path folder) throws IOException {
+    Blob file = new Blob.Local(Files.write(folder.resolve("file"), new byte[BYTES]), BYTES);
+    ApiResponse response =
+        ApiResponse.ok(new ApiResponse.FileRange(file, 0, BYTES, "text/plain", new UserId(1)));
     CompletableFuture<Context> eventLoop = new CompletableFuture<>();
     int port =
         vertx
@@ -48,7 +49,7 @@ class SlowDownloadIT {
             .requestHandler(
                 request -> {
                   eventLoop.complete(vertx.getOrCreateContext());
-                  EncodedAnswer.write(request, answer);
+                  EncodedResponse.write(request, response);
                 })
             .listen(0, "127.0.0.1")
             .await()

@@ -3,10 +3,10 @@ package io.kodama.feature.attachments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.app.api.ApiClient;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.RawRequest;
 import io.kodama.model.RoomId;
@@ -32,12 +32,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests resumable uploads with the tus protocol. */
 public class UploadsIT {
 
-  private static final String BYTES = "application/offset+octet-stream";
+  private static final String OFFSET_CONTENT_TYPE = "application/offset+octet-stream";
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
-  private final Person bob = api.person();
-  private final RoomId room = api.direct(ann, bob);
+  private final ApiUser ann = api.createUser();
+  private final ApiUser bob = api.createUser();
+  private final RoomId room = api.createDirectRoom(ann, bob);
 
   private static String name(String name) {
     return "filename "
@@ -46,9 +46,9 @@ public class UploadsIT {
   }
 
   /** Sends a tus request. The headers are given as alternating names and values. */
-  private Reply tus(
-      Person person, String method, String target, @Nullable Object body, String... headers) {
-    Map<String, String> all = new HashMap<>(ApiClient.authorization(person.token()));
+  private TestResponse tus(
+      ApiUser person, String method, String target, @Nullable Object body, String... headers) {
+    Map<String, String> all = new HashMap<>(ValidatingApiClient.authorization(person.token()));
     all.put("Tus-Resumable", "1.0.0");
     for (int i = 0; i < headers.length; i += 2) {
       all.put(headers[i], headers[i + 1]);
@@ -56,23 +56,31 @@ public class UploadsIT {
     return person.client().exchange(method, target, body, all);
   }
 
-  private Reply begin(long length, String... headers) {
+  private TestResponse requestUpload(long length, String... headers) {
     String[] all = List.of("Upload-Length", "" + length).toArray(new String[headers.length + 2]);
     System.arraycopy(headers, 0, all, 2, headers.length);
     return tus(ann, "POST", Api.BASE + "/rooms/" + room + "/uploads", null, all);
   }
 
-  private String begun(long length, String name) {
-    Reply reply = begin(length, "Upload-Metadata", name(name));
+  private String createUpload(long length, String name) {
+    TestResponse reply = requestUpload(length, "Upload-Metadata", name(name));
     assertThat(reply.status()).as(reply.body()).isEqualTo(201);
     return header(reply, "Location");
   }
 
-  private Reply send(String upload, long offset, Object bytes) {
-    return tus(ann, "PATCH", upload, bytes, "Upload-Offset", "" + offset, "Content-Type", BYTES);
+  private TestResponse send(String upload, long offset, Object bytes) {
+    return tus(
+        ann,
+        "PATCH",
+        upload,
+        bytes,
+        "Upload-Offset",
+        "" + offset,
+        "Content-Type",
+        OFFSET_CONTENT_TYPE);
   }
 
-  private static String header(Reply reply, String name) {
+  private static String header(TestResponse reply, String name) {
     return reply.headers().firstValue(name).orElse("none");
   }
 
@@ -81,7 +89,7 @@ public class UploadsIT {
   }
 
   /** Downloads the file that a completed upload produced. */
-  private String content(Reply reply) {
+  private String content(TestResponse reply) {
     String target = Api.BASE + "/files/" + header(reply, "Kodama-File-Id");
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(api.client.base() + target))
@@ -95,10 +103,10 @@ public class UploadsIT {
   }
 
   @Test
-  void shouldBecomeAFileWithItsLastByte() {
-    String upload = begun(11, "花見 🌸.txt");
-    Reply first = send(upload, 0, "hello ");
-    Reply last = send(upload, 6, "world");
+  void shouldCreateFileWhenLastByteArrives() {
+    String upload = createUpload(11, "花見 🌸.txt");
+    TestResponse first = send(upload, 0, "hello ");
+    TestResponse last = send(upload, 6, "world");
 
     assertThat(first.status()).isEqualTo(204);
     assertThat(header(first, "Upload-Offset")).isEqualTo("6");
@@ -106,7 +114,8 @@ public class UploadsIT {
     assertThat(header(first, "Tus-Resumable")).isEqualTo("1.0.0");
     assertThat(last.status()).isEqualTo(204);
     assertThat(content(last)).isEqualTo("hello world");
-    Reply file = ann.client().exchange("GET", upload, null, ApiClient.authorization(ann.token()));
+    TestResponse file =
+        ann.client().exchange("GET", upload, null, ValidatingApiClient.authorization(ann.token()));
     assertThat(file.text("file_id")).isEqualTo(header(last, "Kodama-File-Id"));
     assertThat(file.text("name")).isEqualTo("花見 🌸.txt");
     assertThat(file.text("content_type")).isEqualTo("text/plain");
@@ -115,26 +124,27 @@ public class UploadsIT {
   }
 
   @Test
-  void shouldTakeAnEmptyFileAtOnce() {
-    Reply reply = begin(0, "Upload-Metadata", name("empty.txt"));
+  void shouldCompleteEmptyUploadImmediately() {
+    TestResponse reply = requestUpload(0, "Upload-Metadata", name("empty.txt"));
 
     assertThat(reply.status()).isEqualTo(201);
     assertThat(content(reply)).isEmpty();
   }
 
   @Test
-  void shouldTakeTheFirstBytesWithTheBeginning() {
+  void shouldAcceptFirstBytesInCreationRequest() {
     String target = Api.BASE + "/rooms/" + room + "/uploads";
-    Reply begun = tus(ann, "POST", target, "abc", "Upload-Length", "5", "Content-Type", BYTES);
+    TestResponse created =
+        tus(ann, "POST", target, "abc", "Upload-Length", "5", "Content-Type", OFFSET_CONTENT_TYPE);
 
-    assertThat(header(begun, "Upload-Offset")).isEqualTo("3");
-    assertThat(content(send(header(begun, "Location"), 3, "de"))).isEqualTo("abcde");
+    assertThat(header(created, "Upload-Offset")).isEqualTo("3");
+    assertThat(content(send(header(created, "Location"), 3, "de"))).isEqualTo("abcde");
   }
 
   @Test
-  void shouldTellWhatItWasTold() {
-    String upload = begun(9, "a.txt");
-    Reply head = tus(ann, "HEAD", upload, null);
+  void shouldReturnUploadMetadata() {
+    String upload = createUpload(9, "a.txt");
+    TestResponse head = tus(ann, "HEAD", upload, null);
 
     assertThat(head.status()).isEqualTo(200);
     assertThat(header(head, "Upload-Length")).isEqualTo("9");
@@ -144,8 +154,8 @@ public class UploadsIT {
   }
 
   @Test
-  void shouldGoOnAtOneByteAlone() {
-    String upload = begun(6, "a.txt");
+  void shouldResumeOnlyAtCurrentOffset() {
+    String upload = createUpload(6, "a.txt");
 
     assertThat(send(upload, 1, "x").status()).isEqualTo(409);
     assertThat(send(upload, 0, "abc").status()).isEqualTo(204);
@@ -156,8 +166,8 @@ public class UploadsIT {
   }
 
   @Test
-  void shouldBeThereForItsSenderAlone() {
-    String upload = begun(3, "a.txt");
+  void shouldRestrictUploadToItsCreator() {
+    String upload = createUpload(3, "a.txt");
 
     assertThat(tus(bob, "HEAD", upload, null).status()).isEqualTo(404);
     assertThat(bob.get(upload.substring(Api.BASE.length())).status()).isEqualTo(404);
@@ -178,27 +188,28 @@ public class UploadsIT {
     "Upload-Metadata, filename ???, 422",
     "Tus-Resumable, 0.2.2, 412"
   })
-  void shouldRefuseABeginningThatIsNone(String header, String value, int status) {
+  void shouldRejectInvalidCreationRequest(String header, String value, int status) {
     String target = Api.BASE + "/rooms/" + room + "/uploads";
-    Reply reply = tus(ann, "POST", target, null, "Upload-Length", "3", header, value);
+    TestResponse reply = tus(ann, "POST", target, null, "Upload-Length", "3", header, value);
 
     assertThat(reply.status()).as(reply.body()).isEqualTo(status);
     assertThat(reply.headers().firstValue("Tus-Version")).contains("1.0.0");
   }
 
   @Test
-  void shouldRefuseBytesOfAnotherType() {
-    String upload = begun(3, "a.txt");
+  void shouldRejectWrongContentTypeOrMissingOffset() {
+    String upload = createUpload(3, "a.txt");
 
     assertThat(tus(ann, "PATCH", upload, "abc", "Upload-Offset", "0").status()).isEqualTo(415);
-    assertThat(tus(ann, "PATCH", upload, "abc", "Content-Type", BYTES).status()).isEqualTo(422);
+    assertThat(tus(ann, "PATCH", upload, "abc", "Content-Type", OFFSET_CONTENT_TYPE).status())
+        .isEqualTo(422);
   }
 
   @Test
-  void shouldTakeOtherMethodsByPost() {
-    String upload = begun(3, "a.txt");
+  void shouldSupportMethodOverride() {
+    String upload = createUpload(3, "a.txt");
     String[] patch = {
-      "X-HTTP-Method-Override", "PATCH", "Upload-Offset", "0", "Content-Type", BYTES
+      "X-HTTP-Method-Override", "PATCH", "Upload-Offset", "0", "Content-Type", OFFSET_CONTENT_TYPE
     };
 
     assertThat(content(tus(ann, "POST", upload, "abc", patch))).isEqualTo("abc");
@@ -208,11 +219,11 @@ public class UploadsIT {
   }
 
   @Test
-  void shouldSayWhatItCan() {
+  void shouldAdvertiseTusCapabilities() {
     String request =
         "OPTIONS " + Api.BASE + "/rooms/" + room + "/uploads HTTP/1.1\r\nHost: x\r\n\r\n";
     try (RawRequest options = RawRequest.to(api.client.base(), request)) {
-      assertThat(options.head())
+      assertThat(options.readHead())
           .startsWith("HTTP/1.1 204")
           .containsIgnoringCase("\r\nTus-Version: 1.0.0\r\n")
           .containsIgnoringCase("\r\nAllow: POST\r\n")
@@ -224,8 +235,8 @@ public class UploadsIT {
    * Sends the start of a body and then stalls, like a phone that changed networks. Returns once the
    * server has read the bytes into a draft, because an earlier {@code HEAD} would discard them.
    */
-  private RawRequest hanging(String upload, int length, String beginning) throws IOException {
-    Path probe = api.vault.newDraft();
+  private RawRequest stalledPatch(String upload, int length, String beginning) throws IOException {
+    Path probe = api.blobStore.createTempFile();
     Files.deleteIfExists(probe);
     File drafts = probe.getParent().toFile();
     List<String> before = List.of(drafts.list());
@@ -247,25 +258,25 @@ public class UploadsIT {
         Content-Length: %d
 
         %s"""
-            .formatted(upload, ann.token(), BYTES, length, beginning)
+            .formatted(upload, ann.token(), OFFSET_CONTENT_TYPE, length, beginning)
             .replace("\n", "\r\n"));
   }
 
   @Test
-  void shouldGoOnWhileTheOldConnectionHangs() throws IOException {
-    String upload = begun(10, "a.txt");
-    try (RawRequest old = hanging(upload, 10, "01234")) {
+  void shouldResumeWhileOldConnectionIsStalled() throws IOException {
+    String upload = createUpload(10, "a.txt");
+    try (RawRequest old = stalledPatch(upload, 10, "01234")) {
       await().until(() -> offset(upload).equals("5"));
 
       assertThat(content(send(upload, 5, "56789"))).isEqualTo("0123456789");
-      assertThat(old.head()).startsWith("HTTP/1.1 408");
+      assertThat(old.readHead()).startsWith("HTTP/1.1 408");
     }
   }
 
   @Test
-  void shouldKeepWhatCameBeforeABreak() throws IOException {
-    String upload = begun(10, "a.txt");
-    hanging(upload, 10, "0123").close();
+  void shouldKeepBytesReceivedBeforeDisconnect() throws IOException {
+    String upload = createUpload(10, "a.txt");
+    stalledPatch(upload, 10, "0123").close();
 
     await().until(() -> offset(upload).equals("4"));
     assertThat(content(send(upload, 4, "456789"))).isEqualTo("0123456789");
@@ -276,18 +287,18 @@ public class UploadsIT {
    * of it.
    */
   @Test
-  void shouldGoOnAtAnotherServer() throws IOException {
+  void shouldResumeOnAnotherServer() throws IOException {
     Rate many = Rate.perSecond(1000, 1000);
-    Person elsewhere = ann.at(api.serve(ApiFixture.settings(many, many, many, 16)));
-    String upload = begun(6, "a.txt");
-    try (RawRequest old = hanging(upload, 6, "abc")) {
-      String[] from = {"Upload-Offset", "0", "Content-Type", BYTES};
+    ApiUser elsewhere = ann.withClient(api.serve(ApiFixture.settings(many, many, many, 16)));
+    String upload = createUpload(6, "a.txt");
+    try (RawRequest old = stalledPatch(upload, 6, "abc")) {
+      String[] from = {"Upload-Offset", "0", "Content-Type", OFFSET_CONTENT_TYPE};
       assertThat(header(tus(elsewhere, "PATCH", upload, "abcd", from), "Upload-Offset"))
           .isEqualTo("4");
 
       old.send("def");
 
-      assertThat(old.head()).startsWith("HTTP/1.1 409");
+      assertThat(old.readHead()).startsWith("HTTP/1.1 409");
       assertThat(content(send(upload, 4, "ef"))).isEqualTo("abcdef");
     }
   }

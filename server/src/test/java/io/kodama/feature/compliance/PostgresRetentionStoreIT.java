@@ -7,17 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.RoomStore.ReadMark;
-import io.kodama.core.store.Selection;
+import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.postgres.StoreFixture;
-import io.kodama.feature.compliance.RetentionStore.Overdue;
-import io.kodama.feature.compliance.RetentionStore.Step;
-import io.kodama.feature.saved.SavedStore;
+import io.kodama.feature.compliance.RetentionStore.ExpiryResult;
+import io.kodama.feature.compliance.RetentionStore.OverdueRoom;
+import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -68,50 +68,50 @@ class PostgresRetentionStoreIT {
   }
 
   private void expireAll() {
-    while (retention.expire(room, DAYS, LATER) == Step.MORE) {}
+    while (retention.expire(room, DAYS, LATER) == ExpiryResult.MORE) {}
   }
 
   private List<Message> fresh() {
-    return store.messages.page(room, new PageRange.After(0), 5_000, RoomHead.START).messages();
+    return store.messages.readPage(room, new PageRange.After(0), 5_000, RoomHead.START).messages();
   }
 
   private void change(Message message, UserId by, Change change) {
     store.changes.apply(
-        List.of(new Wanted(room, message.seq(), by, change, false, Instant.EPOCH, NOW)));
+        List.of(new ChangeRequest(room, message.seq(), by, change, false, Instant.EPOCH, NOW)));
   }
 
   @Test
-  void shouldDeleteWhatIsOverAndNothingElse() {
+  void shouldDeleteOnlyExpiredMessages() {
     Message old = send(NOW, "old");
     Message recent = send(RECENT, "recent");
 
-    assertThat(retention.overdue(DAYS, LATER, 10))
-        .containsExactly(new Overdue(room, old.timestamp().plus(Duration.ofDays(DAYS))));
+    assertThat(retention.listOverdue(DAYS, LATER, 10))
+        .containsExactly(new OverdueRoom(room, old.timestamp().plus(Duration.ofDays(DAYS))));
     expireAll();
 
-    assertThat(retention.overdue(DAYS, LATER, 10)).isEmpty();
+    assertThat(retention.listOverdue(DAYS, LATER, 10)).isEmpty();
     assertThat(fresh()).extracting(Message::isDeleted).containsExactly(true, false);
     assertThat(fresh().getLast()).isEqualTo(recent);
   }
 
   @Test
-  void shouldLetARoomsOwnRuleHold() {
+  void shouldPreferRoomRuleOverServerDefault() {
     send(NOW, "old");
 
-    retention.setRule(room, OptionalInt.of(0), Actor.OPERATOR, NOW);
-    assertThat(retention.overdue(DAYS, LATER, 10)).isEmpty();
-    assertThat(retention.expire(room, DAYS, LATER)).isEqualTo(Step.DONE);
+    retention.setRetentionDays(room, OptionalInt.of(0), Actor.OPERATOR, NOW);
+    assertThat(retention.listOverdue(DAYS, LATER, 10)).isEmpty();
+    assertThat(retention.expire(room, DAYS, LATER)).isEqualTo(ExpiryResult.DONE);
     assertThat(fresh()).noneMatch(Message::isDeleted);
 
-    retention.setRule(room, OptionalInt.of(1), Actor.OPERATOR, NOW);
-    assertThat(retention.overdue(0, LATER, 10)).hasSize(1);
-    retention.setRule(room, OptionalInt.empty(), Actor.OPERATOR, NOW);
-    assertThat(retention.overdue(0, LATER, 10)).isEmpty();
-    assertThat(retention.ruleOf(room)).isEmpty();
+    retention.setRetentionDays(room, OptionalInt.of(1), Actor.OPERATOR, NOW);
+    assertThat(retention.listOverdue(0, LATER, 10)).hasSize(1);
+    retention.setRetentionDays(room, OptionalInt.empty(), Actor.OPERATOR, NOW);
+    assertThat(retention.listOverdue(0, LATER, 10)).isEmpty();
+    assertThat(retention.findRetentionDays(room)).isEmpty();
   }
 
   @Test
-  void shouldRecogniseARepeatOfWhatExpired() {
+  void shouldDeduplicateRetryOfExpiredMessage() {
     Draft draft = draft(room, ann, "once");
     Message sent = StoreFixture.stored(store.messages.append(List.of(draft)).getFirst());
     expireAll();
@@ -128,35 +128,39 @@ class PostgresRetentionStoreIT {
 
   /** An old page plus all later changes must equal a fresh read. */
   @Test
-  void shouldReachWhoHoldsOldPages() {
+  void shouldExposeExpiryAsChanges() {
     Message thread = send(NOW, "thread");
     for (int i = 0; i < 450; i++) {
-      Long answered = i % 3 == 0 ? thread.seq() : null;
-      send(i < 420 ? NOW : RECENT, "m" + i, new Placement(null, answered, i % 2 == 0, i % 7 == 0));
+      Long threadSeq = i % 3 == 0 ? thread.seq() : null;
+      send(i < 420 ? NOW : RECENT, "m" + i, new Placement(null, threadSeq, i % 2 == 0, i % 7 == 0));
     }
     Message pinned = fresh().get(5);
     change(pinned, ann, new Change.Pin(true));
     change(pinned, ben, new Change.React("👍", true));
     change(fresh().get(6), ann, new Change.Delete());
-    Map<Long, Message> held = new HashMap<>();
-    fresh().forEach(message -> held.put(message.seq(), message));
-    long rev = requireNonNull(store.messages.heads(List.of(room)).get(room)).rev();
+    Map<Long, Message> cached = new HashMap<>();
+    fresh().forEach(message -> cached.put(message.seq(), message));
+    long rev = requireNonNull(store.messages.findHeads(List.of(room)).get(room)).rev();
 
     expireAll();
 
-    store.changes.after(room, rev, 0, 5_000).messages().forEach(m -> held.put(m.seq(), m));
+    store
+        .changes
+        .listChangesAfter(room, rev, 0, 5_000)
+        .messages()
+        .forEach(m -> cached.put(m.seq(), m));
     List<Message> fresh = fresh();
     assertThat(fresh)
         .containsExactlyElementsOf(
-            held.values().stream().sorted(Comparator.comparingLong(Message::seq)).toList());
+            cached.values().stream().sorted(Comparator.comparingLong(Message::seq)).toList());
     assertThat(fresh.subList(0, 421)).allMatch(Message::isDeleted);
     assertThat(fresh.subList(421, 451)).noneMatch(Message::isDeleted);
     assertThat(requireNonNull(fresh.getFirst().revision().replies()).count()).isEqualTo(10);
-    assertThat(store.changes.pinned(room)).isEmpty();
+    assertThat(store.changes.listPinned(room)).isEmpty();
   }
 
   @Test
-  void shouldKeepUnreadCountsRightWhereverSomebodyStands() {
+  void shouldKeepUnreadCountsCorrectForAnyReadMarker() {
     for (int i = 0; i < 40; i++) {
       Placement placement = new Placement(null, null, true, i % 5 == 0);
       send(i < 30 ? NOW : RECENT, "m" + i, placement);
@@ -165,7 +169,7 @@ class PostgresRetentionStoreIT {
     change(fresh().get(2), ann, new Change.Delete());
     List<Long> marks = List.of(0L, 7L, 33L);
     for (int i = 0; i < marks.size(); i++) {
-      store.rooms.advanceReads(List.of(new ReadMark(room, users.get(i), marks.get(i))));
+      store.rooms.advanceReadMarkers(List.of(new ReadMarker(room, users.get(i), marks.get(i))));
     }
 
     expireAll();
@@ -179,25 +183,27 @@ class PostgresRetentionStoreIT {
           fresh.stream()
               .filter(m -> m.seq() > mark && !m.isDeleted() && !m.placement().quiet())
               .count());
-      unread.add(store.rooms.membership(room, users.get(i)).orElseThrow().unread());
+      unread.add(store.rooms.findMembership(room, users.get(i)).orElseThrow().unread());
     }
     assertThat(unread).isEqualTo(expected);
-    assertThat(store.rooms.membership(room, ben).orElseThrow().readSeq()).isEqualTo(7);
+    assertThat(store.rooms.findMembership(room, ben).orElseThrow().readSeq()).isEqualTo(7);
   }
 
   /** Clients must not have to page back through a million expired messages. */
   @Test
-  void shouldLetTheHistoryBeginAfterWhatExpired() {
+  void shouldStartHistoryAfterExpiredMessages() {
     for (int i = 0; i < 30; i++) {
       send(i < 25 ? NOW : RECENT, "m" + i);
     }
     expireAll();
 
-    for (Selection selection : new Selection[] {null, new Selection.InRoom()}) {
+    for (MessageSelection selection :
+        new MessageSelection[] {null, new MessageSelection.InRoom()}) {
       MessagePage newest =
           selection == null
-              ? store.messages.page(room, new PageRange.Newest(), 10, RoomHead.START)
-              : store.messages.page(room, selection, new PageRange.Newest(), 10, RoomHead.START);
+              ? store.messages.readPage(room, new PageRange.Newest(), 10, RoomHead.START)
+              : store.messages.readPage(
+                  room, selection, new PageRange.Newest(), 10, RoomHead.START);
       assertThat(newest.messages())
           .extracting(Message::seq)
           .containsExactly(26L, 27L, 28L, 29L, 30L);
@@ -206,23 +212,23 @@ class PostgresRetentionStoreIT {
   }
 
   @Test
-  void shouldForgetWhatPeopleKeptForLater() {
+  void shouldRemoveExpiredSavedMessages() {
     Message old = send(NOW, "old");
-    SavedStore saved = new SavedStore(store.database);
+    SavedMessageStore saved = new SavedMessageStore(store.database);
     saved.save(ben, old.messageId());
 
     expireAll();
 
-    assertThat(saved.saved(ben, null, 10).items()).isEmpty();
+    assertThat(saved.list(ben, null, 10).items()).isEmpty();
     assertThat(rows("SELECT count(*) FROM saved_messages")).isZero();
     assertThat(rows("SELECT count(*) FROM messages WHERE content = 'old'")).isZero();
   }
 
-  private long rows(String question) {
+  private long rows(String sql) {
     return store.database.autocommit(
         "count",
         connection -> {
-          try (var statement = connection.prepareStatement(question);
+          try (var statement = connection.prepareStatement(sql);
               var row = statement.executeQuery()) {
             row.next();
             return row.getLong(1);
@@ -234,7 +240,7 @@ class PostgresRetentionStoreIT {
   void shouldLetOneServerDeleteAtATime() {
     IntStream.range(0, 3).forEach(i -> send(NOW, "m" + i));
 
-    Step step =
+    ExpiryResult step =
         store.database.transact(
             "have the turn",
             connection -> {
@@ -244,7 +250,7 @@ class PostgresRetentionStoreIT {
               return retention.expire(room, DAYS, LATER);
             });
 
-    assertThat(step).isEqualTo(Step.TAKEN);
+    assertThat(step).isEqualTo(ExpiryResult.TAKEN);
     assertThat(fresh()).noneMatch(Message::isDeleted);
   }
 }

@@ -3,12 +3,12 @@ package io.kodama.feature.compliance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.app.api.ApiClient;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.TeamChoices;
-import io.kodama.platform.config.TeamConfig.RuledBy;
+import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
+import io.kodama.platform.config.TeamOverrides;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 class RetentionIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final ApiClient ownersMay =
+  private final ValidatingApiClient ownerManaged =
       api.serve(
-          new TeamChoices(
+          new TeamOverrides(
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
@@ -27,16 +27,16 @@ class RetentionIT {
               Optional.empty(),
               Optional.empty(),
               Optional.of(365),
-              Optional.of(RuledBy.OWNERS),
+              Optional.of(RoomOverridePolicy.OWNERS),
               Optional.empty(),
               Optional.empty(),
               Optional.empty()));
 
   @Test
-  void shouldLetOwnersChooseForTheirRoomWhereTheyMay() {
-    Person ann = api.registered().at(ownersMay);
-    Person ben = api.registered().at(ownersMay);
-    RoomId room = api.group(ann, ben);
+  void shouldLetOwnersSetRoomRetentionWhenAllowed() {
+    ApiUser ann = api.registerUser().withClient(ownerManaged);
+    ApiUser ben = api.registerUser().withClient(ownerManaged);
+    RoomId room = api.createGroup(ann, ben);
     String rule = "/rooms/" + room + "/retention";
 
     JsonNode chosen = ann.put(rule, Map.of("retention_days", 30)).json();
@@ -59,8 +59,8 @@ class RetentionIT {
   }
 
   @Test
-  void shouldRefuseWhatIsNoNumberOfDays() {
-    RoomId room = api.group(api.admin());
+  void shouldRejectInvalidRetentionDays() {
+    RoomId room = api.createGroup(api.admin());
     for (Object wrong : new Object[] {-1, 36_501, "30", 1.5, true}) {
       assertThat(
               api.admin()

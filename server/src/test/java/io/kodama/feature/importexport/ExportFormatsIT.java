@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.feature.emoji.EmojiMaker;
-import io.kodama.feature.emoji.EmojiStore;
-import io.kodama.feature.importexport.exports.Exporter.Kind;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.feature.emoji.CustomEmojiService;
+import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
-import io.kodama.feature.importexport.imports.Zips;
+import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.Draft;
 import io.kodama.model.EmojiName;
 import io.kodama.model.Message;
@@ -61,8 +61,8 @@ class ExportFormatsIT {
     team.close();
   }
 
-  private String everything(Kind kind, Scope scope) throws Exception {
-    return Zips.read(team.export(kind, scope)).toString();
+  private String exportAsText(OutputFormat kind, Scope scope) throws Exception {
+    return TestZips.read(team.export(kind, scope)).toString();
   }
 
   @Test
@@ -70,17 +70,18 @@ class ExportFormatsIT {
     team.change(team.send(room, jo, "text", "regretted"), jo, new Change.Delete());
     team.change(team.send(room, jo, "text", "mistyped"), jo, new Change.Edit("corrected", null));
 
-    for (Kind kind : Kind.values()) {
-      assertThat(everything(kind, Scope.MEMBER))
+    for (OutputFormat kind : OutputFormat.values()) {
+      assertThat(exportAsText(kind, Scope.MEMBER))
           .contains("corrected")
           .doesNotContain("private.example", "outsider", "regretted", "mistyped")
           .doesNotContain("\"admin\"", "\"active\":false", "delete_at", "\"settings\"");
     }
-    assertThat(everything(Kind.KODAMA, Scope.ROOMS))
+    assertThat(exportAsText(OutputFormat.KODAMA, Scope.ROOMS))
         .contains("jo@private.example", "\"admin\":true", "\"active\":false")
         .doesNotContain("outsider", "\"settings\"");
-    assertThat(everything(Kind.KODAMA, Scope.SERVER)).contains("outsider@private.example");
-    assertThat(everything(Kind.MATTERMOST, Scope.SERVER))
+    assertThat(exportAsText(OutputFormat.KODAMA, Scope.SERVER))
+        .contains("outsider@private.example");
+    assertThat(exportAsText(OutputFormat.MATTERMOST, Scope.SERVER))
         .contains("jo@private.example", "delete_at");
   }
 
@@ -90,8 +91,8 @@ class ExportFormatsIT {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB), "png", png);
     for (String name : List.of("kodama-party", "了解")) {
-      new EmojiMaker(new EmojiStore(team.stores.database()), InstantSource.system())
-          .make(new EmojiName(name), png.toByteArray(), jo);
+      new CustomEmojiService(new CustomEmojiStore(team.stores.database()), InstantSource.system())
+          .put(new EmojiName(name), png.toByteArray(), jo);
     }
     Message message =
         team.send(room, jo, "text", "@jo @ゆず!", team.file(room, jo, "log.jsonl", "{}"));
@@ -100,7 +101,7 @@ class ExportFormatsIT {
     }
     team.send(room, jo, "x.game", "x".repeat(20_000));
 
-    Map<String, String> zip = Zips.read(team.export(Kind.MATTERMOST, Scope.SERVER));
+    Map<String, String> zip = TestZips.read(team.export(OutputFormat.MATTERMOST, Scope.SERVER));
 
     assertThat(zip.keySet()).first().isEqualTo("import.jsonl");
     List<JsonNode> lines = new ArrayList<>();
@@ -145,7 +146,7 @@ class ExportFormatsIT {
                             room, jo, new UUID(0, i), "x.game", large, team.now(), null, reply))
                 .toList());
 
-    Map<String, String> zip = Zips.read(team.export(Kind.HTML, Scope.MEMBER));
+    Map<String, String> zip = TestZips.read(team.export(OutputFormat.HTML, Scope.MEMBER));
 
     assertThat(zip.values()).hasSize(4).allMatch(page -> page.length() < 3 << 20);
     String pages = String.join("", zip.values());

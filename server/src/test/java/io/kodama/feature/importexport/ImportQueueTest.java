@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.feature.importexport.Moves.NoSpaceException;
-import io.kodama.feature.importexport.imports.ImportStore.Run;
+import io.kodama.feature.importexport.ImportExportService.NoSpaceException;
+import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
 import io.kodama.feature.importexport.imports.ImportStore.State;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the import queue and its uploads. */
 class ImportQueueTest {
 
-  private final Map<Long, Run> stored = new ConcurrentHashMap<>();
+  private final Map<Long, ImportRun> stored = new ConcurrentHashMap<>();
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
   private final ImportQueue queue =
       new ImportQueue(run -> stored.put(run.id(), run), now::get, Duration.ofMillis(1));
@@ -39,7 +39,7 @@ class ImportQueueTest {
         new ByteArrayInputStream(new byte[] {1}), 1, name, directory, () -> Long.MAX_VALUE);
   }
 
-  private Run run(long id) {
+  private ImportRun run(long id) {
     return Objects.requireNonNull(stored.get(id));
   }
 
@@ -81,9 +81,9 @@ class ImportQueueTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "é", "桜", "𠮷", "/"})
-  void shouldStoreAnUploadWhateverTheLengthOfItsName(String letter) throws IOException {
+  void shouldStoreUploadWithNameOfAnyLength(String character) throws IOException {
     for (int length : new int[] {0, 1, 90, 251, 252}) {
-      String name = letter.repeat(length) + ".zip";
+      String name = character.repeat(length) + ".zip";
       try (ImportUpload upload = upload(name)) {
         assertThat(upload.file()).hasSize(1).hasExtension("zip");
       }
@@ -94,12 +94,12 @@ class ImportQueueTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "..", " "})
-  void shouldReplaceANameThatNoFileCanHave(String name) {
+  void shouldReplaceInvalidFileName(String name) {
     assertThat(ImportUpload.fileName(name)).isEqualTo("export");
   }
 
   @Test
-  void shouldRefuseAnAnnouncedSizeThatDoesNotFit() {
+  void shouldRejectDeclaredSizeThatExceedsFreeSpace() {
     long free = ImportUpload.RESERVE_BYTES + 100;
 
     assertThatThrownBy(

@@ -3,20 +3,20 @@ package io.kodama.feature.importexport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.Mutations;
+import io.kodama.InputMutator;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportReport.Kind;
+import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.feature.importexport.imports.JsonRecords;
-import io.kodama.feature.importexport.imports.Report;
-import io.kodama.feature.importexport.imports.Report.End;
-import io.kodama.feature.importexport.imports.Report.Kind;
-import io.kodama.feature.importexport.imports.Zips;
+import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ class ImportReportIT {
   }
 
   private RoomId room(String name) {
-    return new ExportStore(team.stores.database()).called(name).getFirst();
+    return new ExportStore(team.stores.database()).findRoomsByNameOrId(name).getFirst();
   }
 
   private Path file(String text) throws Exception {
@@ -83,7 +83,7 @@ class ImportReportIT {
   @Test
   void shouldFindTheManifestBehindAttachedFiles() throws Exception {
     team.importFrom(
-        Zips.write(
+        TestZips.write(
             folder,
             "data/9/log.jsonl",
             LOG,
@@ -94,7 +94,7 @@ class ImportReportIT {
             "kodama.jsonl",
             OLD_KODAMA));
     team.importFrom(
-        Zips.write(
+        TestZips.write(
             folder, "x/data/9/log.jsonl", LOG, "x/a.jsonl", "{}", "x/export.jsonl", MATTERMOST));
 
     Message old = team.messages(room("old")).getFirst();
@@ -105,7 +105,7 @@ class ImportReportIT {
   }
 
   @Test
-  void shouldFailWhenItRecognizesNothingOrARecordIsTooLarge() throws Exception {
+  void shouldFailWhenFormatIsUnknownOrRecordIsTooLarge() throws Exception {
     List<String> empty = team.snapshot();
     String huge = "{\"type\":\"user\",\"user\":\"" + "x".repeat(JsonRecords.MAX_LENGTH) + "\"}";
     for (Path file :
@@ -115,13 +115,13 @@ class ImportReportIT {
             file("{\"type\":\"version\",\"version\":1}"),
             file(MATTERMOST.substring(0, MATTERMOST.length() - 9)),
             file(OLD_KODAMA.replace("\"version\":1", "\"version\":2")),
-            Zips.write(folder, "data/9/kodama.jsonl", OLD_KODAMA),
-            Zips.write(folder, "a.jsonl", MATTERMOST, "b.jsonl", MATTERMOST),
-            Zips.write(folder, "users.json", "[]"),
-            Zips.write(folder, "import.jsonl", MATTERMOST + huge),
-            Zips.write(folder, "import.jsonl", MATTERMOST + "\n".repeat(60) + huge))) {
+            TestZips.write(folder, "data/9/kodama.jsonl", OLD_KODAMA),
+            TestZips.write(folder, "a.jsonl", MATTERMOST, "b.jsonl", MATTERMOST),
+            TestZips.write(folder, "users.json", "[]"),
+            TestZips.write(folder, "import.jsonl", MATTERMOST + huge),
+            TestZips.write(folder, "import.jsonl", MATTERMOST + "\n".repeat(60) + huge))) {
       assertThatThrownBy(() -> team.importFrom(file))
-          .isInstanceOf(StartFailure.class)
+          .isInstanceOf(StartupException.class)
           .hasMessageNotContaining("run it again");
     }
     assertThat(team.snapshot()).isEqualTo(empty);
@@ -132,14 +132,14 @@ class ImportReportIT {
     Path export =
         Files.writeString(folder.resolve("utf16.jsonl"), MATTERMOST, StandardCharsets.UTF_16);
     Path people = folder.resolve("people.csv");
-    Report dryRun = team.importFrom(export, people, true);
-    Report report = team.importFrom(export, people, false);
+    ImportReport dryRun = team.importFrom(export, people, true);
+    ImportReport report = team.importFrom(export, people, false);
 
     assertThat(people)
         .content()
         .contains("here,guest,account\r\n", "ext@vendor.example,,guest,\r\n");
-    assertThat(report.named())
-        .isEqualTo(dryRun.named())
+    assertThat(report.details())
+        .isEqualTo(dryRun.details())
         .containsExactlyInAnyOrder(
             "Guest ext is deactivated. Reactivating the account makes it a full member.",
             "the administrator role of mika is not imported",
@@ -151,11 +151,11 @@ class ImportReportIT {
     Message alert = team.messages(room("Ops")).getFirst();
     assertThat(alert.userId()).isEqualTo(team.account("Grafana").userId());
     assertThat(alert.mentions()).containsExactly(new Mention(0, 4, team.account("ext").userId()));
-    assertThat(team.stores.profiles().profile(alert.userId()).bot()).isTrue();
-    assertThat(team.stores.rooms().members(room("Ops"), null, 10).items())
+    assertThat(team.stores.profiles().getProfile(alert.userId()).bot()).isTrue();
+    assertThat(team.stores.rooms().listMembers(room("Ops"), null, 10).items())
         .extracting(Member::username, Member::role)
         .containsExactly(Tuple.tuple("ext", Role.MEMBER), Tuple.tuple("mika", Role.OWNER));
-    assertThat(team.importFrom(export).isWhole()).as("a rerun with nothing new").isTrue();
+    assertThat(team.importFrom(export).isComplete()).as("a rerun with nothing new").isTrue();
   }
 
   @Test
@@ -178,7 +178,7 @@ class ImportReportIT {
     team.importFrom(file(MATTERMOST.replace("1777600000000", "" + future.toEpochMilli())));
 
     assertThat(team.messages(room("Ops")).getFirst().timestamp()).isEqualTo(future);
-    assertThat(team.stores.rooms().departedSince(future.minusSeconds(1))).isEmpty();
+    assertThat(team.stores.rooms().listDeparturesSince(future.minusSeconds(1))).isEmpty();
   }
 
   @Test
@@ -198,20 +198,20 @@ class ImportReportIT {
             .mapToObj(i -> post.formatted(i, i == 1 ? reactions : ""))
             .collect(Collectors.joining("", "", post.formatted(Long.MAX_VALUE, "")));
 
-    Report report = team.importFrom(file(MATTERMOST + posts));
+    ImportReport report = team.importFrom(file(MATTERMOST + posts));
 
-    assertThat(report.count(Kind.REACTIONS, End.IMPORTED)).isEqualTo(20);
-    assertThat(report.count(Kind.REACTIONS, End.LEFT_OUT)).isEqualTo(3);
-    assertThat(report.count(Kind.PINNED, End.IMPORTED)).isEqualTo(100);
-    assertThat(report.count(Kind.PINNED, End.LEFT_OUT)).isEqualTo(1);
-    assertThat(report.count(Kind.MESSAGES, End.LEFT_OUT)).isEqualTo(1);
-    assertThat(team.stores.changes().pinned(room("Ops"))).hasSize(100);
+    assertThat(report.count(Kind.REACTIONS, Result.IMPORTED)).isEqualTo(20);
+    assertThat(report.count(Kind.REACTIONS, Result.LEFT_OUT)).isEqualTo(3);
+    assertThat(report.count(Kind.PINNED, Result.IMPORTED)).isEqualTo(100);
+    assertThat(report.count(Kind.PINNED, Result.LEFT_OUT)).isEqualTo(1);
+    assertThat(report.count(Kind.MESSAGES, Result.LEFT_OUT)).isEqualTo(1);
+    assertThat(team.stores.changes().listPinned(room("Ops"))).hasSize(100);
   }
 
   @Test
   void shouldNameFilesByTheirRoomAndWithoutTheDownloadToken() throws Exception {
     Path zip =
-        Zips.write(
+        TestZips.write(
             folder,
             "users.json",
             "[{\"id\":\"U1\",\"name\":\"yuzu\"}]",
@@ -222,18 +222,18 @@ class ImportReportIT {
             [{"type":"message","user":"U1","ts":"1777600000.000100","text":"a","files":[
               {"id":"F1","name":"a.js","url_private":"https://files.slack.example/a.js?t=xoxe-secret"}]}]""");
 
-    assertThat(team.importFrom(zip, null, true).named())
+    assertThat(team.importFrom(zip, null, true).details())
         .containsExactly(
             "#plans: a.js (https://files.slack.example/a.js) is not in the export; download it with --files-from");
   }
 
   @Test
-  void shouldImportOrRefuseMutatedRecordsWithoutCrashing() throws Exception {
+  void shouldImportOrRejectMutatedRecordsWithoutCrashing() throws Exception {
     String own;
     try (TestTeam from = new TestTeam(folder)) {
-      new RandomTeam(from, new Random(0)).generate();
-      Path zip = from.export(Exporter.Kind.KODAMA, Exporter.Scope.SERVER);
-      own = Objects.requireNonNull(Zips.read(zip).get("kodama.jsonl"));
+      new RandomTeamGenerator(from, new Random(0)).generate();
+      Path zip = from.export(Exporter.OutputFormat.KODAMA, Exporter.Scope.SERVER);
+      own = Objects.requireNonNull(TestZips.read(zip).get("kodama.jsonl"));
     }
     for (int seed = 0; seed < (System.getProperty("long") == null ? 4 : 60); seed++) {
       Random random = new Random(seed);
@@ -246,13 +246,13 @@ class ImportReportIT {
       List<String> lines = export.lines().toList();
       mutated.writeBytes((lines.getFirst() + "\n").getBytes(StandardCharsets.UTF_8));
       for (String line : lines) {
-        mutated.writeBytes(Mutations.json(random, line));
+        mutated.writeBytes(InputMutator.mutateJson(random, line));
         mutated.write('\n');
       }
       String name = seed % 2 == 0 ? "kodama.jsonl" : "import.jsonl";
-      Path zip = Zips.write(folder, name, mutated.toString(StandardCharsets.UTF_8));
+      Path zip = TestZips.write(folder, name, mutated.toString(StandardCharsets.UTF_8));
 
-      assertThat(team.importFrom(zip).read(Kind.MESSAGES)).as("seed " + seed).isPositive();
+      assertThat(team.importFrom(zip).total(Kind.MESSAGES)).as("seed " + seed).isPositive();
     }
   }
 }

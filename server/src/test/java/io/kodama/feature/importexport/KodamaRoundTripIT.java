@@ -3,13 +3,13 @@ package io.kodama.feature.importexport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter.Kind;
+import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
-import io.kodama.feature.importexport.imports.Report;
-import io.kodama.feature.importexport.imports.Report.End;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.model.Draft;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
@@ -18,7 +18,7 @@ import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamOverrides;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,28 +43,28 @@ class KodamaRoundTripIT {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void shouldLoseNothing(long seed) throws Exception {
+  void shouldPreserveAllData(long seed) throws Exception {
     try (TestTeam from = new TestTeam(folder);
         TestTeam to = new TestTeam(folder)) {
-      new RandomTeam(from, new Random(seed)).generate();
-      Path zip = from.export(Kind.KODAMA, Scope.SERVER);
+      new RandomTeamGenerator(from, new Random(seed)).generate();
+      Path zip = from.export(OutputFormat.KODAMA, Scope.SERVER);
       List<String> empty = to.snapshot();
 
-      Report dryRun = to.importFrom(zip, null, true);
+      ImportReport dryRun = to.importFrom(zip, null, true);
       assertThat(to.snapshot()).isEqualTo(empty);
-      Report report = to.importFrom(zip);
+      ImportReport report = to.importFrom(zip);
 
       List<String> expected = from.snapshot();
       assertThat(to.snapshot()).containsExactlyElementsOf(expected);
-      assertThat(report.named()).as("nothing is skipped").isEqualTo(report.notes());
-      assertThat(report.json()).isEqualTo(dryRun.json());
-      assertThat(to.importFrom(zip).count(Report.Kind.MESSAGES, End.IMPORTED)).isZero();
+      assertThat(report.details()).as("nothing is skipped").isEqualTo(report.notes());
+      assertThat(report.toJson()).isEqualTo(dryRun.toJson());
+      assertThat(to.importFrom(zip).count(ImportReport.Kind.MESSAGES, Result.IMPORTED)).isZero();
       assertThat(to.snapshot()).containsExactlyElementsOf(expected);
     }
   }
 
   @Test
-  void shouldKeepAQuoteOfAMessageThatWasDeletedManyMessagesBefore() throws Exception {
+  void shouldKeepQuoteOfMuchOlderDeletedMessage() throws Exception {
     try (TestTeam from = new TestTeam(folder);
         TestTeam to = new TestTeam(folder)) {
       UserId mei = from.user("mei", "", false);
@@ -82,10 +82,11 @@ class KodamaRoundTripIT {
                   .toList());
       from.change(first, mei, new Change.Delete());
 
-      to.importFrom(from.export(Kind.KODAMA, Scope.SERVER));
+      to.importFrom(from.export(OutputFormat.KODAMA, Scope.SERVER));
 
       assertThat(
-              to.messages(new ExportStore(to.stores.database()).called("long").getFirst())
+              to.messages(
+                      new ExportStore(to.stores.database()).findRoomsByNameOrId("long").getFirst())
                   .getLast()
                   .placement())
           .isEqualTo(quoting);
@@ -93,7 +94,7 @@ class KodamaRoundTripIT {
   }
 
   @Test
-  void shouldLeaveTheAccountsAndSettingsOfAServerInUseAlone() throws Exception {
+  void shouldNotChangeAccountsOrSettingsOfServerInUse() throws Exception {
     try (TestTeam from = new TestTeam(folder);
         TestTeam configured = new TestTeam(folder);
         TestTeam used = new TestTeam(folder)) {
@@ -102,13 +103,13 @@ class KodamaRoundTripIT {
       RoomId room = from.room(RoomType.GROUP, "plans", List.of(admin, jo));
       from.stores.rooms().putMember(room, jo, Role.ADMIN, from.now());
       from.send(room, admin, "text", "@jo hello");
-      from.stores.settings().change(settings("There", Optional.of(7)), Actor.OPERATOR, from.now());
-      Path zip = from.export(Kind.KODAMA, Scope.SERVER);
+      from.stores.settings().update(settings("There", Optional.of(7)), Actor.OPERATOR, from.now());
+      Path zip = from.export(OutputFormat.KODAMA, Scope.SERVER);
 
       configured
           .stores
           .settings()
-          .change(settings("Here", Optional.empty()), Actor.OPERATOR, from.now());
+          .update(settings("Here", Optional.empty()), Actor.OPERATOR, from.now());
       assertThat(configured.importFrom(zip).notes())
           .contains(
               "Team settings from the export: retention_days: 7",
@@ -125,18 +126,19 @@ class KodamaRoundTripIT {
               "mei is an administrator in the export. The existing account may is not promoted.",
               "The username jo is taken; the new account is jo-2.");
       assertThat(used.account("may").admin()).isFalse();
-      assertThat(used.stores.settings().read()).isEqualTo(TeamChoices.NONE);
-      RoomId plans = new ExportStore(used.stores.database()).called("plans").getFirst();
+      assertThat(used.stores.settings().read()).isEqualTo(TeamOverrides.NONE);
+      RoomId plans =
+          new ExportStore(used.stores.database()).findRoomsByNameOrId("plans").getFirst();
       assertThat(used.messages(plans).getFirst().mentions())
           .containsExactly(new Mention(0, 3, used.account("jo-2").userId()));
-      assertThat(used.stores.rooms().members(plans, null, 10).items())
+      assertThat(used.stores.rooms().listMembers(plans, null, 10).items())
           .extracting(Member::role)
           .containsExactly(Role.OWNER, Role.ADMIN);
     }
   }
 
-  private static TeamChoices settings(String name, Optional<Integer> retentionDays) {
-    return new TeamChoices(
+  private static TeamOverrides settings(String name, Optional<Integer> retentionDays) {
+    return new TeamOverrides(
         Optional.of(name),
         Optional.empty(),
         Optional.empty(),

@@ -5,8 +5,8 @@ import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.Profile;
@@ -14,20 +14,20 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.UserStore.NewUser;
-import io.kodama.feature.attachments.FileFigureStore;
+import io.kodama.feature.attachments.BlobStores;
+import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileStore;
-import io.kodama.feature.attachments.FileVaults;
-import io.kodama.feature.attachments.Quotas;
-import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.attachments.StorageQuotas;
+import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
-import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.feature.importexport.exports.Exporter;
-import io.kodama.feature.importexport.imports.Fetcher;
-import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.importexport.imports.ImportFileFetcher;
+import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.users.PeopleStore;
+import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
@@ -37,12 +37,12 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.FileVault;
+import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.image.Previews;
+import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -75,23 +75,24 @@ final class TestTeam implements AutoCloseable {
   private final Path folder;
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
-  private final FileVault vault;
-  private final Receiver receiver;
+  private final BlobStore blobStore;
+  private final FileReceiver receiver;
   private Instant now = Instant.parse("2026-05-01T12:00:00.123Z");
 
-  TestTeam(Path parent) throws IOException, StartFailure {
+  TestTeam(Path parent) throws IOException, StartupException {
     folder = Files.createTempDirectory(parent, "team");
     config = TestServers.config(folder, Map.of());
     stores =
         DatabaseStartup.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
-    vault = FileVaults.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files();
-    Previews previews = new Previews(config.heifDecoders());
+    blobStore = BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files();
+    ThumbnailGenerator previews = new ThumbnailGenerator(config.heifDecoders());
     lifecycle.onStop("previews", previews::close);
-    Quotas quotas =
-        new Quotas(new FileFigureStore(stores.database()), () -> TeamConfig.DEFAULT, CLOCK);
+    StorageQuotas quotas =
+        new StorageQuotas(
+            new StorageUsageStore(stores.database()), () -> TeamConfig.DEFAULT, CLOCK);
     receiver =
-        new Receiver(
-            vault, new FileStore(stores.database()), quotas, previews, TestTeam::id, CLOCK);
+        new FileReceiver(
+            blobStore, new FileStore(stores.database()), quotas, previews, TestTeam::id, CLOCK);
   }
 
   static long id() {
@@ -109,23 +110,23 @@ final class TestTeam implements AutoCloseable {
     stores
         .users()
         .createAll(List.of(new NewUser(user, username, "名 " + username.charAt(0), null, now())));
-    standing(user, Optional.of(email), Optional.of(isAdmin), Optional.empty());
+    setAccountStatus(user, Optional.of(email), Optional.of(isAdmin), Optional.empty());
     return user;
   }
 
   void deactivate(UserId user) {
-    standing(user, Optional.empty(), Optional.empty(), Optional.of(true));
+    setAccountStatus(user, Optional.empty(), Optional.empty(), Optional.of(true));
   }
 
-  private void standing(
+  private void setAccountStatus(
       UserId user, Optional<String> email, Optional<Boolean> admin, Optional<Boolean> off) {
-    PeopleStore.Change change = new PeopleStore.Change(Optional.empty(), email, admin, off);
-    new PeopleStore(stores.database()).change(user, change, Actor.OPERATOR, now());
+    UserAdminStore.Update change = new UserAdminStore.Update(Optional.empty(), email, admin, off);
+    new UserAdminStore(stores.database()).update(user, change, Actor.OPERATOR, now());
   }
 
   Account account(String username) {
-    UserId user = stores.users().credentials(username).orElseThrow().user().userId();
-    return new ExportStore(stores.database()).accounts(List.of(user)).getFirst();
+    UserId user = stores.users().findCredentials(username).orElseThrow().user().userId();
+    return new ExportStore(stores.database()).findAccounts(List.of(user)).getFirst();
   }
 
   /** Creates a room. The first member is the owner. */
@@ -138,9 +139,10 @@ final class TestTeam implements AutoCloseable {
   FileId file(RoomId room, UserId user, String name, String content) {
     InputStream bytes = new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8));
     try {
-      Receiver.Outcome outcome =
-          receiver.receive(new Receiver.Incoming(room, user, name, -1, bytes, null), 1 << 20);
-      return ((Receiver.Outcome.Kept) outcome).file().fileId();
+      FileReceiver.Outcome outcome =
+          receiver.receive(
+              new FileReceiver.IncomingFile(room, user, name, -1, bytes, null), 1 << 20);
+      return ((FileReceiver.Outcome.Stored) outcome).file().fileId();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -169,31 +171,33 @@ final class TestTeam implements AutoCloseable {
         .changes()
         .apply(
             List.of(
-                new Wanted(
+                new ChangeRequest(
                     message.roomId(), message.seq(), user, change, true, Instant.EPOCH, now())));
   }
 
-  Path export(Exporter.Kind kind, Exporter.Scope scope) throws IOException {
+  Path export(Exporter.OutputFormat kind, Exporter.Scope scope) throws IOException {
     Path zip = folder.resolve(id() + ".zip");
-    List<RoomId> rooms = new ExportStore(stores.database()).rooms(null);
-    Exports.write(stores, config, vault, Files.newOutputStream(zip), kind, scope, rooms, _ -> {});
+    List<RoomId> rooms = new ExportStore(stores.database()).listRooms(null);
+    ExportRunner.write(
+        stores, config, blobStore, Files.newOutputStream(zip), kind, scope, rooms, _ -> {});
     return zip;
   }
 
-  Report importFrom(Path file, @Nullable Path people, boolean isDryRun) throws StartFailure {
-    return Imports.run(
+  ImportReport importFrom(Path file, @Nullable Path people, boolean isDryRun)
+      throws StartupException {
+    return ImportRunner.run(
         stores,
         TestTeam::id,
         config,
         file,
         ZoneOffset.UTC,
-        Fetcher.NONE,
+        ImportFileFetcher.NONE,
         people,
         isDryRun,
         _ -> {});
   }
 
-  Report importFrom(Path file) throws StartFailure {
+  ImportReport importFrom(Path file) throws StartupException {
     return importFrom(file, null, false);
   }
 
@@ -201,7 +205,7 @@ final class TestTeam implements AutoCloseable {
     List<Message> all = new ArrayList<>();
     MessagePage page;
     do {
-      page = stores.messages().page(room, new PageRange.After(all.size()), 200, RoomHead.START);
+      page = stores.messages().readPage(room, new PageRange.After(all.size()), 200, RoomHead.START);
       all.addAll(page.messages());
     } while (page.hasMore());
     return all;
@@ -212,7 +216,7 @@ final class TestTeam implements AutoCloseable {
     List<String> lines = new ArrayList<>();
     lines.add(stores.settings().read().toString());
     new ExportStore(stores.database())
-        .accounts(new ExportStore(stores.database()).users())
+        .findAccounts(new ExportStore(stores.database()).listUsers())
         .forEach(one -> lines.add(describe(one)));
     new BotStore(stores.database())
         .list()
@@ -220,10 +224,10 @@ final class TestTeam implements AutoCloseable {
             bot ->
                 lines.add(
                     line(bot.username(), bot.rights().stream().sorted().toList(), bot.commands())));
-    new EmojiStore(stores.database())
-        .all()
+    new CustomEmojiStore(stores.database())
+        .list()
         .forEach(one -> lines.add(line(one.name(), one.pictureId(), name(one.addedBy()))));
-    for (RoomId id : new ExportStore(stores.database()).rooms(null)) {
+    for (RoomId id : new ExportStore(stores.database()).listRooms(null)) {
       Room room = stores.rooms().find(id).orElseThrow();
       lines.add(describe(room));
       messages(id).forEach(message -> lines.add(line(room.createdAt(), describe(message))));
@@ -240,12 +244,12 @@ final class TestTeam implements AutoCloseable {
   }
 
   private String describe(Account account) {
-    Profile profile = stores.profiles().profile(account.userId());
+    Profile profile = stores.profiles().getProfile(account.userId());
     Profile.WorkingHours hours = profile.workingHours();
     List<String> pictures =
         Stream.ofNullable(profile.pictureId())
             .flatMap(
-                id -> Stream.of(true, false).map(large -> stores.profiles().picture(id, large)))
+                id -> Stream.of(true, false).map(large -> stores.profiles().findAvatar(id, large)))
             .map(bytes -> Arrays.toString(bytes.orElseThrow()))
             .toList();
     return line(
@@ -271,9 +275,9 @@ final class TestTeam implements AutoCloseable {
         room.name(),
         room.archived(),
         room.membersCount(),
-        new PostgresRetentionStore(stores.database()).ruleOf(room.roomId()),
-        stores.rooms().publishers(room),
-        stores.rooms().members(room.roomId(), null, 100).items().stream()
+        new PostgresRetentionStore(stores.database()).findRetentionDays(room.roomId()),
+        stores.rooms().findPublishers(room),
+        stores.rooms().listMembers(room.roomId(), null, 100).items().stream()
             .map(member -> line(member.username(), member.role(), member.joinedAt()))
             .sorted()
             .toList());
@@ -304,7 +308,7 @@ final class TestTeam implements AutoCloseable {
   private List<String> reactors(Message message, String reaction) {
     return stores
         .changes()
-        .reactors(message.roomId(), message.seq(), reaction, null, 100)
+        .listReactors(message.roomId(), message.seq(), reaction, null, 100)
         .items()
         .stream()
         .map(this::name)
@@ -312,7 +316,7 @@ final class TestTeam implements AutoCloseable {
   }
 
   private String describe(Attachment file) {
-    try (InputStream bytes = vault.find(file.fileId()).orElseThrow().read(0, file.size())) {
+    try (InputStream bytes = blobStore.find(file.fileId()).orElseThrow().read(0, file.size())) {
       return line(
           file.name(),
           file.contentType(),

@@ -35,9 +35,9 @@ class BotConnectionIT {
 
   private final HttpClient http = HttpClient.newHttpClient();
 
-  private static final class Ear implements WebSocket.Listener {
+  private static final class RecordingListener implements WebSocket.Listener {
 
-    final List<String> heard = new CopyOnWriteArrayList<>();
+    final List<String> received = new CopyOnWriteArrayList<>();
     final AtomicInteger closed = new AtomicInteger();
     private final StringBuilder frame = new StringBuilder();
 
@@ -45,7 +45,7 @@ class BotConnectionIT {
     public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
       frame.append(part);
       if (last) {
-        heard.add(frame.toString());
+        received.add(frame.toString());
         frame.setLength(0);
       }
       socket.request(1);
@@ -59,7 +59,7 @@ class BotConnectionIT {
     }
 
     private boolean hasHeard(String what) {
-      return heard.stream().anyMatch(text -> text.contains(what));
+      return received.stream().anyMatch(text -> text.contains(what));
     }
   }
 
@@ -76,17 +76,17 @@ class BotConnectionIT {
     }
   }
 
-  private WebSocket connect(Server server, String token, Ear ear) {
+  private WebSocket connect(Server server, String token, RecordingListener listener) {
     URI url = URI.create(server.url().toString().replaceFirst("^http", "ws") + "/ws");
-    WebSocket socket = http.newWebSocketBuilder().buildAsync(url, ear).join();
+    WebSocket socket = http.newWebSocketBuilder().buildAsync(url, listener).join();
     socket.sendText(
         "{\"type\":\"hello\",\"token\":\"%s\",\"device_id\":\"program\"}".formatted(token), true);
     return socket;
   }
 
   @Test
-  void shouldHearAndWriteUntilItsTokenEnds() throws Exception {
-    TestServers.installation(folder);
+  void shouldReceiveAndSendUntilTokenIsRevoked() throws Exception {
+    TestServers.initDataDirectory(folder);
     try (Server server = Server.start(TestServers.config(folder, Map.of()))) {
       String api = server.url() + "/api/v1";
       Map<String, String> ann = Map.of("username", "ann", "password", "correct horse battery");
@@ -102,23 +102,23 @@ class BotConnectionIT {
               .get("room_id")
               .textValue();
 
-      Ear ear = new Ear();
-      WebSocket socket = connect(server, bot.get("token").textValue(), ear);
-      await().until(() -> ear.hasHeard("\"welcome\""));
+      RecordingListener listener = new RecordingListener();
+      WebSocket socket = connect(server, bot.get("token").textValue(), listener);
+      await().until(() -> listener.hasHeard("\"welcome\""));
       socket.sendText(
           """
           {"type":"send","room_id":"%s","client_id":"0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f","content":"ready"}"""
               .formatted(room),
           true);
-      await().until(() -> ear.hasHeard("\"ready\""));
+      await().until(() -> listener.hasHeard("\"ready\""));
 
       post(api + "/admin/bots/" + user + "/token", token, Map.of());
-      await().until(() -> ear.closed.get() == 4401);
+      await().until(() -> listener.closed.get() == 4401);
 
-      Ear late = new Ear();
+      RecordingListener late = new RecordingListener();
       connect(server, bot.get("token").textValue(), late);
       await().until(() -> late.closed.get() == 4401);
-      assertThat(late.heard).isEmpty();
+      assertThat(late.received).isEmpty();
     }
   }
 }

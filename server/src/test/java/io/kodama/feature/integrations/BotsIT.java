@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
-import io.kodama.feature.integrations.bots.Programs;
-import io.kodama.feature.integrations.bots.TestPrograms;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.feature.integrations.bots.BotClient;
+import io.kodama.feature.integrations.bots.TestBotClients;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.outbound.StandardWebhook;
@@ -44,39 +44,39 @@ class BotsIT {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person root = api.admin();
-  private final Person ann = api.person();
-  private final RoomId room = api.group(ann);
+  private final ApiUser root = api.admin();
+  private final ApiUser ann = api.createUser();
+  private final RoomId room = api.createGroup(ann);
   private final String path = "/rooms/" + room;
 
-  private final List<JsonNode> asked = new CopyOnWriteArrayList<>();
+  private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
   private final CountDownLatch end = new CountDownLatch(1);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private HttpServer program;
+  private HttpServer botServer;
   private volatile String secret = "";
   private volatile int status = 200;
-  private volatile String answer = "";
+  private volatile String responseBody = "";
 
   @BeforeEach
   void listen() throws IOException {
-    program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    program.createContext("/", this::hear);
-    program.setExecutor(threads);
-    program.start();
+    botServer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    botServer.createContext("/", this::handleRequest);
+    botServer.setExecutor(threads);
+    botServer.start();
   }
 
   @AfterEach
   void stop() {
     end.countDown();
-    program.stop(0);
+    botServer.stop(0);
     threads.close();
   }
 
   private String url(String place) {
-    return "http://127.0.0.1:%d%s".formatted(program.getAddress().getPort(), place);
+    return "http://127.0.0.1:%d%s".formatted(botServer.getAddress().getPort(), place);
   }
 
-  private void hear(HttpExchange call) throws IOException {
+  private void handleRequest(HttpExchange call) throws IOException {
     byte[] body = call.getRequestBody().readAllBytes();
     var headers = call.getRequestHeaders();
     String signature =
@@ -90,7 +90,7 @@ class BotsIT {
       call.close();
       return;
     }
-    asked.add(JSON.readTree(body));
+    requests.add(JSON.readTree(body));
     switch (call.getRequestURI().getPath()) {
       case "/late" -> {
         try {
@@ -102,15 +102,15 @@ class BotsIT {
       case "/elsewhere" -> call.getResponseHeaders().add("Location", url("/"));
       default -> {}
     }
-    byte[] said = answer.getBytes(StandardCharsets.UTF_8);
+    byte[] said = responseBody.getBytes(StandardCharsets.UTF_8);
     call.sendResponseHeaders(status, said.length == 0 ? -1 : said.length);
     call.getResponseBody().write(said);
     call.close();
   }
 
-  private Person bot(String place, String... rights) {
-    String name = api.newName();
-    Reply made =
+  private ApiUser createBot(String place, String... rights) {
+    String name = api.newUsername();
+    TestResponse created =
         root.post(
             "/admin/bots",
             Map.of(
@@ -124,14 +124,14 @@ class BotsIT {
                 rights.length == 0 ? List.of("read", "write") : List.of(rights),
                 "commands",
                 List.of(Map.of("name", "deploy", "hint", "[where]"))));
-    assertThat(made.status()).as(made.body()).isEqualTo(201);
-    secret = made.text("secret");
-    UserId id = UserId.parse(made.text("user_id")).orElseThrow();
+    assertThat(created.status()).as(created.body()).isEqualTo(201);
+    secret = created.text("secret");
+    UserId id = UserId.parse(created.text("user_id")).orElseThrow();
     assertThat(ann.put(path + "/members/" + id, Map.of("role", "member")).status()).isEqualTo(204);
-    return new Person(api.client, id, name, made.text("token"));
+    return new ApiUser(api.client, id, name, created.text("token"));
   }
 
-  private Reply run(Person person) {
+  private TestResponse runCommand(ApiUser person) {
     return person.post(path + "/commands", Map.of("name", "deploy", "text", "to staging"));
   }
 
@@ -141,25 +141,25 @@ class BotsIT {
   }
 
   /** Waits for the message with this sequence number and returns it. */
-  private JsonNode said(int seq) {
+  private JsonNode awaitMessage(int seq) {
     await().until(() -> ann.get(path + "/messages/" + seq).status() == 200);
     return ann.get(path + "/messages/" + seq).json();
   }
 
   @Test
-  void shouldTellTheCallerAloneWhatACommandSays() {
-    Person bot = bot("/");
+  void shouldReturnCommandResponseOnlyToCaller() {
+    ApiUser bot = createBot("/");
     JsonNode listed = ann.get(path + "/commands").json().at("/commands/0");
     assertThat(listed.get("name").textValue()).isEqualTo("deploy");
     assertThat(listed.get("hint").textValue()).isEqualTo("[where]");
     assertThat(listed.get("user_id").textValue()).isEqualTo(bot.id());
 
-    answer = "{\"text\":\"On its way\"}";
-    assertThat(run(ann).text("text")).isEqualTo("On its way");
+    responseBody = "{\"text\":\"On its way\"}";
+    assertThat(runCommand(ann).text("text")).isEqualTo("On its way");
 
-    JsonNode question = asked.getFirst();
-    assertThat(question.get("type").textValue()).isEqualTo("command");
-    assertThat(question.get("data"))
+    JsonNode request = requests.getFirst();
+    assertThat(request.get("type").textValue()).isEqualTo("command");
+    assertThat(request.get("data"))
         .isEqualTo(
             JSON.valueToTree(
                 Map.of(
@@ -169,43 +169,44 @@ class BotsIT {
                     "display_name", ann.username(),
                     "command", "deploy",
                     "text", "to staging")));
-    answer = "";
-    assertThat(run(ann).body()).isEqualTo("{}");
+    responseBody = "";
+    assertThat(runCommand(ann).body()).isEqualTo("{}");
     assertThat(ann.get(path + "/messages").json().get("messages")).isEmpty();
   }
 
   @Test
-  void shouldSayInTheRoomWhatIsForEverybody() {
-    Person bot = bot("/");
-    answer =
+  void shouldPostPublicCommandResponseToRoom() {
+    ApiUser bot = createBot("/");
+    responseBody =
         """
         {"text": "Deploying", "to": "room", "buttons": [{"id": "stop", "label": "Stop", "style": "danger"}]}""";
 
-    assertThat(run(ann).body()).isEqualTo("{}");
+    assertThat(runCommand(ann).body()).isEqualTo("{}");
 
-    JsonNode message = said(1);
+    JsonNode message = awaitMessage(1);
     assertThat(message.get("user_id").textValue()).isEqualTo(bot.id());
     assertThat(message.at("/buttons/0/style").textValue()).isEqualTo("danger");
   }
 
   @Test
-  void shouldHearWhoPressesAButtonAndChangeTheMessage() {
-    Person bot = bot("/");
+  void shouldSendButtonPressToBotAndUpdateMessage() {
+    ApiUser bot = createBot("/");
     List<Map<String, String>> buttons = List.of(Map.of("id", "take/it", "label", "Take it"));
     assertThat(bot.post(path + "/messages", message("Disk full", buttons)).status()).isEqualTo(202);
-    assertThat(said(1).at("/buttons/0/label").textValue()).isEqualTo("Take it");
+    assertThat(awaitMessage(1).at("/buttons/0/label").textValue()).isEqualTo("Take it");
 
-    answer = "{\"text\":\"Thank you\",\"message\":{\"content\":\"Ann takes care of it\"}}";
+    responseBody = "{\"text\":\"Thank you\",\"message\":{\"content\":\"Ann takes care of it\"}}";
     String button = path + "/messages/1/buttons/take%2Fit";
     assertThat(ann.post(button).text("text")).isEqualTo("Thank you");
 
-    JsonNode data = asked.getFirst().get("data");
+    JsonNode data = requests.getFirst().get("data");
     assertThat(data.get("button").textValue()).isEqualTo("take/it");
     assertThat(data.get("label").textValue()).isEqualTo("Take it");
     assertThat(data.get("content").textValue()).isEqualTo("Disk full");
     assertThat(data.get("user_id").textValue()).isEqualTo(ann.id());
-    assertThat(data.get("message_id").textValue()).isEqualTo(said(1).get("message_id").textValue());
-    JsonNode changed = said(1);
+    assertThat(data.get("message_id").textValue())
+        .isEqualTo(awaitMessage(1).get("message_id").textValue());
+    JsonNode changed = awaitMessage(1);
     assertThat(changed.get("content").textValue()).isEqualTo("Ann takes care of it");
     assertThat(changed.has("buttons")).isFalse();
     assertThat(changed.get("rev").longValue()).isEqualTo(1);
@@ -213,13 +214,13 @@ class BotsIT {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAProgramThatDoesNotAnswerWell() {
-    bot("/");
+  void shouldReportInvalidBotResponse() {
+    createBot("/");
     status = 500;
-    answer = "out of disk";
-    assertFailed(run(ann), "500 out of disk");
+    responseBody = "out of disk";
+    assertFailed(runCommand(ann), "500 out of disk");
     status = 200;
-    assertFailed(run(ann), "JSON");
+    assertFailed(runCommand(ann), "JSON");
     for (String wrong :
         List.of(
             "{\"text\":1}",
@@ -227,75 +228,79 @@ class BotsIT {
             "{\"to\":\"room\"}",
             "{\"to\":\"room\",\"text\":\"x\",\"buttons\":[{}]}",
             "{\"to\":\"room\",\"text\":\"" + "x".repeat(4_001) + "\"}")) {
-      answer = wrong;
-      assertFailed(run(ann), "");
+      responseBody = wrong;
+      assertFailed(runCommand(ann), "");
     }
     secret = "whsec_AAAA";
-    answer = "";
-    assertFailed(run(ann), "401");
+    responseBody = "";
+    assertFailed(runCommand(ann), "401");
   }
 
-  private static void assertFailed(Reply reply, String why) {
+  private static void assertFailed(TestResponse reply, String reason) {
     assertThat(reply.status()).as(reply.body()).isEqualTo(502);
     assertThat(reply.code()).isEqualTo("bot_failed");
-    assertThat(reply.text("detail")).contains(why);
+    assertThat(reply.text("detail")).contains(reason);
   }
 
   @Test
-  void shouldNotWaitForAProgramThatIsLate() {
-    bot("/late");
+  void shouldTimeOutSlowBot() {
+    createBot("/late");
 
-    try (Programs programs =
-        TestPrograms.withTimeout(Duration.ofMillis(100), ApiFixture.LOOPBACK)) {
-      assertFailed(run(ann.at(api.serveWith(options -> options.programs = programs))), "100 ms");
+    try (BotClient botClient =
+        TestBotClients.withTimeout(Duration.ofMillis(100), ApiFixture.LOOPBACK)) {
+      assertFailed(
+          runCommand(ann.withClient(api.serveWith(options -> options.botClient = botClient))),
+          "100 ms");
     }
   }
 
   @Test
   @Tag("long")
   void shouldTimeOutABotAfterFiveSecondsByDefault() {
-    bot("/late");
+    createBot("/late");
 
-    try (Programs programs = new Programs(ApiFixture.LOOPBACK, InstantSource.system())) {
-      assertFailed(run(ann.at(api.serveWith(options -> options.programs = programs))), "5000 ms");
+    try (BotClient botClient = new BotClient(ApiFixture.LOOPBACK, InstantSource.system())) {
+      assertFailed(
+          runCommand(ann.withClient(api.serveWith(options -> options.botClient = botClient))),
+          "5000 ms");
     }
   }
 
   @Test
-  void shouldFollowNoProgramElsewhere() {
-    bot("/elsewhere");
+  void shouldNotFollowRedirectFromBot() {
+    createBot("/elsewhere");
     status = 307;
 
-    assertFailed(run(ann), "307");
-    assertThat(asked).hasSize(1);
+    assertFailed(runCommand(ann), "307");
+    assertThat(requests).hasSize(1);
   }
 
   /** This server may call 127.0.0.1, but no other private address. */
   @Test
-  void shouldCallNothingThatIsNotPublicUnlessToldTo() throws IOException {
-    String bot = "/admin/bots/" + bot("/").id();
+  void shouldNotCallPrivateAddressUnlessAllowed() throws IOException {
+    String bot = "/admin/bots/" + createBot("/").id();
     HttpServer inside = HttpServer.create(new InetSocketAddress("127.0.0.2", 0), 0);
-    inside.createContext("/", this::hear);
+    inside.createContext("/", this::handleRequest);
     inside.start();
     try {
       String url = "http://127.0.0.2:%d/".formatted(inside.getAddress().getPort());
       assertThat(root.patch(bot, Map.of("url", url)).status()).isEqualTo(200);
 
-      assertFailed(run(ann), "push.private-networks");
-      assertThat(asked).isEmpty();
+      assertFailed(runCommand(ann), "push.private-networks");
+      assertThat(requests).isEmpty();
     } finally {
       inside.stop(0);
     }
   }
 
   @Test
-  void shouldDoWhatMembersDoAndNothingElse() {
-    Person bot = bot("/");
-    Person ben = api.person();
-    RoomId other = api.group(ben);
+  void shouldLimitBotToMemberOperations() {
+    ApiUser bot = createBot("/");
+    ApiUser ben = api.createUser();
+    RoomId other = api.createGroup(ben);
 
     assertThat(bot.get("/users/me").json().get("bot").booleanValue()).isTrue();
-    assertThat(bot.get("/rooms").each("rooms", "room_id")).containsExactly(room.toString());
+    assertThat(bot.get("/rooms").fieldValues("rooms", "room_id")).containsExactly(room.toString());
     assertThat(bot.get("/rooms/" + other + "/messages").status()).isEqualTo(404);
     assertThat(bot.get("/admin/users").status()).isEqualTo(403);
     assertThat(bot.post("/rooms", Map.of("room_type", "group")).status()).isEqualTo(403);
@@ -307,23 +312,23 @@ class BotsIT {
   }
 
   @Test
-  void shouldHoldABotToItsRights() {
-    Person reader = bot("/", "read");
-    Person writer = bot("/", "write");
+  void shouldEnforceBotPermissions() {
+    ApiUser reader = createBot("/", "read");
+    ApiUser writer = createBot("/", "write");
 
     assertThat(reader.get(path + "/messages").status()).isEqualTo(200);
-    assertThat(reader.post(path + "/messages", ApiFixture.message("x")).status()).isEqualTo(403);
+    assertThat(reader.post(path + "/messages", ApiFixture.newMessage("x")).status()).isEqualTo(403);
     assertThat(writer.get(path + "/messages").status()).isEqualTo(403);
-    assertThat(writer.post(path + "/messages", ApiFixture.message("x")).status()).isEqualTo(202);
+    assertThat(writer.post(path + "/messages", ApiFixture.newMessage("x")).status()).isEqualTo(202);
   }
 
   @Test
-  void shouldTakeButtonsFromBotsAlone() {
+  void shouldAcceptOnlyValidButtonsFromBots() {
     Map<String, String> button = Map.of("id", "a", "label", "A");
 
     assertThat(ann.post(path + "/messages", message("x", List.of(button))).status()).isEqualTo(422);
 
-    Person bot = bot("/");
+    ApiUser bot = createBot("/");
     for (List<?> wrong :
         List.of(
             List.of(button, button),
@@ -339,31 +344,32 @@ class BotsIT {
   }
 
   @Test
-  void shouldEndATokenAtOnce() {
-    Person bot = bot("/");
+  void shouldRevokeTokenImmediately() {
+    ApiUser bot = createBot("/");
     String admin = "/admin/bots/" + bot.id();
 
     String next = root.post(admin + "/token").text("token");
     assertThat(bot.get("/users/me").status()).isEqualTo(401);
-    Person renewed = new Person(api.client, bot.userId(), bot.username(), next);
+    ApiUser renewed = new ApiUser(api.client, bot.userId(), bot.username(), next);
     assertThat(renewed.get("/users/me").status()).isEqualTo(200);
     assertThat(root.get("/admin/bots").json().toString()).doesNotContain("kdb_", "whsec_");
 
-    assertThat(renewed.post(path + "/messages", ApiFixture.message("bye")).status()).isEqualTo(202);
-    said(1);
+    assertThat(renewed.post(path + "/messages", ApiFixture.newMessage("bye")).status())
+        .isEqualTo(202);
+    awaitMessage(1);
     assertThat(root.delete(admin).status()).isEqualTo(204);
     assertThat(root.delete(admin).status()).isEqualTo(404);
     assertThat(renewed.get("/users/me").status()).isEqualTo(401);
-    assertThat(run(ann).status()).isEqualTo(404);
+    assertThat(runCommand(ann).status()).isEqualTo(404);
     assertThat(ann.get(path + "/members").json().get("members")).hasSize(1);
-    assertThat(said(1).get("content").textValue()).isEqualTo("bye");
+    assertThat(awaitMessage(1).get("content").textValue()).isEqualTo("bye");
     assertThat(ann.get("/users/" + bot.id()).text("display_name")).isEqualTo("Deploy");
   }
 
   @Test
-  void shouldLetNobodyInAsABot() {
-    Person bot = bot("/");
-    Reply reset = root.post("/admin/users/" + bot.id() + "/reset");
+  void shouldNotAllowPasswordResetOrAdminRoleForBot() {
+    ApiUser bot = createBot("/");
+    TestResponse reset = root.post("/admin/users/" + bot.id() + "/reset");
 
     assertThat(reset.status()).isEqualTo(404);
     assertThat(root.patch("/admin/users/" + bot.id(), Map.of("admin", true)).status())
@@ -371,9 +377,9 @@ class BotsIT {
   }
 
   @Test
-  void shouldHearOfTheButtonsOfAWebhook() throws Exception {
-    Reply made = ann.post(path + "/webhooks", Map.of("name", "Alarms", "url", url("/")));
-    secret = made.text("secret");
+  void shouldSendButtonPressToIncomingWebhook() throws Exception {
+    TestResponse created = ann.post(path + "/webhooks", Map.of("name", "Alarms", "url", url("/")));
+    secret = created.text("secret");
     assertThat(ann.get(path + "/webhooks").json().at("/webhooks/0/calls").textValue())
         .isEqualTo(url("/"));
     String payload =
@@ -383,21 +389,21 @@ class BotsIT {
           {"type": "button", "text": "Take it", "name": "take", "value": "db1", "style": "primary"}]}]}""";
     try (HttpClient http = HttpClient.newHttpClient()) {
       HttpRequest request =
-          HttpRequest.newBuilder(URI.create(made.text("url")))
+          HttpRequest.newBuilder(URI.create(created.text("url")))
               .POST(BodyPublishers.ofString(payload))
               .build();
       assertThat(http.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
     }
 
-    JsonNode message = said(1);
+    JsonNode message = awaitMessage(1);
     assertThat(message.get("content").textValue())
         .isEqualTo("Disk full\n\ndb1\n[Look](https://grafana.example/)");
     assertThat(message.get("buttons")).hasSize(1);
-    answer = "{\"message\":{\"content\":\"Taken\"}}";
+    responseBody = "{\"message\":{\"content\":\"Taken\"}}";
     assertThat(ann.post(path + "/messages/1/buttons/db1").body()).isEqualTo("{}");
-    assertThat(said(1).get("content").textValue()).isEqualTo("Taken");
+    assertThat(awaitMessage(1).get("content").textValue()).isEqualTo("Taken");
 
-    String webhook = path + "/webhooks/" + made.text("webhook_id");
+    String webhook = path + "/webhooks/" + created.text("webhook_id");
     assertThat(ann.delete(webhook).status()).isEqualTo(204);
   }
 }

@@ -3,16 +3,16 @@ package io.kodama.feature.invitations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.app.api.ApiClient;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.TeamChoices;
-import io.kodama.platform.config.TeamConfig.Circle;
-import io.kodama.platform.config.TeamConfig.Registration;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import io.kodama.platform.config.TeamOverrides;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 class InvitesIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
+  private final ApiUser ann = api.createUser();
 
-  private static TeamChoices with(Registration registration, Circle invites) {
-    return new TeamChoices(
+  private static TeamOverrides with(RegistrationPolicy registration, PermittedUsers invites) {
+    return new TeamOverrides(
         Optional.of("Hanami"),
         Optional.of(registration),
         Optional.of(invites),
@@ -44,7 +44,7 @@ class InvitesIT {
         Optional.empty());
   }
 
-  private Reply register(ApiClient server, String name, String invite) {
+  private TestResponse register(ValidatingApiClient server, String name, String invite) {
     Map<String, Object> account = new HashMap<>();
     account.put("username", name);
     account.put("password", ApiFixture.PASSWORD);
@@ -54,14 +54,14 @@ class InvitesIT {
     return server.call(null, "POST", "/auth/register", account);
   }
 
-  private Reply look(String code) {
+  private TestResponse getInvitation(String code) {
     return api.client.call(null, "GET", "/invites/" + code);
   }
 
-  private Person registered(Reply reply) {
+  private ApiUser registered(TestResponse reply) {
     assertThat(reply.status()).as(reply.body()).isEqualTo(201);
     JsonNode user = reply.json().get("user");
-    return new Person(
+    return new ApiUser(
         api.client,
         UserId.parse(user.get("user_id").textValue()).orElseThrow(),
         user.get("username").textValue(),
@@ -69,83 +69,84 @@ class InvitesIT {
   }
 
   @Test
-  void shouldTellWhoInvitesToWhatAndLeadThere() {
-    RoomId room = api.group(ann);
-    Reply made =
+  void shouldDescribeInvitationAndJoinItsRooms() {
+    RoomId room = api.createGroup(ann);
+    TestResponse created =
         ann.post(
             "/invites",
             Map.of("room_ids", List.of(room.toString()), "uses", 2, "expires_in", 3600));
-    String code = made.text("code");
+    String code = created.text("code");
 
-    assertThat(made.text("url")).isEqualTo(api.client.base() + "/invite/" + code);
-    JsonNode invitation = look(code).json();
+    assertThat(created.text("url")).isEqualTo(api.client.base() + "/invite/" + code);
+    JsonNode invitation = getInvitation(code).json();
     assertThat(invitation.get("invited_by").textValue()).isEqualTo(ann.username());
     assertThat(invitation.at("/rooms/0/name").textValue()).isEqualTo("group");
 
-    Person bob = registered(register(api.client, api.newName(), code));
+    ApiUser bob = registered(register(api.client, api.newUsername(), code));
 
-    assertThat(bob.get("/rooms").each("rooms", "room_id")).containsExactly(room.toString());
+    assertThat(bob.get("/rooms").fieldValues("rooms", "room_id")).containsExactly(room.toString());
     JsonNode kept = ann.get("/invites").json().get("invites").get(0);
     assertThat(kept.get("uses_left").intValue()).isEqualTo(1);
     assertThat(kept.has("code") || kept.has("url")).isFalse();
   }
 
   @Test
-  void shouldLetInWhoIsInvitedAndNobodyElse() {
-    ApiClient server = api.serve(with(Registration.INVITE, Circle.MEMBERS));
-    Person host = ann.at(server);
+  void shouldRegisterOnlyInvitedUsers() {
+    ValidatingApiClient server = api.serve(with(RegistrationPolicy.INVITE, PermittedUsers.MEMBERS));
+    ApiUser host = ann.withClient(server);
     String code = host.post("/invites", Map.of()).text("code");
 
-    assertThat(register(server, api.newName(), "").code()).isEqualTo("registration_closed");
-    assertThat(register(server, api.newName(), "nonsense").code()).isEqualTo("invite_invalid");
-    assertThat(register(server, api.newName(), code).status()).isEqualTo(201);
+    assertThat(register(server, api.newUsername(), "").code()).isEqualTo("registration_closed");
+    assertThat(register(server, api.newUsername(), "nonsense").code()).isEqualTo("invite_invalid");
+    assertThat(register(server, api.newUsername(), code).status()).isEqualTo(201);
     assertThat(server.call(null, "GET", "/invites/" + code).text("name")).isEqualTo("Hanami");
     // Also with open registration: a user who received a link needs to know that it is invalid.
-    assertThat(register(api.client, api.newName(), "nonsense").code()).isEqualTo("invite_invalid");
+    assertThat(register(api.client, api.newUsername(), "nonsense").code())
+        .isEqualTo("invite_invalid");
   }
 
   @Test
-  void shouldLetNobodyInWhereRegistrationIsClosed() {
-    ApiClient server = api.serve(with(Registration.CLOSED, Circle.MEMBERS));
+  void shouldRejectInvitationWhenRegistrationIsClosed() {
+    ValidatingApiClient server = api.serve(with(RegistrationPolicy.CLOSED, PermittedUsers.MEMBERS));
     String code = ann.post("/invites", Map.of("uses", 1)).text("code");
 
-    Reply refused = register(server, api.newName(), code);
+    TestResponse rejected = register(server, api.newUsername(), code);
 
-    assertThat(refused.status()).isEqualTo(403);
-    assertThat(refused.code()).isEqualTo("registration_closed");
-    assertThat(look(code).status()).isEqualTo(200);
+    assertThat(rejected.status()).isEqualTo(403);
+    assertThat(rejected.code()).isEqualTo("registration_closed");
+    assertThat(getInvitation(code).status()).isEqualTo(200);
   }
 
   @Test
-  void shouldCountNoUseForARefusedRegistration() {
+  void shouldNotConsumeUseWhenRegistrationIsRejected() {
     String code = ann.post("/invites", Map.of("uses", 1)).text("code");
 
     assertThat(register(api.client, ann.username(), code).status()).isEqualTo(409);
     Map<String, String> common =
-        Map.of("username", api.newName(), "password", "qwertyuiop", "invite", code);
+        Map.of("username", api.newUsername(), "password", "qwertyuiop", "invite", code);
     assertThat(api.client.call(null, "POST", "/auth/register", common).status()).isEqualTo(422);
 
-    assertThat(register(api.client, api.newName(), code).status()).isEqualTo(201);
-    assertThat(register(api.client, api.newName(), code).code()).isEqualTo("invite_invalid");
-    assertThat(look(code).status()).isEqualTo(404);
+    assertThat(register(api.client, api.newUsername(), code).status()).isEqualTo(201);
+    assertThat(register(api.client, api.newUsername(), code).code()).isEqualTo("invite_invalid");
+    assertThat(getInvitation(code).status()).isEqualTo(404);
   }
 
   @Test
-  void shouldLetInAsManyAsItSaysWhenAllComeAtOnce() throws Exception {
-    RoomId room = api.group(ann);
+  void shouldEnforceMaximumUsesUnderConcurrency() throws Exception {
+    RoomId room = api.createGroup(ann);
     String code =
         ann.post("/invites", Map.of("uses", 5, "room_ids", List.of(room.toString()))).text("code");
-    List<Person> people = api.people(20);
-    List<Future<Integer>> answers = new ArrayList<>();
+    List<ApiUser> users = api.createUsers(20);
+    List<Future<Integer>> responses = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Person person : people) {
-        answers.add(threads.submit(() -> person.post("/invites/" + code + "/accept").status()));
+      for (ApiUser person : users) {
+        responses.add(threads.submit(() -> person.post("/invites/" + code + "/accept").status()));
       }
     }
     int accepted = 0;
-    for (Future<Integer> answer : answers) {
-      assertThat(answer.get()).isIn(204, 404);
-      accepted += answer.get() == 204 ? 1 : 0;
+    for (Future<Integer> response : responses) {
+      assertThat(response.get()).isIn(204, 404);
+      accepted += response.get() == 204 ? 1 : 0;
     }
 
     assertThat(accepted).isEqualTo(5);
@@ -153,17 +154,17 @@ class InvitesIT {
   }
 
   @Test
-  void shouldCostNothingToAcceptAgainOrWhatOneHas() {
-    RoomId room = api.group(ann);
+  void shouldNotConsumeUseWhenAcceptedAgainOrAlreadyMember() {
+    RoomId room = api.createGroup(ann);
     String code =
         ann.post("/invites", Map.of("uses", 1, "room_ids", List.of(room.toString()))).text("code");
-    Person bob = api.person();
+    ApiUser bob = api.createUser();
 
     assertThat(ann.post("/invites/" + code + "/accept").status()).isEqualTo(204);
     assertThat(ann.get("/rooms/" + room).text("role")).isEqualTo("owner");
     assertThat(bob.post("/invites/" + code + "/accept").status()).isEqualTo(204);
     assertThat(bob.post("/invites/" + code + "/accept").status()).isEqualTo(204);
-    assertThat(api.person().post("/invites/" + code + "/accept").status()).isEqualTo(404);
+    assertThat(api.createUser().post("/invites/" + code + "/accept").status()).isEqualTo(404);
 
     // A removed member cannot rejoin with the same invitation.
     assertThat(ann.delete("/rooms/" + room + "/members/" + bob.id()).status()).isEqualTo(204);
@@ -172,66 +173,66 @@ class InvitesIT {
   }
 
   @Test
-  void shouldInviteOnlyToWhereOneMayAddMembers() {
-    Person bob = api.person();
-    RoomId room = api.group(ann, bob);
-    RoomId direct = api.direct(ann, bob);
-    Map<String, Object> wanted = Map.of("room_ids", List.of(room.toString()));
+  void shouldInviteOnlyToRoomsWhereInviterMayAddMembers() {
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann, bob);
+    RoomId direct = api.createDirectRoom(ann, bob);
+    Map<String, Object> request = Map.of("room_ids", List.of(room.toString()));
 
-    assertThat(bob.post("/invites", wanted).status()).isEqualTo(403);
-    assertThat(api.person().post("/invites", wanted).status()).isEqualTo(404);
+    assertThat(bob.post("/invites", request).status()).isEqualTo(403);
+    assertThat(api.createUser().post("/invites", request).status()).isEqualTo(404);
     assertThat(ann.post("/invites", Map.of("room_ids", List.of(direct.toString()))).status())
         .isEqualTo(403);
 
     api.rooms.putMember(room, bob.userId(), Role.ADMIN, ApiFixture.now());
-    String code = bob.post("/invites", wanted).text("code");
+    String code = bob.post("/invites", request).text("code");
     api.rooms.removeMember(room, bob.userId(), ApiFixture.now());
-    assertThat(look(code).json().get("rooms")).isEmpty();
-    Person carol = api.person();
+    assertThat(getInvitation(code).json().get("rooms")).isEmpty();
+    ApiUser carol = api.createUser();
     assertThat(carol.post("/invites/" + code + "/accept").status()).isEqualTo(204);
     assertThat(carol.get("/rooms/" + room).status()).isEqualTo(404);
   }
 
   @Test
-  void shouldLeaveInvitingToAdministratorsWhereThatIsSet() {
-    ApiClient server = api.serve(with(Registration.OPEN, Circle.ADMINS));
+  void shouldRestrictInvitingToAdministratorsWhenConfigured() {
+    ValidatingApiClient server = api.serve(with(RegistrationPolicy.OPEN, PermittedUsers.ADMINS));
 
-    assertThat(ann.at(server).post("/invites", Map.of()).status()).isEqualTo(403);
-    assertThat(api.admin().at(server).post("/invites", Map.of()).status()).isEqualTo(201);
+    assertThat(ann.withClient(server).post("/invites", Map.of()).status()).isEqualTo(403);
+    assertThat(api.admin().withClient(server).post("/invites", Map.of()).status()).isEqualTo(201);
   }
 
   @Test
-  void shouldRejectAnInvitationWhoseInviterMayNoLongerInvite() {
-    ApiClient server = api.serve(with(Registration.INVITE, Circle.ADMINS));
-    api.change(ann, "admin", true);
-    String code = ann.at(server).post("/invites", Map.of()).text("code");
-    assertThat(register(server, api.newName(), code).status()).isEqualTo(201);
+  void shouldRejectInvitationWhenInviterMayNoLongerInvite() {
+    ValidatingApiClient server = api.serve(with(RegistrationPolicy.INVITE, PermittedUsers.ADMINS));
+    api.updateUser(ann, "admin", true);
+    String code = ann.withClient(server).post("/invites", Map.of()).text("code");
+    assertThat(register(server, api.newUsername(), code).status()).isEqualTo(201);
 
-    api.change(ann, "admin", false);
+    api.updateUser(ann, "admin", false);
 
     assertThat(server.call(null, "GET", "/invites/" + code).status()).isEqualTo(404);
-    assertThat(register(server, api.newName(), code).code()).isEqualTo("invite_invalid");
+    assertThat(register(server, api.newUsername(), code).code()).isEqualTo("invite_invalid");
   }
 
   @Test
-  void shouldEndOnesOwnAndLetAdministratorsEndAll() {
-    Reply mine = ann.post("/invites", Map.of());
-    Reply other = ann.post("/invites", Map.of());
+  void shouldLetInviterAndAdministratorsRevokeInvitation() {
+    TestResponse mine = ann.post("/invites", Map.of());
+    TestResponse other = ann.post("/invites", Map.of());
     String id = mine.text("invite_id");
 
-    assertThat(api.person().delete("/invites/" + id).status()).isEqualTo(404);
+    assertThat(api.createUser().delete("/invites/" + id).status()).isEqualTo(404);
     assertThat(ann.delete("/invites/" + id).status()).isEqualTo(204);
     assertThat(ann.delete("/invites/" + id).status()).isEqualTo(204);
-    assertThat(look(mine.text("code")).status()).isEqualTo(404);
-    assertThat(api.admin().get("/invites").each("invites", "invite_id"))
+    assertThat(getInvitation(mine.text("code")).status()).isEqualTo(404);
+    assertThat(api.admin().get("/invites").fieldValues("invites", "invite_id"))
         .contains(other.text("invite_id"))
         .doesNotContain(id);
     assertThat(api.admin().delete("/invites/" + other.text("invite_id")).status()).isEqualTo(204);
-    assertThat(ann.get("/invites").each("invites", "invite_id")).isEmpty();
+    assertThat(ann.get("/invites").fieldValues("invites", "invite_id")).isEmpty();
   }
 
   @Test
-  void shouldRefuseWhatIsOutOfBounds() {
+  void shouldRejectOutOfRangeParameters() {
     for (Map<String, Object> wrong :
         List.<Map<String, Object>>of(
             Map.of("uses", 0),

@@ -8,8 +8,8 @@ import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.invitations.InviteStore.Invite;
-import io.kodama.feature.signin.Admission;
-import io.kodama.feature.signin.Admission.Outcome;
+import io.kodama.feature.signin.RegistrationGrant;
+import io.kodama.feature.signin.RegistrationGrant.Outcome;
 import io.kodama.feature.signin.RegistrationStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -36,14 +36,14 @@ class PostgresInviteStoreIT {
     store.close();
   }
 
-  private Outcome come(Admission admission) {
+  private Outcome register(RegistrationGrant grant) {
     long id = store.ids.incrementAndGet();
     NewUser user = new NewUser(new UserId(id), "new" + id, "New", "hash", NOW);
-    return new RegistrationStore(store.database).create(user, admission, Actor.OPERATOR);
+    return new RegistrationStore(store.database).create(user, grant, Actor.OPERATOR);
   }
 
   @Test
-  void shouldLetInNoMoreThanItsUsesWhenManyRegisterAtOnce() throws Exception {
+  void shouldEnforceMaxUsesForConcurrentRegistrations() throws Exception {
     UserId ann = store.user();
     RoomId room = store.group(List.of(ann));
     invites.add(
@@ -52,7 +52,7 @@ class PostgresInviteStoreIT {
         Actor.OPERATOR);
     List<Callable<Outcome>> calls = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
-      calls.add(() -> come(new Admission.Invited(CODE, false)));
+      calls.add(() -> register(new RegistrationGrant.Invited(CODE, false)));
     }
     int created = 0;
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -68,11 +68,14 @@ class PostgresInviteStoreIT {
 
   /** Otherwise a server with closed registration from its first start could never be used. */
   @Test
-  void shouldLetInWhoeverComesFirstAndNobodyAfter() {
-    assertThat(come(new Admission.First()))
+  void shouldAdmitOnlyFirstUser() {
+    assertThat(register(new RegistrationGrant.FirstUser()))
         .isInstanceOfSatisfying(
             Outcome.Created.class, created -> assertThat(created.user().admin()).isTrue());
-    assertThat(come(new Admission.First())).isEqualTo(new Outcome.NotAdmitted());
-    assertThat(new RegistrationStore(store.database).admits(new Admission.First(), NOW)).isFalse();
+    assertThat(register(new RegistrationGrant.FirstUser())).isEqualTo(new Outcome.NotAllowed());
+    assertThat(
+            new RegistrationStore(store.database)
+                .isGrantValid(new RegistrationGrant.FirstUser(), NOW))
+        .isFalse();
   }
 }

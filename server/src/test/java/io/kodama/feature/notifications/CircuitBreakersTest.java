@@ -11,65 +11,65 @@ import org.junit.jupiter.api.Test;
 class CircuitBreakersTest {
 
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - 1_000_000_000L);
-  private final CircuitBreakers breakers = new CircuitBreakers(clock::get, new Random(7));
-  private final CircuitBreakers.Host host = breakers.host("push.example");
+  private final PushCircuitBreakers breakers = new PushCircuitBreakers(clock::get, new Random(7));
+  private final PushCircuitBreakers.Breaker host = breakers.forHost("push.example");
 
   private void fail(int times) {
     for (int i = 0; i < times; i++) {
-      host.answered(new PushOutcome.Later("busy", null));
+      host.recordOutcome(new PushOutcome.RetryLater("busy", null));
     }
   }
 
-  private void pass(Duration time) {
+  private void advance(Duration time) {
     clock.addAndGet(time.toNanos());
   }
 
   @Test
-  void shouldLeaveAHostAloneThatFailedAgainAndAgain() {
+  void shouldOpenAfterRepeatedFailures() {
     fail(4);
-    assertThat(host.rest()).isZero();
+    assertThat(host.remainingOpenTime()).isZero();
     fail(1);
-    assertThat(host.rest()).isPositive();
-    assertThat(breakers.host("other.example").rest()).isZero();
+    assertThat(host.remainingOpenTime()).isPositive();
+    assertThat(breakers.forHost("other.example").remainingOpenTime()).isZero();
   }
 
   @Test
-  void shouldTryWithOneAndGoOnWhenItIsWell() {
+  void shouldAllowOneProbeAndCloseOnSuccess() {
     fail(5);
-    pass(Duration.ofSeconds(6));
+    advance(Duration.ofSeconds(6));
 
-    assertThat(host.rest()).isZero();
-    assertThat(host.rest()).isPositive();
-    host.answered(new PushOutcome.Accepted());
-    assertThat(host.rest()).isZero();
-    assertThat(host.rest()).isZero();
+    assertThat(host.remainingOpenTime()).isZero();
+    assertThat(host.remainingOpenTime()).isPositive();
+    host.recordOutcome(new PushOutcome.Accepted());
+    assertThat(host.remainingOpenTime()).isZero();
+    assertThat(host.remainingOpenTime()).isZero();
   }
 
   @Test
-  void shouldRestForAsLongAsTheServiceAskedFor() {
+  void shouldHonorRetryAfter() {
     fail(4);
-    host.answered(new PushOutcome.Later("busy", Duration.ofMinutes(20)));
+    host.recordOutcome(new PushOutcome.RetryLater("busy", Duration.ofMinutes(20)));
 
-    assertThat(host.rest()).isEqualTo(Duration.ofMinutes(20));
+    assertThat(host.remainingOpenTime()).isEqualTo(Duration.ofMinutes(20));
   }
 
   @Test
-  void shouldNotBlameAHostForWhatIsWrongWithOneDevice() {
+  void shouldNotCountDeviceErrorsAgainstHost() {
     fail(4);
-    host.answered(new PushOutcome.TooMany("429", Duration.ofMinutes(1)));
+    host.recordOutcome(new PushOutcome.DeviceRateLimited("429", Duration.ofMinutes(1)));
     fail(4);
-    host.answered(new PushOutcome.Foreign("400", "look there"));
+    host.recordOutcome(new PushOutcome.AddressMismatch("400", "look there"));
     fail(4);
 
-    assertThat(host.rest()).isZero();
+    assertThat(host.remainingOpenTime()).isZero();
   }
 
   @Test
-  void shouldRestLongerEachTimeUpToFiveMinutes() {
+  void shouldBackOffUpToFiveMinutes() {
     fail(6);
-    pass(Duration.ofSeconds(4));
-    assertThat(host.rest()).isPositive();
+    advance(Duration.ofSeconds(4));
+    assertThat(host.remainingOpenTime()).isPositive();
     fail(100);
-    assertThat(host.rest()).isBetween(Duration.ofSeconds(150), Duration.ofMinutes(5));
+    assertThat(host.remainingOpenTime()).isBetween(Duration.ofSeconds(150), Duration.ofMinutes(5));
   }
 }

@@ -3,8 +3,8 @@ package io.kodama.feature.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ class DevicesIT {
   private static final String SECRET = "BTBZMqHH6r4Tts7J_aSIgg";
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
+  private final ApiUser ann = api.createUser();
 
   private static Map<String, Object> browser(String endpoint) {
     return Map.of(
@@ -37,18 +37,18 @@ class DevicesIT {
   }
 
   @Test
-  void shouldSayHowItCanNotify() {
-    Reply offer = ann.get("/push");
+  void shouldListSupportedPushKinds() {
+    TestResponse offer = ann.get("/push");
 
     assertThat(offer.json().get("kinds")).hasToString("[\"webpush\",\"fcm\",\"log\"]");
-    String stored = api.database.installationFact("push.vapid-key", "unused");
+    String stored = api.database.getOrSetInstallationValue("push.vapid-key", "unused");
     assertThat(offer.json().get("vapid_public_key").textValue())
         .isEqualTo(VapidKey.parse(stored).publicKey());
   }
 
   @Test
-  void shouldListWhatIsNotified() {
-    assertThat(ann.get("/devices").each("devices", "device_id")).isEmpty();
+  void shouldListSubscribedDevices() {
+    assertThat(ann.get("/devices").fieldValues("devices", "device_id")).isEmpty();
 
     assertThat(ann.put("/devices/web/push", browser("https://push.example/" + ann.id())).status())
         .isEqualTo(204);
@@ -61,40 +61,42 @@ class DevicesIT {
         .isEqualTo(204);
     assertThat(ann.put("/devices/phone/push", Map.of("kind", "log")).status()).isEqualTo(204);
 
-    assertThat(ann.get("/devices").each("devices", "device_id")).containsExactly("phone", "web");
-    assertThat(ann.get("/devices").each("devices", "push")).containsExactly("log", "webpush");
+    assertThat(ann.get("/devices").fieldValues("devices", "device_id"))
+        .containsExactly("phone", "web");
+    assertThat(ann.get("/devices").fieldValues("devices", "push"))
+        .containsExactly("log", "webpush");
     assertThat(ann.delete("/devices/phone/push").status()).isEqualTo(204);
     assertThat(ann.delete("/devices/phone/push").status()).isEqualTo(204);
-    assertThat(ann.get("/devices").each("devices", "device_id")).containsExactly("web");
+    assertThat(ann.get("/devices").fieldValues("devices", "device_id")).containsExactly("web");
   }
 
   @Test
-  void shouldLeaveAnAddressToTheLastWhoSignsIn() {
-    Person bob = api.person();
+  void shouldMoveAddressToLastSubscriber() {
+    ApiUser bob = api.createUser();
     ann.put("/devices/web/push", browser("https://push.example/shared"));
 
     bob.put("/devices/web/push", browser("https://push.example/shared"));
 
-    assertThat(ann.get("/devices").each("devices", "device_id")).isEmpty();
-    assertThat(bob.get("/devices").each("devices", "push")).containsExactly("webpush");
+    assertThat(ann.get("/devices").fieldValues("devices", "device_id")).isEmpty();
+    assertThat(bob.get("/devices").fieldValues("devices", "push")).containsExactly("webpush");
   }
 
   @Test
-  void shouldNotifyTheTwentyDevicesThatAskedLast() {
+  void shouldKeepTwentyMostRecentSubscriptions() {
     for (int i = 10; i <= 30; i++) {
       ann.put("/devices/d" + i + "/push", android("t" + i + "-" + ann.id()));
     }
 
-    assertThat(ann.get("/devices").each("devices", "device_id"))
+    assertThat(ann.get("/devices").fieldValues("devices", "device_id"))
         .hasSize(20)
         .contains("d11", "d30")
         .doesNotContain("d10");
   }
 
   @Test
-  void shouldEndWithTheSignInOfTheDevice() {
-    String name = api.newName();
-    Reply signUp =
+  void shouldDeleteSubscriptionsWhenSessionEnds() {
+    String name = api.newUsername();
+    TestResponse signUp =
         api.client.call(
             null,
             "POST",
@@ -103,7 +105,7 @@ class DevicesIT {
     String token = signUp.json().get("access_token").textValue();
     api.client.call(token, "PUT", "/devices/phone/push", android("t" + name));
     api.client.call(token, "PUT", "/devices/browser/push", browser("https://push.example/" + name));
-    assertThat(api.client.call(token, "GET", "/devices").each("devices", "push"))
+    assertThat(api.client.call(token, "GET", "/devices").fieldValues("devices", "push"))
         .containsExactly("webpush", "fcm");
 
     api.client.call(
@@ -114,14 +116,14 @@ class DevicesIT {
 
     Map<String, String> elsewhere =
         Map.of("username", name, "password", "correct horse", "device_id", "laptop");
-    Reply signIn = api.client.call(null, "POST", "/auth/login", elsewhere);
+    TestResponse signIn = api.client.call(null, "POST", "/auth/login", elsewhere);
     String other = signIn.json().get("access_token").textValue();
-    assertThat(api.client.call(other, "GET", "/devices").each("devices", "device_id"))
+    assertThat(api.client.call(other, "GET", "/devices").fieldValues("devices", "device_id"))
         .containsExactly("laptop");
   }
 
   @Test
-  void shouldRefuseWhatIsNoSubscription() {
+  void shouldRejectInvalidSubscription() {
     for (String body :
         List.of(
             "{}",
@@ -142,7 +144,7 @@ class DevicesIT {
       assertThat(ann.put("/devices/phone/push", body).status()).as(body).isEqualTo(422);
     }
     assertThat(ann.put("/devices/a%07b/push", Map.of("kind", "log")).status()).isEqualTo(422);
-    assertThat(ann.get("/devices").each("devices", "device_id")).isEmpty();
+    assertThat(ann.get("/devices").fieldValues("devices", "device_id")).isEmpty();
   }
 
   private static String subscription(String endpoint, String point, String secret) {
@@ -153,7 +155,7 @@ class DevicesIT {
   }
 
   @Test
-  void shouldKeepWhatAUserWants() {
+  void shouldStoreGlobalPreferences() {
     assertThat(ann.get("/users/me/notifications").body())
         .isEqualTo("{\"level\":\"all\",\"quiet_hours\":null}");
     Map<String, Object> nights =
@@ -202,15 +204,15 @@ class DevicesIT {
   }
 
   @Test
-  void shouldKeepWhatAMemberWantsOfARoom() {
-    RoomId room = api.group(ann);
+  void shouldStoreRoomPreferences() {
+    RoomId room = api.createGroup(ann);
     String path = "/rooms/" + room + "/notifications";
     assertThat(ann.get(path).body()).isEqualTo("{\"level\":null,\"muted_until\":null}");
 
-    Map<String, Object> wishes = new HashMap<>();
-    wishes.put("level", "none");
-    wishes.put("muted_until", "2030-05-01T12:00:00Z");
-    assertThat(ann.put(path, wishes).status()).isEqualTo(204);
+    Map<String, Object> preferences = new HashMap<>();
+    preferences.put("level", "none");
+    preferences.put("muted_until", "2030-05-01T12:00:00Z");
+    assertThat(ann.put(path, preferences).status()).isEqualTo(204);
 
     assertThat(ann.get(path).body())
         .isEqualTo("{\"level\":\"none\",\"muted_until\":\"2030-05-01T12:00:00.000Z\"}");
@@ -223,7 +225,7 @@ class DevicesIT {
             "{\"muted_until\":\"+999999999-01-01T00:00:00Z\"}")) {
       assertThat(ann.put(path, body).status()).as(body).isEqualTo(422);
     }
-    assertThat(api.person().get(path).status()).isEqualTo(404);
-    assertThat(api.person().put(path, "{}").status()).isEqualTo(404);
+    assertThat(api.createUser().get(path).status()).isEqualTo(404);
+    assertThat(api.createUser().put(path, "{}").status()).isEqualTo(404);
   }
 }

@@ -6,27 +6,27 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.presence.memory.MemoryPresence;
-import io.kodama.core.receipts.memory.MemoryReceipts;
+import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.room.PostgresRoomStore;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.postgres.PostgresChangeStore;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.notifications.push.NoticeQueue;
-import io.kodama.feature.notifications.push.memory.MemoryNoticeQueue;
+import io.kodama.feature.notifications.push.NotificationQueue;
+import io.kodama.feature.notifications.push.memory.MemoryNotificationQueue;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
-import io.kodama.feature.notifications.store.Follower;
-import io.kodama.feature.notifications.store.Follower.Purpose;
-import io.kodama.feature.notifications.store.NoticeStore;
-import io.kodama.feature.notifications.store.NoticeStore.Due;
+import io.kodama.feature.notifications.store.MessageConsumer;
+import io.kodama.feature.notifications.store.MessageConsumer.Purpose;
+import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Draft;
 import io.kodama.model.Placement;
@@ -61,18 +61,18 @@ final class NotifierFixture implements AutoCloseable {
   /** How far the manual clock advances between two runs of the notifier. */
   private static final Duration STEP = Duration.ofMillis(250);
 
-  final PostgresDatabase database = TestPostgres.migrated();
+  final ChatDatabase database = TestPostgres.migrated();
   final AtomicLong ids = new AtomicLong(1_000);
   final UserStore users = new UserStore(database);
   final PostgresRoomStore rooms = new PostgresRoomStore(database);
   final PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
   final DeviceStore devices = new DeviceStore(database);
-  final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
+  final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   final MemoryPresence presence =
       new MemoryPresence(
           new PresenceConfig(Duration.ofMinutes(1), Duration.ZERO), 1, InstantSource.system());
   final Metrics metrics = new Metrics();
-  final RecordingService service = new RecordingService();
+  final RecordingPushService service = new RecordingPushService();
   private final Duration wait;
   private final Duration pause;
   private final boolean manual;
@@ -82,7 +82,7 @@ final class NotifierFixture implements AutoCloseable {
       Instant.now().plus(Duration.ofMinutes(30)).truncatedTo(ChronoUnit.MILLIS);
 
   private final AtomicLong elapsedNanos = new AtomicLong();
-  private Notifier notifier;
+  private PushNotifier notifier;
 
   private NotifierFixture(Duration wait, Duration pause, boolean manual) {
     this.wait = wait;
@@ -129,12 +129,12 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   /** Sends each batch on the thread that enqueues it. */
-  private static final class DirectQueue implements NoticeQueue {
+  private static final class DirectQueue implements NotificationQueue {
     private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
 
     @Override
-    public boolean put(PushKind kind, List<Due> notices) throws InterruptedException {
-      Objects.requireNonNull(handlers.get(kind)).send(notices);
+    public boolean offer(PushKind kind, List<Lease> notifications) throws InterruptedException {
+      Objects.requireNonNull(handlers.get(kind)).send(notifications);
       return true;
     }
 
@@ -147,7 +147,7 @@ final class NotifierFixture implements AutoCloseable {
     public void close() {}
   }
 
-  private Notifier start() {
+  private PushNotifier start() {
     PushConfig config =
         new PushConfig(
             wait,
@@ -160,16 +160,16 @@ final class NotifierFixture implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             false);
-    Notifier started =
-        new Notifier(
-            new Notifier.Ports(
-                new Follower(database, Purpose.PUSH),
-                new NoticeStore(database),
+    PushNotifier started =
+        new PushNotifier(
+            new PushNotifier.Dependencies(
+                new MessageConsumer(database, Purpose.PUSH),
+                new PendingNotificationStore(database),
                 devices,
                 users,
                 receipts,
                 presence,
-                manual ? new DirectQueue() : new MemoryNoticeQueue()),
+                manual ? new DirectQueue() : new MemoryNotificationQueue()),
             List.of(service),
             config,
             this::now,
@@ -182,13 +182,13 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   /** Returns a decider that the test runs manually, in place of a stopped notifier. */
-  Decider decider() {
-    return new Decider(
-        new Follower(database, Purpose.PUSH),
-        new NoticeStore(database),
+  NotificationPlanner decider() {
+    return new NotificationPlanner(
+        new MessageConsumer(database, Purpose.PUSH),
+        new PendingNotificationStore(database),
         receipts,
         presence,
-        new FirstSeen(wait),
+        new GracePeriodTracker(wait),
         Duration.ofDays(1),
         this::now,
         this::nanoTime,
@@ -199,13 +199,13 @@ final class NotifierFixture implements AutoCloseable {
     notifier.close();
   }
 
-  void startAgain() {
+  void restart() {
     notifier = start();
   }
 
   /** Creates users who each have a phone subscribed to push and a connected laptop. */
-  List<UserId> people(int count) {
-    List<UserId> people =
+  List<UserId> createUsers(int count) {
+    List<UserId> userIds =
         users
             .createAll(
                 IntStream.range(0, count)
@@ -215,9 +215,9 @@ final class NotifierFixture implements AutoCloseable {
             .stream()
             .map(User::userId)
             .toList();
-    people.forEach(this::subscribe);
-    people.forEach(user -> presence.connect(laptop(user)));
-    return people;
+    userIds.forEach(this::subscribe);
+    userIds.forEach(user -> presence.connect(laptop(user)));
+    return userIds;
   }
 
   private static Session laptop(UserId user) {
@@ -225,12 +225,12 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   /** Disconnects all devices of these users. */
-  void leave(List<UserId> people) {
-    people.forEach(user -> presence.disconnect(laptop(user)));
+  void disconnect(List<UserId> userIds) {
+    userIds.forEach(user -> presence.disconnect(laptop(user)));
     await()
         .until(
             () ->
-                presence.statuses(people).toCompletableFuture().join().stream()
+                presence.statuses(userIds).toCompletableFuture().join().stream()
                     .noneMatch(Status::online));
   }
 
@@ -250,7 +250,7 @@ final class NotifierFixture implements AutoCloseable {
   RoomId room(RoomType type, List<UserId> members) {
     RoomId room = new RoomId(ids.incrementAndGet());
     if (type == RoomType.DIRECT) {
-      rooms.direct(room, members.get(0), members.get(1), now());
+      rooms.getOrCreateDirect(room, members.get(0), members.get(1), now());
     } else {
       rooms.create(new NewRoom(room, type, "Hanami", members.getFirst(), members, now()));
     }
@@ -258,7 +258,7 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   /** Stores the messages in one batch, so that the first cannot be notified on its own. */
-  void say(RoomId room, UserId writer, String... contents) {
+  void send(RoomId room, UserId writer, String... contents) {
     messages.append(
         Arrays.stream(contents)
             .map(
@@ -266,7 +266,7 @@ final class NotifierFixture implements AutoCloseable {
             .toList());
   }
 
-  void say(RoomId room, UserId writer, String content, Placement placement) {
+  void send(RoomId room, UserId writer, String content, Placement placement) {
     messages.append(
         List.of(
             new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null, placement)));
@@ -282,8 +282,8 @@ final class NotifierFixture implements AutoCloseable {
 
   private void change(RoomId room, long seq, UserId writer, Change change) {
     Instant now = now();
-    new PostgresChangeStore(database)
-        .apply(List.of(new Wanted(room, seq, writer, change, false, Instant.EPOCH, now)));
+    new PostgresMessageChangeStore(database)
+        .apply(List.of(new ChangeRequest(room, seq, writer, change, false, Instant.EPOCH, now)));
   }
 
   @Override

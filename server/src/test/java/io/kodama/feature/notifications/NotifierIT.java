@@ -3,16 +3,16 @@ package io.kodama.feature.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.room.RoomWishes;
-import io.kodama.core.store.RoomStore.ReadMark;
-import io.kodama.feature.notifications.push.Notification;
+import io.kodama.core.room.RoomNotificationSettings;
+import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.store.DeviceStore.NotificationPreferences;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
-import io.kodama.feature.notifications.store.DeviceStore.Wishes;
-import io.kodama.feature.notifications.store.NoticeStore;
+import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
-import io.kodama.model.Notify;
+import io.kodama.model.NotificationLevel;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -49,21 +49,21 @@ class NotifierIT {
     fixture.close();
   }
 
-  private static List<Notification> told(UserId user) {
-    return fixture.service.asked.stream().filter(n -> n.userId().equals(user)).toList();
+  private static List<PushNotification> notificationsOf(UserId user) {
+    return fixture.service.sent.stream().filter(n -> n.userId().equals(user)).toList();
   }
 
   /** Waits until the user has the given number of notifications, and returns the last. */
-  private static Notification awaitTold(UserId user, int times) {
-    fixture.runUntil(() -> told(user).size() >= times);
-    return told(user).getLast();
+  private static PushNotification awaitNotifications(UserId user, int times) {
+    fixture.runUntil(() -> notificationsOf(user).size() >= times);
+    return notificationsOf(user).getLast();
   }
 
   /** Waits until all messages sent to the room so far are decided, sent and settled. */
-  private static void awaitQuiet(RoomId room, UserId writer, UserId witness) {
-    int before = told(witness).size();
-    fixture.say(room, writer, "@" + name(witness) + " are you there?");
-    awaitTold(witness, before + 1);
+  private static void awaitSettled(RoomId room, UserId writer, UserId witness) {
+    int before = notificationsOf(witness).size();
+    fixture.send(room, writer, "@" + name(witness) + " are you there?");
+    awaitNotifications(witness, before + 1);
   }
 
   private static String name(UserId user) {
@@ -71,297 +71,313 @@ class NotifierIT {
   }
 
   @Test
-  void shouldTellWhomAMessageDidNotReachAndNotWhoWroteIt() {
-    List<UserId> people = fixture.people(2);
-    RoomId room = fixture.room(RoomType.GROUP, people);
+  void shouldNotifyRecipientButNotAuthor() {
+    List<UserId> users = fixture.createUsers(2);
+    RoomId room = fixture.room(RoomType.GROUP, users);
 
-    fixture.say(room, people.get(0), "the cherries bloom");
+    fixture.send(room, users.get(0), "the cherries bloom");
 
-    Notification notification = awaitTold(people.get(1), 1);
+    PushNotification notification = awaitNotifications(users.get(1), 1);
     assertThat(notification.roomId()).isEqualTo(room);
     assertThat(notification.title()).isEqualTo("Hanami");
-    assertThat(notification.body()).isEqualTo("User " + people.get(0) + ": the cherries bloom");
+    assertThat(notification.body()).isEqualTo("User " + users.get(0) + ": the cherries bloom");
     assertThat(notification.urgent()).isFalse();
     assertThat(notification.lifetime()).isBetween(Duration.ofHours(23), Duration.ofDays(1));
-    assertThat(told(people.get(0))).isEmpty();
+    assertThat(notificationsOf(users.get(0))).isEmpty();
   }
 
   @Test
-  void shouldTellAtOnceAndOnceWhoHasNoLiveDevice() {
+  void shouldNotifyOfflineUserImmediatelyAndOnce() {
     // Devices have three seconds, and the pause ends long before that.
     NotifierFixture other = NotifierFixture.manual(Duration.ofSeconds(3), Duration.ofMillis(100));
     try (other) {
-      List<UserId> people = other.people(3);
-      UserId live = people.get(1);
-      UserId away = people.get(2);
-      other.leave(List.of(away));
+      List<UserId> users = other.createUsers(3);
+      UserId live = users.get(1);
+      UserId offline = users.get(2);
+      other.disconnect(List.of(offline));
 
-      other.say(other.room(RoomType.GROUP, people), people.get(0), "who is there?");
+      other.send(other.room(RoomType.GROUP, users), users.get(0), "who is there?");
 
-      other.runUntil(() -> !other.service.asked.isEmpty());
-      assertThat(other.service.asked).extracting(Notification::userId).containsExactly(away);
-      other.runUntil(() -> other.service.asked.size() > 1);
+      other.runUntil(() -> !other.service.sent.isEmpty());
+      assertThat(other.service.sent).extracting(PushNotification::userId).containsExactly(offline);
+      other.runUntil(() -> other.service.sent.size() > 1);
       // Any other notification decided in the same batch would be sent before this one.
-      other.say(other.room(RoomType.DIRECT, List.of(live, away)), live, "I am");
-      other.runUntil(() -> other.service.asked.size() > 2);
-      assertThat(other.service.asked)
-          .extracting(Notification::userId)
-          .containsExactly(away, live, away);
-      assertThat(other.service.asked.getLast().body()).isEqualTo("I am");
+      other.send(other.room(RoomType.DIRECT, List.of(live, offline)), live, "I am");
+      other.runUntil(() -> other.service.sent.size() > 2);
+      assertThat(other.service.sent)
+          .extracting(PushNotification::userId)
+          .containsExactly(offline, live, offline);
+      assertThat(other.service.sent.getLast().body()).isEqualTo("I am");
     }
   }
 
   @Test
-  void shouldNotTellOfWhatWasDeletedMeanwhile() {
+  void shouldNotNotifyOfDeletedMessage() {
     // Devices have three seconds to show a message themselves.
     NotifierFixture other = NotifierFixture.manual(Duration.ofSeconds(3), Duration.ofMillis(100));
     try (other) {
-      List<UserId> people = other.people(2);
-      RoomId room = other.room(RoomType.GROUP, people);
-      other.say(room, people.get(0), "for all", "a secret");
-      other.delete(room, 2, people.get(0));
+      List<UserId> users = other.createUsers(2);
+      RoomId room = other.room(RoomType.GROUP, users);
+      other.send(room, users.get(0), "for all", "a secret");
+      other.delete(room, 2, users.get(0));
 
-      other.runUntil(() -> !other.service.asked.isEmpty());
-      assertThat(other.service.asked.getFirst().body()).endsWith("for all");
-      assertThat(other.service.asked.getFirst().count()).isEqualTo(1);
+      other.runUntil(() -> !other.service.sent.isEmpty());
+      assertThat(other.service.sent.getFirst().body()).endsWith("for all");
+      assertThat(other.service.sent.getFirst().count()).isEqualTo(1);
     }
   }
 
   @Test
-  void shouldTellOfAllRoomsWhereOneNotificationIsKept() {
-    List<UserId> people = fixture.people(3);
-    UserId writer = people.get(0);
-    UserId reader = people.get(1);
-    UserId shower = people.get(2);
-    fixture.subscribe(shower, Payload.DATA);
-    RoomId muted = fixture.room(RoomType.GROUP, people);
-    fixture.devices.setRoomWishes(muted, reader, new RoomWishes(Notify.NONE, null));
-    fixture.say(muted, writer, "not for everybody");
-    fixture.say(fixture.room(RoomType.GROUP, people), writer, "one");
-    awaitTold(reader, 1);
-    awaitTold(shower, 2);
+  void shouldSummarizeAllRoomsWhenServiceKeepsOneNotification() {
+    List<UserId> users = fixture.createUsers(3);
+    UserId writer = users.get(0);
+    UserId reader = users.get(1);
+    UserId dataClient = users.get(2);
+    fixture.subscribe(dataClient, Payload.DATA);
+    RoomId muted = fixture.room(RoomType.GROUP, users);
+    fixture.devices.setRoomPreferences(
+        muted, reader, new RoomNotificationSettings(NotificationLevel.NONE, null));
+    fixture.send(muted, writer, "not for everybody");
+    fixture.send(fixture.room(RoomType.GROUP, users), writer, "one");
+    awaitNotifications(reader, 1);
+    awaitNotifications(dataClient, 2);
 
-    RoomId room = fixture.room(RoomType.GROUP, people);
-    fixture.say(room, reader, "mine");
-    fixture.say(room, writer, "two", "three");
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    fixture.send(room, reader, "mine");
+    fixture.send(room, writer, "two", "three");
 
-    assertThat(told(reader).getFirst().total()).isNull();
-    assertThat(awaitTold(reader, 2).total()).isEqualTo("3 new messages in 2 rooms");
-    assertThat(awaitTold(shower, 3).total()).isNull();
+    assertThat(notificationsOf(reader).getFirst().total()).isNull();
+    assertThat(awaitNotifications(reader, 2).total()).isEqualTo("3 new messages in 2 rooms");
+    assertThat(awaitNotifications(dataClient, 3).total()).isNull();
     assertThat(fixture.service.devices)
-        .filteredOn(device -> device.address().equals("token-" + shower))
+        .filteredOn(device -> device.address().equals("token-" + dataClient))
         .isNotEmpty()
         .allMatch(device -> device.payload() == Payload.DATA);
   }
 
   @Test
-  void shouldTellOfSeveralMessagesAtOnceAndOfEachOnce() {
-    List<UserId> people = fixture.people(2);
-    RoomId room = fixture.room(RoomType.DIRECT, people);
-    fixture.say(room, people.get(0), "one", "two");
+  void shouldBatchMessagesAndNotifyOfEachOnce() {
+    List<UserId> users = fixture.createUsers(2);
+    RoomId room = fixture.room(RoomType.DIRECT, users);
+    fixture.send(room, users.get(0), "one", "two");
 
-    Notification first = awaitTold(people.get(1), 1);
+    PushNotification first = awaitNotifications(users.get(1), 1);
     assertThat(first.count()).isEqualTo(2);
     assertThat(first.body()).isEqualTo("2 new messages, two");
     assertThat(first.urgent()).isTrue();
 
-    fixture.say(room, people.get(0), "three");
-    Notification second = awaitTold(people.get(1), 2);
+    fixture.send(room, users.get(0), "three");
+    PushNotification second = awaitNotifications(users.get(1), 2);
     assertThat(second.count()).isEqualTo(3);
     assertThat(second.topic()).isEqualTo(first.topic());
-    assertThat(told(people.get(1))).hasSize(2);
+    assertThat(notificationsOf(users.get(1))).hasSize(2);
   }
 
   @Test
-  void shouldNotTellWhoHasItOnSomeDeviceOrHasReadIt() {
-    List<UserId> people = fixture.people(4);
-    RoomId room = fixture.room(RoomType.GROUP, people);
-    fixture.receipts.delivered(room, people.get(1), 1);
-    fixture.say(room, people.get(0), "hello");
-    fixture.rooms.advanceReads(List.of(new ReadMark(room, people.get(2), 1)));
-    fixture.rooms.markUnread(new ReadMark(room, people.get(2), 1));
+  void shouldNotNotifyWhenMessageWasDeliveredOrRead() {
+    List<UserId> users = fixture.createUsers(4);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    fixture.receipts.delivered(room, users.get(1), 1);
+    fixture.send(room, users.get(0), "hello");
+    fixture.rooms.advanceReadMarkers(List.of(new ReadMarker(room, users.get(2), 1)));
+    fixture.rooms.markUnread(new ReadMarker(room, users.get(2), 1));
 
-    awaitTold(people.get(3), 1);
-    awaitQuiet(room, people.get(0), people.get(3));
+    awaitNotifications(users.get(3), 1);
+    awaitSettled(room, users.get(0), users.get(3));
 
-    assertThat(told(people.get(1))).hasSize(1).allMatch(n -> n.seq() == 2);
-    assertThat(told(people.get(2))).hasSize(1).allMatch(n -> n.seq() == 2 && n.count() == 1);
+    assertThat(notificationsOf(users.get(1))).hasSize(1).allMatch(n -> n.seq() == 2);
+    assertThat(notificationsOf(users.get(2)))
+        .hasSize(1)
+        .allMatch(n -> n.seq() == 2 && n.count() == 1);
   }
 
   @Test
-  void shouldTellOfAnswersWhoeverFollowsTheThreadAndNobodyOfQuietMessages() {
-    List<UserId> people = fixture.people(3);
-    UserId writer = people.get(0);
-    UserId follower = people.get(1);
-    UserId other = people.get(2);
-    RoomId room = fixture.room(RoomType.GROUP, people);
-    people.forEach(p -> fixture.devices.setWishes(p, new Wishes(Notify.MENTIONS, null)));
-    Placement answer = new Placement(null, 1L, false, false);
-    fixture.say(room, writer, "who brings tea?");
-    fixture.say(room, follower, "I do", answer);
-    fixture.say(room, writer, "@all 21.5 °C", new Placement(null, null, false, true));
-    fixture.say(room, writer, "thank you", answer);
+  void shouldNotifyThreadFollowersAndSkipQuietMessages() {
+    List<UserId> users = fixture.createUsers(3);
+    UserId writer = users.get(0);
+    UserId follower = users.get(1);
+    UserId other = users.get(2);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    users.forEach(
+        p ->
+            fixture.devices.setPreferences(
+                p, new NotificationPreferences(NotificationLevel.MENTIONS, null)));
+    Placement reply = new Placement(null, 1L, false, false);
+    fixture.send(room, writer, "who brings tea?");
+    fixture.send(room, follower, "I do", reply);
+    fixture.send(room, writer, "@all 21.5 °C", new Placement(null, null, false, true));
+    fixture.send(room, writer, "thank you", reply);
 
-    Notification told = awaitTold(follower, 1);
+    PushNotification told = awaitNotifications(follower, 1);
     assertThat(told.body()).endsWith("thank you");
     assertThat(told.count()).isEqualTo(1);
-    fixture.say(room, writer, "@all come");
-    assertThat(awaitTold(other, 1).body()).endsWith("@all come");
-    assertThat(told(other)).hasSize(1);
+    fixture.send(room, writer, "@all come");
+    assertThat(awaitNotifications(other, 1).body()).endsWith("@all come");
+    assertThat(notificationsOf(other)).hasSize(1);
   }
 
   @Test
-  void shouldTellOnceWhomAnEditNames() {
-    List<UserId> people = fixture.people(3);
-    UserId writer = people.get(0);
-    UserId named = people.get(1);
-    RoomId room = fixture.room(RoomType.GROUP, people);
-    fixture.say(room, writer, "can you look?");
-    awaitTold(named, 1);
-    awaitTold(people.get(2), 1);
-    fixture.rooms.advanceReads(List.of(new ReadMark(room, named, 1)));
+  void shouldNotifyUserMentionedByEditOnce() {
+    List<UserId> users = fixture.createUsers(3);
+    UserId writer = users.get(0);
+    UserId mentioned = users.get(1);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    fixture.send(room, writer, "can you look?");
+    awaitNotifications(mentioned, 1);
+    awaitNotifications(users.get(2), 1);
+    fixture.rooms.advanceReadMarkers(List.of(new ReadMarker(room, mentioned, 1)));
 
-    fixture.edit(room, 1, writer, "@" + name(named) + " can you look?");
-    assertThat(awaitTold(named, 2).body()).endsWith("can you look?");
-    assertThat(told(named).getLast().urgent()).isTrue();
-    fixture.edit(room, 1, writer, "@" + name(named) + " can you look, please?");
-    awaitQuiet(room, writer, people.get(2));
+    fixture.edit(room, 1, writer, "@" + name(mentioned) + " can you look?");
+    assertThat(awaitNotifications(mentioned, 2).body()).endsWith("can you look?");
+    assertThat(notificationsOf(mentioned).getLast().urgent()).isTrue();
+    fixture.edit(room, 1, writer, "@" + name(mentioned) + " can you look, please?");
+    awaitSettled(room, writer, users.get(2));
 
-    assertThat(awaitTold(named, 3).seq()).as("of the last message, not of the edit").isEqualTo(2);
-    assertThat(told(people.get(2))).hasSize(2);
+    assertThat(awaitNotifications(mentioned, 3).seq())
+        .as("of the last message, not of the edit")
+        .isEqualTo(2);
+    assertThat(notificationsOf(users.get(2))).hasSize(2);
   }
 
   @Test
-  void shouldLookOnceMoreBeforeItTells() {
-    List<UserId> people = fixture.people(3);
-    RoomId room = fixture.room(RoomType.GROUP, people);
-    fixture.service.answers.clear();
-    fixture.say(room, people.get(0), "first");
-    awaitTold(people.get(1), 1);
+  void shouldRecheckReadStateBeforeSending() {
+    List<UserId> users = fixture.createUsers(3);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    fixture.service.outcomes.clear();
+    fixture.send(room, users.get(0), "first");
+    awaitNotifications(users.get(1), 1);
     // Decided half a second later, and held back by the one-second pause.
-    fixture.say(room, people.get(0), "second");
-    fixture.rooms.advanceReads(List.of(new ReadMark(room, people.get(1), 2)));
+    fixture.send(room, users.get(0), "second");
+    fixture.rooms.advanceReadMarkers(List.of(new ReadMarker(room, users.get(1), 2)));
 
-    assertThat(awaitTold(people.get(2), 2).seq()).isEqualTo(2);
-    awaitQuiet(room, people.get(0), people.get(2));
-    assertThat(told(people.get(1))).noneMatch(n -> n.seq() == 2);
+    assertThat(awaitNotifications(users.get(2), 2).seq()).isEqualTo(2);
+    awaitSettled(room, users.get(0), users.get(2));
+    assertThat(notificationsOf(users.get(1))).noneMatch(n -> n.seq() == 2);
   }
 
   @Test
-  void shouldTellOnlyWhatIsWanted() {
-    List<UserId> people = fixture.people(5);
-    RoomId room = fixture.room(RoomType.GROUP, people);
-    UserId writer = people.get(0);
-    fixture.devices.setWishes(people.get(1), new Wishes(Notify.MENTIONS, null));
-    fixture.devices.setRoomWishes(room, people.get(2), new RoomWishes(Notify.NONE, null));
-    fixture.devices.setRoomWishes(
-        room, people.get(3), new RoomWishes(null, fixture.now().plusSeconds(3600)));
+  void shouldRespectNotificationSettings() {
+    List<UserId> users = fixture.createUsers(5);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    UserId writer = users.get(0);
+    fixture.devices.setPreferences(
+        users.get(1), new NotificationPreferences(NotificationLevel.MENTIONS, null));
+    fixture.devices.setRoomPreferences(
+        room, users.get(2), new RoomNotificationSettings(NotificationLevel.NONE, null));
+    fixture.devices.setRoomPreferences(
+        room, users.get(3), new RoomNotificationSettings(null, fixture.now().plusSeconds(3600)));
 
-    fixture.say(room, writer, "hello all");
-    awaitTold(people.get(4), 1);
-    fixture.say(room, writer, "@" + name(people.get(1)) + " look");
-    awaitTold(people.get(4), 2);
-    awaitQuiet(room, writer, people.get(4));
+    fixture.send(room, writer, "hello all");
+    awaitNotifications(users.get(4), 1);
+    fixture.send(room, writer, "@" + name(users.get(1)) + " look");
+    awaitNotifications(users.get(4), 2);
+    awaitSettled(room, writer, users.get(4));
 
-    assertThat(told(people.get(1))).hasSize(1).allMatch(n -> n.urgent() && n.count() == 1);
-    assertThat(told(people.get(2))).isEmpty();
-    assertThat(told(people.get(3))).isEmpty();
+    assertThat(notificationsOf(users.get(1)))
+        .hasSize(1)
+        .allMatch(n -> n.urgent() && n.count() == 1);
+    assertThat(notificationsOf(users.get(2))).isEmpty();
+    assertThat(notificationsOf(users.get(3))).isEmpty();
   }
 
   @Test
-  void shouldKnowWhomAMessageNames() {
-    List<UserId> people = fixture.people(3);
-    RoomId room = fixture.room(RoomType.GROUP, people.subList(0, 2));
-    String ann = name(people.get(1));
-    String foreign = name(people.get(2));
+  void shouldResolveMentionedMembers() {
+    List<UserId> users = fixture.createUsers(3);
+    RoomId room = fixture.room(RoomType.GROUP, users.subList(0, 2));
+    String ann = name(users.get(1));
+    String foreign = name(users.get(2));
 
-    assertThat(named(room, people.get(0), "お昼は@" + ann + "さんと、@" + foreign)).containsExactly(ann);
-    assertThat(named(room, people.get(0), "＠ＡＬＬ, @" + ann)).containsExactlyInAnyOrder("all", ann);
-    assertThat(named(room, people.get(0), "x@" + ann)).isEmpty();
-    assertThat(named(room, people.get(0), "`@all` https://x.test/@" + ann)).isEmpty();
+    assertThat(mentionedNames(room, users.get(0), "お昼は@" + ann + "さんと、@" + foreign))
+        .containsExactly(ann);
+    assertThat(mentionedNames(room, users.get(0), "＠ＡＬＬ, @" + ann))
+        .containsExactlyInAnyOrder("all", ann);
+    assertThat(mentionedNames(room, users.get(0), "x@" + ann)).isEmpty();
+    assertThat(mentionedNames(room, users.get(0), "`@all` https://x.test/@" + ann)).isEmpty();
   }
 
   @Test
   void shouldShowMentionsWithDisplayNames() {
-    List<UserId> people = fixture.people(2);
-    UserId named = people.get(1);
-    String displayName = fixture.users.find(named).orElseThrow().displayName();
-    RoomId room = fixture.room(RoomType.DIRECT, people);
+    List<UserId> users = fixture.createUsers(2);
+    UserId mentioned = users.get(1);
+    String displayName = fixture.users.find(mentioned).orElseThrow().displayName();
+    RoomId room = fixture.room(RoomType.DIRECT, users);
 
-    fixture.say(room, people.get(0), "🌲 @%1$s `@%1$s`".formatted(name(named)));
+    fixture.send(room, users.get(0), "🌲 @%1$s `@%1$s`".formatted(name(mentioned)));
 
-    assertThat(displayName).isNotEqualTo(name(named));
-    assertThat(awaitTold(named, 1).body())
-        .isEqualTo("🌲 @%s `@%s`".formatted(displayName, name(named)));
+    assertThat(displayName).isNotEqualTo(name(mentioned));
+    assertThat(awaitNotifications(mentioned, 1).body())
+        .isEqualTo("🌲 @%s `@%s`".formatted(displayName, name(mentioned)));
   }
 
-  private static Set<String> named(RoomId room, UserId writer, String text) {
+  private static Set<String> mentionedNames(RoomId room, UserId writer, String text) {
     MessageId id = new MessageId(1);
     Message message =
         new Message(room, 1, id, writer, UUID.randomUUID(), "text", text, fixture.now());
-    Named named = Named.in(List.of(message), new NoticeStore(fixture.database));
-    return named.names().getOrDefault(id, Set.of());
+    ResolvedMentions mentioned =
+        ResolvedMentions.in(List.of(message), new PendingNotificationStore(fixture.database));
+    return mentioned.names().getOrDefault(id, Set.of());
   }
 
   @Test
   void shouldWaitForTheEndOfQuietHours() {
-    List<UserId> people = fixture.people(2);
-    RoomId room = fixture.room(RoomType.DIRECT, people);
+    List<UserId> users = fixture.createUsers(2);
+    RoomId room = fixture.room(RoomType.DIRECT, users);
     Instant now = fixture.now();
 
     LocalTime end =
         now.plusSeconds(4).truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC).toLocalTime();
-    fixture.devices.setWishes(
-        people.get(1),
-        new Wishes(Notify.ALL, new QuietHours(end.minusHours(1), end, ZoneOffset.UTC)));
+    fixture.devices.setPreferences(
+        users.get(1),
+        new NotificationPreferences(
+            NotificationLevel.ALL, new QuietHours(end.minusHours(1), end, ZoneOffset.UTC)));
 
-    fixture.say(room, people.get(0), "psst");
-    awaitTold(people.get(1), 1);
+    fixture.send(room, users.get(0), "psst");
+    awaitNotifications(users.get(1), 1);
 
     assertThat(fixture.now()).isAfter(now.plusSeconds(3));
-    assertThat(told(people.get(1))).hasSize(1);
+    assertThat(notificationsOf(users.get(1))).hasSize(1);
   }
 
   @Test
-  void shouldTellWhatWasWrittenWhileNobodyNotified() {
+  void shouldNotifyOfMessagesSentWhileNotifierWasStopped() {
     try (NotifierFixture other =
         NotifierFixture.started(Duration.ofMillis(1), Duration.ofSeconds(1))) {
-      List<UserId> people = other.people(2);
-      RoomId room = other.room(RoomType.DIRECT, people);
+      List<UserId> users = other.createUsers(2);
+      RoomId room = other.room(RoomType.DIRECT, users);
 
       other.stop();
-      other.say(room, people.get(0), "is anybody there?");
-      other.startAgain();
+      other.send(room, users.get(0), "is anybody there?");
+      other.restart();
 
-      await().until(() -> !other.service.asked.isEmpty());
-      assertThat(other.service.asked.getFirst().userId()).isEqualTo(people.get(1));
-      assertThat(other.service.asked.getFirst().count()).isEqualTo(1);
+      await().until(() -> !other.service.sent.isEmpty());
+      assertThat(other.service.sent.getFirst().userId()).isEqualTo(users.get(1));
+      assertThat(other.service.sent.getFirst().count()).isEqualTo(1);
     }
   }
 
   @Test
   void shouldDelayNotificationsOnlyForConnectedUsers() {
-    List<UserId> people = fixture.people(3);
-    fixture.leave(List.of(people.get(2)));
-    fixture.say(fixture.room(RoomType.GROUP, people), people.get(0), "hello");
+    List<UserId> users = fixture.createUsers(3);
+    fixture.disconnect(List.of(users.get(2)));
+    fixture.send(fixture.room(RoomType.GROUP, users), users.get(0), "hello");
 
     fixture.run(Duration.ZERO);
-    assertThat(told(people.get(2))).hasSize(1);
+    assertThat(notificationsOf(users.get(2))).hasSize(1);
     fixture.run(Duration.ofMillis(499));
-    assertThat(told(people.get(1))).isEmpty();
+    assertThat(notificationsOf(users.get(1))).isEmpty();
     fixture.run(Duration.ofMillis(1));
-    assertThat(told(people.get(1))).hasSize(1);
+    assertThat(notificationsOf(users.get(1))).hasSize(1);
   }
 
   @Test
   void shouldDecideOncePerRecipientAcrossManyRooms() {
     try (NotifierFixture other =
         NotifierFixture.manual(Duration.ofSeconds(5), Duration.ofSeconds(10))) {
-      List<UserId> people = other.people(51);
-      other.leave(people);
+      List<UserId> users = other.createUsers(51);
+      other.disconnect(users);
       // More recipients than the decider reads in one page.
       for (int i = 0; i < 50; i++) {
-        other.say(other.room(RoomType.GROUP, people), people.getFirst(), "hello");
+        other.send(other.room(RoomType.GROUP, users), users.getFirst(), "hello");
       }
 
       other.run(Duration.ZERO);
@@ -372,18 +388,18 @@ class NotifierIT {
   }
 
   @Test
-  void shouldAskAgainWhenTheServiceSaysLaterAndForgetWhoIsGone() {
+  void shouldRetryWhenPostponedAndRemoveUnregisteredDevice() {
     NotifierFixture other = NotifierFixture.manual(Duration.ofMillis(100), Duration.ofSeconds(1));
     try (other) {
-      List<UserId> people = other.people(2);
-      RoomId room = other.room(RoomType.DIRECT, people);
-      other.service.answers.add(new PushOutcome.Later("busy", Duration.ofMillis(10)));
-      other.service.answers.add(new PushOutcome.Gone("unregistered"));
+      List<UserId> users = other.createUsers(2);
+      RoomId room = other.room(RoomType.DIRECT, users);
+      other.service.outcomes.add(new PushOutcome.RetryLater("busy", Duration.ofMillis(10)));
+      other.service.outcomes.add(new PushOutcome.Gone("unregistered"));
 
-      other.say(room, people.get(0), "hello");
+      other.send(room, users.get(0), "hello");
 
-      other.runUntil(() -> other.service.asked.size() == 2);
-      other.runUntil(() -> other.devices.devices(people.get(1)).isEmpty());
+      other.runUntil(() -> other.service.sent.size() == 2);
+      other.runUntil(() -> other.devices.list(users.get(1)).isEmpty());
       assertThat(other.metrics.scrape())
           .contains("kodama_push_notifications_total{hop=\"postponed\",kind=\"fcm\"} 1.0")
           .contains("kodama_push_notifications_total{hop=\"gone\",kind=\"fcm\"} 1.0")
@@ -392,37 +408,38 @@ class NotifierIT {
   }
 
   @Test
-  void shouldKeepWhoAskedAgainSinceAndWhomAWrongSettingMakesUnknown() {
+  void shouldKeepDeviceThatResubscribedOrIsMisconfigured() {
     NotifierFixture other = NotifierFixture.manual(Duration.ofMillis(100), Duration.ofSeconds(1));
     try (other) {
-      List<UserId> people = other.people(2);
-      RoomId room = other.room(RoomType.DIRECT, people);
+      List<UserId> users = other.createUsers(2);
+      RoomId room = other.room(RoomType.DIRECT, users);
       Instant before = other.now().minusSeconds(3600);
-      other.service.answers.add(new PushOutcome.Gone("unregistered", before));
-      other.service.answers.add(new PushOutcome.Foreign("bad token", "look at the settings"));
+      other.service.outcomes.add(new PushOutcome.Gone("unregistered", before));
+      other.service.outcomes.add(
+          new PushOutcome.AddressMismatch("bad token", "look at the settings"));
 
-      other.say(room, people.get(0), "hello");
+      other.send(room, users.get(0), "hello");
 
       other.runUntil(
           () -> other.metrics.scrape().contains("_total{hop=\"misconfigured\",kind=\"fcm\"} 1.0"));
-      assertThat(other.service.asked).hasSize(2);
-      assertThat(other.devices.devices(people.get(1))).hasSize(1);
+      assertThat(other.service.sent).hasSize(2);
+      assertThat(other.devices.list(users.get(1))).hasSize(1);
     }
   }
 
   @Test
-  void shouldTellEveryMemberOfALargeRoomOnce() {
-    List<UserId> people = fixture.people(2_500);
-    RoomId room = fixture.room(RoomType.GROUP, people);
+  void shouldNotifyEveryMemberOfLargeRoomOnce() {
+    List<UserId> users = fixture.createUsers(2_500);
+    RoomId room = fixture.room(RoomType.GROUP, users);
 
-    fixture.say(room, people.getFirst(), "everybody");
+    fixture.send(room, users.getFirst(), "everybody");
 
     fixture.runUntil(
-        () -> fixture.service.asked.stream().filter(n -> n.roomId().equals(room)).count() >= 2_499);
-    assertThat(fixture.service.asked.stream().filter(n -> n.roomId().equals(room)))
-        .extracting(Notification::userId)
+        () -> fixture.service.sent.stream().filter(n -> n.roomId().equals(room)).count() >= 2_499);
+    assertThat(fixture.service.sent.stream().filter(n -> n.roomId().equals(room)))
+        .extracting(PushNotification::userId)
         .doesNotHaveDuplicates()
         .hasSize(2_499)
-        .doesNotContain(people.getFirst());
+        .doesNotContain(users.getFirst());
   }
 }

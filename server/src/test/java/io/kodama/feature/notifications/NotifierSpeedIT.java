@@ -37,29 +37,30 @@ class NotifierSpeedIT {
   @Test
   void shouldNotifySoonAfterAMessage() {
     try (NotifierFixture fixture = NotifierFixture.started(WAIT, Duration.ofSeconds(10))) {
-      List<UserId> people = fixture.people(3 * CONVERSATIONS);
-      List<UserId> writers = people.subList(0, CONVERSATIONS);
-      List<UserId> live = people.subList(CONVERSATIONS, 2 * CONVERSATIONS);
-      List<UserId> away = people.subList(2 * CONVERSATIONS, 3 * CONVERSATIONS);
-      fixture.leave(away);
+      List<UserId> users = fixture.createUsers(3 * CONVERSATIONS);
+      List<UserId> writers = users.subList(0, CONVERSATIONS);
+      List<UserId> live = users.subList(CONVERSATIONS, 2 * CONVERSATIONS);
+      List<UserId> offline = users.subList(2 * CONVERSATIONS, 3 * CONVERSATIONS);
+      fixture.disconnect(offline);
       List<RoomId> toLive = rooms(fixture, writers, live);
-      List<RoomId> toAway = rooms(fixture, writers, away);
+      List<RoomId> toOffline = rooms(fixture, writers, offline);
 
-      Map<RoomId, Long> saidNanos = new HashMap<>();
+      Map<RoomId, Long> sentNanos = new HashMap<>();
       for (int i = 0; i < CONVERSATIONS; i++) {
-        for (RoomId room : List.of(toLive.get(i), toAway.get(i))) {
-          saidNanos.put(room, System.nanoTime());
-          fixture.say(room, writers.get(i), "hello");
+        for (RoomId room : List.of(toLive.get(i), toOffline.get(i))) {
+          sentNanos.put(room, System.nanoTime());
+          fixture.send(room, writers.get(i), "hello");
           LockSupport.parkNanos(PAUSE_NANOS);
         }
       }
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> fixture.service.askedNanos.size() == 2 * CONVERSATIONS);
+          .until(() -> fixture.service.firstSentNanos.size() == 2 * CONVERSATIONS);
 
-      Map<RoomId, Long> askedNanos = fixture.service.askedNanos;
-      List<Long> afterWait = millis("with a live device", toLive, saidNanos, askedNanos);
-      List<Long> atOnce = millis("without a live device", toAway, saidNanos, askedNanos);
+      Map<RoomId, Long> askedNanos = fixture.service.firstSentNanos;
+      List<Long> afterWait = latenciesMillis("with a live device", toLive, sentNanos, askedNanos);
+      List<Long> atOnce =
+          latenciesMillis("without a live device", toOffline, sentNanos, askedNanos);
       assertThat(afterWait.getFirst()).isGreaterThanOrEqualTo(WAIT.toMillis());
       assertThat(afterWait.getLast()).isLessThan(15_000);
       assertThat(atOnce.get(CONVERSATIONS / 2)).isLessThan(WAIT.toMillis());
@@ -79,16 +80,16 @@ class NotifierSpeedIT {
    * Returns the sorted latencies from before a message was stored until the push service was
    * called.
    */
-  private static List<Long> millis(
-      String whom, List<RoomId> rooms, Map<RoomId, Long> said, Map<RoomId, Long> asked) {
+  private static List<Long> latenciesMillis(
+      String label, List<RoomId> rooms, Map<RoomId, Long> sentAt, Map<RoomId, Long> pushedAt) {
     List<Long> sorted =
         rooms.stream()
-            .map(room -> TimeUnit.NANOSECONDS.toMillis(nanos(asked, room) - nanos(said, room)))
+            .map(room -> TimeUnit.NANOSECONDS.toMillis(nanos(pushedAt, room) - nanos(sentAt, room)))
             .sorted()
             .toList();
     System.out.printf(
         "message to push, %s: %d messages, p50 %d ms, p99 %d ms, worst %d ms%n",
-        whom,
+        label,
         sorted.size(),
         sorted.get(sorted.size() / 2),
         sorted.get(sorted.size() * 99 / 100),
@@ -101,22 +102,22 @@ class NotifierSpeedIT {
   }
 
   @Test
-  void shouldDecideAboutThousandsASecond() throws Exception {
+  void shouldDecideThousandsOfNotificationsPerSecond() throws Exception {
     try (NotifierFixture fixture = NotifierFixture.started(WAIT, Duration.ofSeconds(10))) {
       fixture.stop();
-      Decider decider = fixture.decider();
-      List<UserId> people = fixture.people(5 * MEMBERS);
-      fixture.leave(people);
+      NotificationPlanner decider = fixture.decider();
+      List<UserId> users = fixture.createUsers(5 * MEMBERS);
+      fixture.disconnect(users);
       int each = ROOMS * (MEMBERS - 1);
       double perSecond = 0;
       for (int round = 1; round <= ROUNDS; round++) {
         for (int i = 0; i < ROOMS; i++) {
-          int from = i * MEMBERS % people.size();
-          List<UserId> members = people.subList(from, from + MEMBERS);
-          fixture.say(fixture.room(RoomType.GROUP, members), members.getFirst(), "hello");
+          int from = i * MEMBERS % users.size();
+          List<UserId> members = users.subList(from, from + MEMBERS);
+          fixture.send(fixture.room(RoomType.GROUP, members), members.getFirst(), "hello");
         }
         long began = System.nanoTime();
-        decider.decide();
+        decider.plan();
         perSecond = each * 1e9 / (System.nanoTime() - began);
         assertThat(fixture.metrics.scrape())
             .contains(

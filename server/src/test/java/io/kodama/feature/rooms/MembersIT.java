@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.AuthorisationIT;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.AuthorizationIT;
+import io.kodama.app.api.TestResponse;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
@@ -17,27 +17,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests joining, leaving and role changes. {@link AuthorisationIT} covers the permissions. */
+/** Tests joining, leaving and role changes. {@link AuthorizationIT} covers the permissions. */
 class MembersIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private static String path(RoomId room, Person person) {
+  private static String path(RoomId room, ApiUser person) {
     return "/rooms/" + room + "/members/" + person.id();
   }
 
   @Test
-  void shouldListMembersPageByPage() {
-    List<Person> people = api.people(7);
-    Person ann = people.getFirst();
-    RoomId room = api.group(ann, people.toArray(Person[]::new));
-    ApiFixture.say(ann, room, 2);
-    people.get(1).post("/rooms/" + room + "/read", Map.of("seq", 1));
+  void shouldPaginateMembers() {
+    List<ApiUser> users = api.createUsers(7);
+    ApiUser ann = users.getFirst();
+    RoomId room = api.createGroup(ann, users.toArray(ApiUser[]::new));
+    ApiFixture.sendMessages(ann, room, 2);
+    users.get(1).post("/rooms/" + room + "/read", Map.of("seq", 1));
 
     List<JsonNode> members = new ArrayList<>();
     @Nullable String cursor = null;
     do {
-      Reply page =
+      TestResponse page =
           ann.get(
               "/rooms/" + room + "/members?limit=3" + (cursor == null ? "" : "&cursor=" + cursor));
       page.json().get("members").forEach(members::add);
@@ -45,27 +45,27 @@ class MembersIT {
     } while (cursor != null);
 
     assertThat(members.stream().map(member -> member.get("user_id").textValue()))
-        .containsExactlyElementsOf(people.stream().map(Person::id).toList());
+        .containsExactlyElementsOf(users.stream().map(ApiUser::id).toList());
     assertThat(members.getFirst().get("role").textValue()).isEqualTo("owner");
     assertThat(members.get(1).get("role").textValue()).isEqualTo("member");
     assertThat(members.get(1).get("read_seq").longValue()).isEqualTo(1);
-    assertThat(members.get(1).get("username").textValue()).isEqualTo(people.get(1).username());
+    assertThat(members.get(1).get("username").textValue()).isEqualTo(users.get(1).username());
     for (String bad : List.of("limit=0", "limit=501", "cursor=x", "cursor=0", "cursor=")) {
       assertThat(ann.get("/rooms/" + room + "/members?" + bad).status()).as(bad).isEqualTo(422);
     }
   }
 
   @Test
-  void shouldAddAndTell() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId room = api.group(ann);
+  void shouldAddMemberAndPublishChange() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann);
 
     assertThat(ann.put(path(room, bob), Map.of("role", "member")).status()).isEqualTo(204);
     assertThat(ann.put(path(room, bob), Map.of("role", "member")).status()).isEqualTo(204);
 
     assertThat(bob.get("/rooms/" + room).json().get("members_count").intValue()).isEqualTo(2);
-    assertThat(api.heard.membersOf(room))
+    assertThat(api.deliveries.membershipChangesOf(room))
         .singleElement()
         .isInstanceOfSatisfying(
             RoomChange.MembersAdded.class,
@@ -76,62 +76,62 @@ class MembersIT {
   }
 
   @Test
-  void shouldChangeARoleAndTell() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId room = api.group(ann, bob);
+  void shouldChangeRoleAndPublishChange() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann, bob);
 
     ann.put(path(room, bob), Map.of("role", "admin"));
 
     assertThat(bob.get("/rooms/" + room).text("role")).isEqualTo("admin");
-    assertThat(api.heard.membersOf(room))
+    assertThat(api.deliveries.membershipChangesOf(room))
         .containsExactly(new RoomChange.RoleChanged(room, bob.userId(), Role.ADMIN));
   }
 
   @Test
-  void shouldRefuseARoleThatIsNoneAndAUserWhoIsNot() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId room = api.group(ann, bob);
+  void shouldRejectUnknownRoleOrUser() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann, bob);
 
     for (Object body : List.of(Map.of("role", "boss"), Map.of("role", "x"), Map.of(), "")) {
       assertThat(ann.put(path(room, bob), body).status()).as(body.toString()).isEqualTo(422);
     }
     for (String user : List.of("1", "0", "x", "0" + bob.id(), "99999999999999999999")) {
-      Reply reply = ann.put("/rooms/" + room + "/members/" + user, Map.of("role", "member"));
+      TestResponse reply = ann.put("/rooms/" + room + "/members/" + user, Map.of("role", "member"));
       assertThat(reply.status()).as(user).isEqualTo(404);
       assertThat(ann.delete("/rooms/" + room + "/members/" + user).status()).isEqualTo(404);
     }
   }
 
   @Test
-  void shouldShutOutAtOnceWhoIsRemoved() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId room = api.group(ann, bob);
+  void shouldRevokeAccessImmediatelyWhenMemberIsRemoved() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann, bob);
 
     assertThat(ann.delete(path(room, bob)).status()).isEqualTo(204);
 
     assertThat(bob.get("/rooms/" + room).status()).isEqualTo(404);
-    assertThat(bob.post("/rooms/" + room + "/messages", ApiFixture.message("x")).status())
+    assertThat(bob.post("/rooms/" + room + "/messages", ApiFixture.newMessage("x")).status())
         .isEqualTo(404);
-    assertThat(api.heard.membersOf(room))
+    assertThat(api.deliveries.membershipChangesOf(room))
         .containsExactly(new RoomChange.MembersRemoved(room, List.of(bob.userId())));
     assertThat(ann.delete(path(room, bob)).status()).isEqualTo(404);
   }
 
   @Test
-  void shouldHandOnTheRoomOfAnOwnerWhoLeavesAndTell() {
-    Person ann = api.person();
-    Person bob = api.person();
-    Person eve = api.person();
-    RoomId room = api.group(ann, bob, eve);
+  void shouldTransferOwnershipWhenOwnerLeaves() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    ApiUser eve = api.createUser();
+    RoomId room = api.createGroup(ann, bob, eve);
     ann.put(path(room, eve), Map.of("role", "admin"));
 
     assertThat(ann.post("/rooms/" + room + "/leave").status()).isEqualTo(204);
 
     assertThat(eve.get("/rooms/" + room).text("role")).isEqualTo("owner");
-    assertThat(api.heard.membersOf(room))
+    assertThat(api.deliveries.membershipChangesOf(room))
         .contains(
             new RoomChange.MembersRemoved(room, List.of(ann.userId())),
             new RoomChange.RoleChanged(room, eve.userId(), Role.OWNER));
@@ -139,36 +139,36 @@ class MembersIT {
   }
 
   @Test
-  void shouldJoinAChannelOnceAndTell() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId channel = api.channel("tea", ann);
+  void shouldJoinChannelIdempotentlyAndPublishChange() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId channel = api.createChannel("tea", ann);
 
     assertThat(bob.post("/rooms/" + channel + "/join").status()).isEqualTo(204);
     assertThat(bob.post("/rooms/" + channel + "/join", "any body").status()).isEqualTo(204);
 
     assertThat(bob.get("/rooms/" + channel).text("role")).isEqualTo("member");
     assertThat(ann.get("/rooms/" + channel).json().get("members_count").intValue()).isEqualTo(2);
-    assertThat(api.heard.membersOf(channel)).hasSize(1);
+    assertThat(api.deliveries.membershipChangesOf(channel)).hasSize(1);
     assertThat(bob.post("/rooms/" + channel + "/leave").status()).isEqualTo(204);
     assertThat(bob.post("/rooms/" + channel + "/leave").status()).isEqualTo(404);
   }
 
   @Test
-  void shouldHaveTheOthersHearThatTheRoomChanged() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId room = api.group(ann);
+  void shouldPublishRoomUpdateWhenMemberIsAdded() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann);
 
     ann.put(path(room, bob), Map.of("role", "member"));
 
     await()
         .untilAsserted(
             () ->
-                assertThat(api.heard.changesOf(room))
+                assertThat(api.deliveries.changesOf(room))
                     .last()
                     .isInstanceOfSatisfying(
                         RoomChange.Updated.class,
-                        told -> assertThat(told.room().membersCount()).isEqualTo(2)));
+                        updated -> assertThat(updated.room().membersCount()).isEqualTo(2)));
   }
 }

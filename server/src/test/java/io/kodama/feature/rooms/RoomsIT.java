@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.model.RoomId;
 import java.util.ArrayList;
@@ -25,22 +25,22 @@ class RoomsIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private static Map<String, Object> direct(Person other) {
+  private static Map<String, Object> direct(ApiUser other) {
     return Map.of("room_type", "direct", "member_ids", List.of(other.id()));
   }
 
-  private static RoomId id(Reply reply) {
+  private static RoomId id(TestResponse reply) {
     return RoomId.parse(reply.text("room_id")).orElseThrow();
   }
 
   @Test
-  void shouldHaveOneDirectRoomForAPair() {
-    Person ann = api.person();
-    Person bob = api.person();
+  void shouldReuseDirectRoomForSamePair() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
 
-    Reply first = ann.post("/rooms", direct(bob));
-    Reply again = ann.post("/rooms", direct(bob));
-    Reply fromTheOther = bob.post("/rooms", direct(ann));
+    TestResponse first = ann.post("/rooms", direct(bob));
+    TestResponse again = ann.post("/rooms", direct(bob));
+    TestResponse fromTheOther = bob.post("/rooms", direct(ann));
 
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.json().get("name").isNull()).isTrue();
@@ -51,22 +51,22 @@ class RoomsIT {
     assertThat(fromTheOther.status()).isEqualTo(200);
     assertThat(id(fromTheOther)).isEqualTo(id(first));
     assertThat(fromTheOther.json().get("peer").get("user_id").textValue()).isEqualTo(ann.id());
-    assertThat(api.heard.changesOf(id(first))).hasSize(1);
+    assertThat(api.deliveries.changesOf(id(first))).hasSize(1);
   }
 
   @Test
-  void shouldHaveOneDirectRoomWhenManyMakeItAtOnce() throws Exception {
-    Person ann = api.person();
-    Person bob = api.person();
-    List<Callable<Reply>> calls = new ArrayList<>();
+  void shouldCreateOneDirectRoomForConcurrentRequests() throws Exception {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    List<Callable<TestResponse>> calls = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       calls.add(() -> ann.post("/rooms", direct(bob)));
       calls.add(() -> bob.post("/rooms", direct(ann)));
     }
 
-    List<Reply> replies = new ArrayList<>();
+    List<TestResponse> replies = new ArrayList<>();
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Reply> call : callers.invokeAll(calls)) {
+      for (Future<TestResponse> call : callers.invokeAll(calls)) {
         replies.add(call.get());
       }
     }
@@ -76,28 +76,28 @@ class RoomsIT {
   }
 
   @Test
-  void shouldTakeExactlyOneOtherForADirectRoom() {
-    Person ann = api.person();
+  void shouldRequireExactlyOnePeerForDirectRoom() {
+    ApiUser ann = api.createUser();
     List<List<String>> wrong =
         List.of(
             List.of(),
             List.of(ann.id()),
-            List.of(api.person().id(), api.person().id()),
+            List.of(api.createUser().id(), api.createUser().id()),
             List.of("1"),
             List.of("x"));
 
     for (List<String> members : wrong) {
-      Reply reply = ann.post("/rooms", Map.of("room_type", "direct", "member_ids", members));
+      TestResponse reply = ann.post("/rooms", Map.of("room_type", "direct", "member_ids", members));
       assertThat(reply.status()).as(members.toString()).isEqualTo(422);
     }
   }
 
   @Test
-  void shouldMakeAGroupThatItsMakerOwns() {
-    Person ann = api.person();
-    Person bob = api.person();
+  void shouldMakeCreatorOwnerOfGroup() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
 
-    Reply made =
+    TestResponse created =
         ann.post(
             "/rooms",
             Map.of(
@@ -108,15 +108,15 @@ class RoomsIT {
                 "member_ids",
                 List.of(bob.id(), bob.id(), ann.id())));
 
-    assertThat(made.status()).isEqualTo(201);
-    assertThat(made.text("name")).isEqualTo("Hanami");
-    assertThat(made.text("role")).isEqualTo("owner");
-    assertThat(made.json().get("members_count").intValue()).isEqualTo(2);
-    assertThat(made.json().has("last_message")).isFalse();
-    assertThat(made.json().has("peer")).isFalse();
-    assertThat(ann.get("/rooms/" + id(made)).json()).isEqualTo(made.json());
-    assertThat(bob.get("/rooms/" + id(made)).text("role")).isEqualTo("member");
-    assertThat(api.heard.changesOf(id(made)))
+    assertThat(created.status()).isEqualTo(201);
+    assertThat(created.text("name")).isEqualTo("Hanami");
+    assertThat(created.text("role")).isEqualTo("owner");
+    assertThat(created.json().get("members_count").intValue()).isEqualTo(2);
+    assertThat(created.json().has("last_message")).isFalse();
+    assertThat(created.json().has("peer")).isFalse();
+    assertThat(ann.get("/rooms/" + id(created)).json()).isEqualTo(created.json());
+    assertThat(bob.get("/rooms/" + id(created)).text("role")).isEqualTo("member");
+    assertThat(api.deliveries.changesOf(id(created)))
         .singleElement()
         .isInstanceOfSatisfying(
             RoomChange.MembersAdded.class,
@@ -125,12 +125,12 @@ class RoomsIT {
   }
 
   @Test
-  void shouldNameAChannelThatWasGivenNone() {
-    Person ann = api.person();
+  void shouldUseDefaultNameForUnnamedChannel() {
+    ApiUser ann = api.createUser();
 
-    Reply group = ann.post("/rooms", Map.of("room_type", "group"));
-    Reply channel = ann.post("/rooms", Map.of("room_type", "channel"));
-    Reply named = ann.post("/rooms", Map.of("room_type", "channel", "name", "news"));
+    TestResponse group = ann.post("/rooms", Map.of("room_type", "group"));
+    TestResponse channel = ann.post("/rooms", Map.of("room_type", "channel"));
+    TestResponse named = ann.post("/rooms", Map.of("room_type", "channel", "name", "news"));
 
     assertThat(group.status()).isEqualTo(201);
     assertThat(group.json().get("name").isNull()).isTrue();
@@ -138,7 +138,7 @@ class RoomsIT {
     assertThat(channel.text("name")).isEqualTo("channel");
     assertThat(named.status()).isEqualTo(201);
     for (String name : List.of("", "  ", "a\nb", "x".repeat(101), "\u200b\u3164")) {
-      Reply bad = ann.post("/rooms", Map.of("room_type", "group", "name", name));
+      TestResponse bad = ann.post("/rooms", Map.of("room_type", "group", "name", name));
       assertThat(bad.status()).as(name).isEqualTo(422);
     }
     assertThat(ann.post("/rooms", Map.of("room_type", "cave")).status()).isEqualTo(422);
@@ -146,13 +146,13 @@ class RoomsIT {
   }
 
   @Test
-  void shouldListRoomsByNewestActivityPageByPage() {
-    Person ann = api.person();
-    Person bob = api.person();
-    List<RoomId> groups = IntStream.range(0, 5).mapToObj(i -> api.group(ann, bob)).toList();
-    RoomId direct = api.direct(ann, bob);
-    ApiFixture.say(bob, groups.get(1), 3);
-    ApiFixture.say(bob, groups.get(3), 1);
+  void shouldPaginateRoomsByLatestActivity() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    List<RoomId> groups = IntStream.range(0, 5).mapToObj(i -> api.createGroup(ann, bob)).toList();
+    RoomId direct = api.createDirectRoom(ann, bob);
+    ApiFixture.sendMessages(bob, groups.get(1), 3);
+    ApiFixture.sendMessages(bob, groups.get(3), 1);
     ann.post("/rooms/" + groups.get(1) + "/read", Map.of("seq", 2));
 
     List<JsonNode> listed = pages(ann, 2);
@@ -177,11 +177,11 @@ class RoomsIT {
     assertThat(pages(ann, 6)).isEqualTo(listed);
   }
 
-  private static List<JsonNode> pages(Person person, int limit) {
+  private static List<JsonNode> pages(ApiUser person, int limit) {
     List<JsonNode> rooms = new ArrayList<>();
     @Nullable String cursor = null;
     do {
-      Reply page =
+      TestResponse page =
           person.get("/rooms?limit=" + limit + (cursor == null ? "" : "&cursor=" + cursor));
       JsonNode listed = page.json().get("rooms");
       assertThat(listed.size()).isLessThanOrEqualTo(limit);
@@ -192,101 +192,104 @@ class RoomsIT {
   }
 
   @Test
-  void shouldRefuseALimitOrCursorThatIsNone() {
-    Person ann = api.person();
+  void shouldRejectInvalidLimitOrCursor() {
+    ApiUser ann = api.createUser();
     for (String limit : List.of("0", "501", "-1", "ten")) {
       assertThat(ann.get("/rooms?limit=" + limit).status()).as(limit).isEqualTo(422);
     }
     for (String cursor : List.of("", "x", "MjAyNg", "%00")) {
       assertThat(ann.get("/rooms?cursor=" + cursor).status()).as(cursor).isEqualTo(422);
     }
-    assertThat(ann.get("/rooms").each("rooms", "room_id")).isEmpty();
+    assertThat(ann.get("/rooms").fieldValues("rooms", "room_id")).isEmpty();
   }
 
   @Test
   void shouldNotListARoomThatWasLeft() {
-    Person ann = api.person();
-    RoomId room = api.group(ann, api.person());
+    ApiUser ann = api.createUser();
+    RoomId room = api.createGroup(ann, api.createUser());
 
     ann.post("/rooms/" + room + "/leave");
 
-    assertThat(ann.get("/rooms").each("rooms", "room_id")).isEmpty();
+    assertThat(ann.get("/rooms").fieldValues("rooms", "room_id")).isEmpty();
   }
 
   @Test
-  void shouldRenameAndTell() {
-    Person ann = api.person();
-    RoomId room = api.group(ann);
+  void shouldRenameRoomAndPublishChange() {
+    ApiUser ann = api.createUser();
+    RoomId room = api.createGroup(ann);
 
-    Reply renamed = ann.patch("/rooms/" + room, Map.of("name", " 花見 "));
+    TestResponse renamed = ann.patch("/rooms/" + room, Map.of("name", " 花見 "));
 
     assertThat(renamed.text("name")).isEqualTo("花見");
     assertThat(ann.get("/rooms/" + room).text("name")).isEqualTo("花見");
-    assertThat(api.heard.changesOf(room))
+    assertThat(api.deliveries.changesOf(room))
         .singleElement()
         .isInstanceOfSatisfying(
-            RoomChange.Updated.class, told -> assertThat(told.room().name()).isEqualTo("花見"));
+            RoomChange.Updated.class, updated -> assertThat(updated.room().name()).isEqualTo("花見"));
     assertThat(ann.patch("/rooms/" + room, Map.of()).text("name")).isEqualTo("花見");
     assertThat(ann.patch("/rooms/" + room, Map.of("name", "")).status()).isEqualTo(422);
-    assertThat(api.heard.changesOf(room)).hasSize(1);
+    assertThat(api.deliveries.changesOf(room)).hasSize(1);
   }
 
   @Test
-  void shouldDeleteForEveryone() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId room = api.group(ann, bob);
-    ApiFixture.say(bob, room, 2);
+  void shouldDeleteRoomForAllMembers() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId room = api.createGroup(ann, bob);
+    ApiFixture.sendMessages(bob, room, 2);
 
     assertThat(ann.delete("/rooms/" + room).status()).isEqualTo(204);
 
-    for (Person person : List.of(ann, bob)) {
+    for (ApiUser person : List.of(ann, bob)) {
       assertThat(person.get("/rooms/" + room).status()).isEqualTo(404);
       assertThat(person.get("/rooms/" + room + "/messages").status()).isEqualTo(404);
-      assertThat(person.post("/rooms/" + room + "/messages", ApiFixture.message("x")).status())
+      assertThat(person.post("/rooms/" + room + "/messages", ApiFixture.newMessage("x")).status())
           .isEqualTo(404);
-      assertThat(person.get("/rooms").each("rooms", "room_id")).isEmpty();
+      assertThat(person.get("/rooms").fieldValues("rooms", "room_id")).isEmpty();
     }
     assertThat(ann.delete("/rooms/" + room).status()).isEqualTo(404);
-    assertThat(api.heard.changesOf(room)).containsExactly(new RoomChange.Deleted(room));
+    assertThat(api.deliveries.changesOf(room)).containsExactly(new RoomChange.Deleted(room));
   }
 
   @Test
-  void shouldFindChannelsThatAnyoneMayJoin() {
-    Person ann = api.person();
-    Person bob = api.person();
+  void shouldSearchPublicChannels() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
     String mark = "kyoto-" + ann.id();
-    RoomId tea = api.channel(mark + " Tea", ann);
-    RoomId art = api.channel(mark + " art", bob);
+    RoomId tea = api.createChannel(mark + " Tea", ann);
+    RoomId art = api.createChannel(mark + " art", bob);
 
-    Reply found = ann.get("/channels?query=" + mark.toUpperCase(Locale.ROOT));
+    TestResponse found = ann.get("/channels?query=" + mark.toUpperCase(Locale.ROOT));
 
-    assertThat(found.each("channels", "room_id")).containsExactly(art.toString(), tea.toString());
-    assertThat(found.each("channels", "joined")).containsExactly("false", "true");
-    assertThat(ann.get("/channels?limit=1&query=" + mark).each("channels", "room_id")).hasSize(1);
-    assertThat(ann.get("/channels?query=" + mark + "_").each("channels", "room_id")).isEmpty();
+    assertThat(found.fieldValues("channels", "room_id"))
+        .containsExactly(art.toString(), tea.toString());
+    assertThat(found.fieldValues("channels", "joined")).containsExactly("false", "true");
+    assertThat(ann.get("/channels?limit=1&query=" + mark).fieldValues("channels", "room_id"))
+        .hasSize(1);
+    assertThat(ann.get("/channels?query=" + mark + "_").fieldValues("channels", "room_id"))
+        .isEmpty();
     assertThat(ann.get("/channels?limit=201").status()).isEqualTo(422);
   }
 
   @Test
-  void shouldFindAmongTheCallersRooms() {
-    Person ann = api.person();
-    RoomId tea = api.channel("Tea at five", ann);
-    api.channel("coffee", ann);
-    api.channel("tea of others", api.person());
+  void shouldSearchCallersRooms() {
+    ApiUser ann = api.createUser();
+    RoomId tea = api.createChannel("Tea at five", ann);
+    api.createChannel("coffee", ann);
+    api.createChannel("tea of others", api.createUser());
 
-    assertThat(ann.get("/rooms?query=FIVE").each("rooms", "room_id"))
+    assertThat(ann.get("/rooms?query=FIVE").fieldValues("rooms", "room_id"))
         .containsExactly(tea.toString());
-    assertThat(ann.get("/rooms?query=").each("rooms", "room_id")).hasSize(2);
+    assertThat(ann.get("/rooms?query=").fieldValues("rooms", "room_id")).hasSize(2);
   }
 
   @Test
-  void shouldShowAChannelToAnyoneWithoutWhatIsSaidInIt() {
-    Person ann = api.person();
-    RoomId channel = api.channel("open", ann);
-    ApiFixture.say(ann, channel, 2);
+  void shouldShowChannelToNonMemberWithoutMessages() {
+    ApiUser ann = api.createUser();
+    RoomId channel = api.createChannel("open", ann);
+    ApiFixture.sendMessages(ann, channel, 2);
 
-    JsonNode seen = api.person().get("/rooms/" + channel).json();
+    JsonNode seen = api.createUser().get("/rooms/" + channel).json();
 
     assertThat(seen.get("role").isNull()).isTrue();
     assertThat(seen.get("unread").longValue()).isZero();

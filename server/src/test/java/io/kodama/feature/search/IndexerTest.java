@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
-import io.kodama.feature.search.index.SearchIndex.Selection;
-import io.kodama.feature.search.index.lucene.LuceneShelf;
+import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
 import java.io.IOException;
@@ -29,8 +29,8 @@ class IndexerTest {
   private final MemorySearchStore store = new MemorySearchStore();
 
   private static List<Long> found(SearchIndex index, String word) throws IOException {
-    Selection selection =
-        new Selection(
+    Criteria selection =
+        new Criteria(
             Set.of(ROOM, OTHER),
             List.of(new Phrase(word, false)),
             List.of(),
@@ -40,72 +40,72 @@ class IndexerTest {
             null,
             Set.of(),
             Set.of());
-    return index.newest(List.of(selection), new MessageId(Long.MAX_VALUE), 20).stream()
+    return index.searchNewest(List.of(selection), new MessageId(Long.MAX_VALUE), 20).stream()
         .map(Hit::messageId)
         .map(MessageId::value)
         .toList();
   }
 
   /** Returns a throttle whose pauses take no real time. */
-  private static Pace pace(double load) {
+  private static IndexThrottle throttle(double load) {
     AtomicLong nanos = new AtomicLong();
-    return new Pace(() -> load, nanos::get, nanos::addAndGet);
+    return new IndexThrottle(() -> load, nanos::get, nanos::addAndGet);
   }
 
-  private void with(Work work) throws IOException {
-    try (SearchIndex index = new LuceneShelf(folder).open(0);
-        Indexer indexer = new Indexer(store, index, pace(0), SEARCH_TIMEOUT)) {
-      indexer.work();
-      work.on(index);
+  private void withIndex(IndexAction work) throws IOException {
+    try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
+        SearchIndexer indexer = new SearchIndexer(store, index, throttle(0), SEARCH_TIMEOUT)) {
+      indexer.runOnce();
+      work.run(index);
     }
   }
 
-  private interface Work {
-    void on(SearchIndex index) throws IOException;
+  private interface IndexAction {
+    void run(SearchIndex index) throws IOException;
   }
 
   @Test
-  void shouldGoOnWhereItStopped() throws IOException {
-    store.say(ROOM, "apple pie");
-    store.say(ROOM, "apple juice");
-    store.say(OTHER, "りんごのapple");
-    with(index -> assertThat(found(index, "apple")).containsExactly(6001L, 5002L, 5001L));
+  void shouldResumeFromCheckpoint() throws IOException {
+    store.append(ROOM, "apple pie");
+    store.append(ROOM, "apple juice");
+    store.append(OTHER, "りんごのapple");
+    withIndex(index -> assertThat(found(index, "apple")).containsExactly(6001L, 5002L, 5001L));
     store.edit(ROOM, 1, "pear pie");
     store.delete(OTHER, 1);
-    store.say(ROOM, "apple cake");
-    with(
+    store.append(ROOM, "apple cake");
+    withIndex(
         index -> {
           assertThat(found(index, "apple")).containsExactly(5003L, 5002L);
           assertThat(found(index, "pear")).containsExactly(5001L);
-          assertThat(index.messages()).isEqualTo(3);
+          assertThat(index.messageCount()).isEqualTo(3);
         });
   }
 
   @Test
-  void shouldFollowAStoreThatWentBack() throws IOException {
-    store.say(ROOM, "plum one");
-    store.say(ROOM, "plum two");
-    store.say(OTHER, "plum three");
-    with(index -> assertThat(found(index, "plum")).hasSize(3));
+  void shouldHandleStoreRestoredToEarlierState() throws IOException {
+    store.append(ROOM, "plum one");
+    store.append(ROOM, "plum two");
+    store.append(OTHER, "plum three");
+    withIndex(index -> assertThat(found(index, "plum")).hasSize(3));
     store.rooms.remove(OTHER);
     store.room(ROOM).remove(2L);
-    with(index -> assertThat(found(index, "plum")).containsExactly(5001L));
+    withIndex(index -> assertThat(found(index, "plum")).containsExactly(5001L));
   }
 
   /** Uses more messages than one batch, with changes to messages that are read first or last. */
   @Test
-  void shouldTakeInALongPast() throws IOException {
-    int many = 6_000;
-    for (int i = 1; i <= many; i++) {
-      store.say(i % 3 == 0 ? OTHER : ROOM, "fig " + i);
+  void shouldIndexLongHistory() throws IOException {
+    int count = 6_000;
+    for (int i = 1; i <= count; i++) {
+      store.append(i % 3 == 0 ? OTHER : ROOM, "fig " + i);
     }
     for (long seq : new long[] {1, 2_600, 4_000}) {
       store.edit(ROOM, seq, "date " + seq);
     }
     store.delete(OTHER, 2_000);
-    with(
+    withIndex(
         index -> {
-          assertThat(index.messages()).isEqualTo(many - 1);
+          assertThat(index.messageCount()).isEqualTo(count - 1);
           assertThat(found(index, "date")).containsExactly(9_000L, 7_600L, 5_001L);
           assertThat(found(index, "5998")).hasSize(1);
           assertThat(found(index, "6000")).isEmpty();
@@ -114,19 +114,19 @@ class IndexerTest {
 
   /** Indexing pauses on a busy machine, but a search still finds every message sent before it. */
   @Test
-  void shouldCatchUpForWhoeverSearches() throws IOException {
-    int many = 2_000;
-    Pace pace = pace(0.9);
-    for (int i = 1; i <= many; i++) {
-      store.say(ROOM, "fig ".repeat(100) + i);
+  void shouldCatchUpWhenSearched() throws IOException {
+    int count = 2_000;
+    IndexThrottle throttle = throttle(0.9);
+    for (int i = 1; i <= count; i++) {
+      store.append(ROOM, "fig ".repeat(100) + i);
     }
-    try (SearchIndex index = new LuceneShelf(folder).open(0);
-        Indexer indexer = new Indexer(store, index, pace, SEARCH_TIMEOUT)) {
+    try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
+        SearchIndexer indexer = new SearchIndexer(store, index, throttle, SEARCH_TIMEOUT)) {
       indexer.start();
-      await().until(() -> index.messages() == many && pace.isBusy());
-      store.say(OTHER, "plum");
+      await().until(() -> index.messageCount() == count && throttle.isBusy());
+      store.append(OTHER, "plum");
 
-      indexer.searched();
+      indexer.onSearch();
 
       assertThat(found(index, "plum")).containsExactly(6001L);
     }

@@ -1,6 +1,6 @@
 package io.kodama.feature.search;
 
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -33,7 +33,7 @@ final class MemorySearchStore implements SearchStore {
 
   private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
 
-  /** Blocks {@link #moved} until {@link #resume}. */
+  /** Blocks {@link #findActiveRooms} until {@link #resume}. */
   void pause() {
     resumed = new CompletableFuture<>();
   }
@@ -42,10 +42,10 @@ final class MemorySearchStore implements SearchStore {
     resumed.complete(true);
   }
 
-  synchronized void say(RoomId room, String text) {
-    TreeMap<Long, Message> there = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
-    long seq = there.isEmpty() ? 1 : there.lastKey() + 1;
-    there.put(
+  synchronized void append(RoomId room, String text) {
+    TreeMap<Long, Message> roomMessages = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
+    long seq = roomMessages.isEmpty() ? 1 : roomMessages.lastKey() + 1;
+    roomMessages.put(
         seq,
         new Message(
             room,
@@ -77,29 +77,29 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
-  public long edition() {
+  public long indexGeneration() {
     return 0;
   }
 
   @Override
-  public void renewIndexes() {}
+  public void requestIndexRebuild() {}
 
   @Override
-  public Moved moved(@Nullable String mark) {
+  public ActiveRooms findActiveRooms(@Nullable String mark) {
     resumed.join();
     return heads();
   }
 
-  private synchronized Moved heads() {
+  private synchronized ActiveRooms heads() {
     Map<RoomId, RoomHead> heads = new HashMap<>();
     rooms.forEach(
-        (room, there) ->
-            heads.put(room, new RoomHead(there.lastKey(), revs.getOrDefault(room, 0L))));
-    return new Moved(heads, "1");
+        (room, roomMessages) ->
+            heads.put(room, new RoomHead(roomMessages.lastKey(), revs.getOrDefault(room, 0L))));
+    return new ActiveRooms(heads, "1");
   }
 
   @Override
-  public synchronized List<Message> messages(Collection<Range> ranges) {
+  public synchronized List<Message> readMessages(Collection<Range> ranges) {
     List<Message> found = new ArrayList<>();
     for (Range range : ranges) {
       found.addAll(room(range.roomId()).subMap(range.after(), false, range.upTo(), true).values());
@@ -108,7 +108,7 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
-  public List<Message> changed(Collection<Range> ranges) {
+  public List<Message> readChanges(Collection<Range> ranges) {
     List<Message> found = new ArrayList<>();
     for (Range range : ranges) {
       for (Message message : room(range.roomId()).values()) {
@@ -122,17 +122,17 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
-  public List<Place> rooms(UserId user, boolean isCompanyNamed) {
-    return rooms.keySet().stream().map(room -> new Place(room, "room" + room)).toList();
+  public List<NamedRoom> listRooms(UserId user, boolean isCompanyNamed) {
+    return rooms.keySet().stream().map(room -> new NamedRoom(room, "room" + room)).toList();
   }
 
   @Override
-  public Set<UserId> called(String name) {
+  public Set<UserId> findUsersByName(String name) {
     return name.equals("ann") ? Set.of(ANN) : Set.of();
   }
 
   @Override
-  public List<Message> visible(UserId reader, List<MessagePlace> places) {
+  public List<Message> findVisible(UserId reader, List<MessagePosition> places) {
     loaded += places.size();
     return places.stream().map(place -> at(place.roomId(), place.seq())).toList();
   }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.model.RoomId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,13 +27,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SearchIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person ann = api.person();
-  private final Person bob = api.person();
-  private final RoomId room = api.group(ann, bob);
+  private final ApiUser ann = api.createUser();
+  private final ApiUser bob = api.createUser();
+  private final RoomId room = api.createGroup(ann, bob);
 
-  private long say(Person person, RoomId where, String text) {
+  private long send(ApiUser person, RoomId where, String text) {
     UUID id = UUID.randomUUID();
-    Reply reply =
+    TestResponse reply =
         person.post(
             "/rooms/" + where + "/messages", Map.of("client_id", id.toString(), "content", text));
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
@@ -56,26 +56,26 @@ class SearchIT {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private static Reply search(Person person, String query, String... more) {
+  private static TestResponse search(ApiUser person, String query, String... more) {
     return person.get("/search?q=" + encoded(query) + String.join("", more));
   }
 
-  private static List<String> found(Person person, String query, String... more) {
-    Reply reply = search(person, query, more);
+  private static List<String> found(ApiUser person, String query, String... more) {
+    TestResponse reply = search(person, query, more);
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
     List<String> texts = new ArrayList<>();
     reply.json().path("messages").forEach(message -> texts.add(message.path("content").asText()));
     return texts;
   }
 
-  private static void awaitFound(Person person, String query, String... texts) {
+  private static void awaitFound(ApiUser person, String query, String... texts) {
     await().untilAsserted(() -> assertThat(found(person, query)).containsExactly(texts));
   }
 
   @Test
-  void shouldFindJapaneseAnywhereAndWordsFromTheirBeginning() {
-    say(ann, room, "東京都の桜はまだです");
-    say(bob, room, "Hello world, cherry blossoms!");
+  void shouldMatchJapaneseBySubstringAndWordsByPrefix() {
+    send(ann, room, "東京都の桜はまだです");
+    send(bob, room, "Hello world, cherry blossoms!");
     awaitFound(ann, "cherry", "Hello world, cherry blossoms!");
     assertThat(found(bob, "京都")).containsExactly("東京都の桜はまだです");
     assertThat(found(bob, "桜")).hasSize(1);
@@ -87,16 +87,16 @@ class SearchIT {
   }
 
   @Test
-  void shouldFollowEditsDeletionsAndRights() {
-    long edited = say(ann, room, "zebra one");
-    long deleted = say(ann, room, "zebra two");
-    say(bob, room, "zebra three");
+  void shouldReflectEditsDeletionsAndPermissions() {
+    long edited = send(ann, room, "zebra one");
+    long deleted = send(ann, room, "zebra two");
+    send(bob, room, "zebra three");
     awaitFound(bob, "zebra", "zebra three", "zebra two", "zebra one");
     ann.patch("/rooms/" + room + "/messages/" + edited, Map.of("content", "giraffe one"));
     ann.delete("/rooms/" + room + "/messages/" + deleted);
     assertThat(found(bob, "zebra")).containsExactly("zebra three");
     awaitFound(bob, "giraffe", "giraffe one");
-    assertThat(found(api.person(), "zebra")).isEmpty();
+    assertThat(found(api.createUser(), "zebra")).isEmpty();
     assertThat(bob.delete("/rooms/" + room + "/members/" + bob.id()).status()).isLessThan(300);
     assertThat(found(bob, "zebra")).isEmpty();
     assertThat(found(ann, "zebra")).containsExactly("zebra three");
@@ -104,11 +104,11 @@ class SearchIT {
 
   @Test
   void shouldFilterAndPage() {
-    RoomId other = api.group(ann, bob);
+    RoomId other = api.createGroup(ann, bob);
     for (int i = 1; i <= 7; i++) {
-      say(i % 2 == 0 ? ann : bob, room, "walnut " + i + (i == 3 ? " https://example.com/" : ""));
+      send(i % 2 == 0 ? ann : bob, room, "walnut " + i + (i == 3 ? " https://example.com/" : ""));
     }
-    say(ann, other, "walnut elsewhere");
+    send(ann, other, "walnut elsewhere");
     await().until(() -> found(ann, "walnut").size() == 8);
     assertThat(found(ann, "walnut from:@" + bob.username())).hasSize(4);
     assertThat(found(ann, "walnut -from:" + bob.username())).hasSize(4);
@@ -131,14 +131,14 @@ class SearchIT {
 
   @Test
   void shouldFindPastedTextAndPartsOfIdentifiers() {
-    say(ann, room, "run tar -xzf seeds.tgz");
-    say(ann, room, "v2.14.1 throws a NullPointerException");
+    send(ann, room, "run tar -xzf seeds.tgz");
+    send(ann, room, "v2.14.1 throws a NullPointerException");
     awaitFound(bob, "2.14 PointerException", "v2.14.1 throws a NullPointerException");
 
     JsonNode page = search(bob, "tar -xzf seeds.tgz from:" + ann.username()).json();
     assertThat(page.path("messages").path(0).path("matches").toString()).isEqualTo("[[4,22]]");
     assertThat(found(bob, "tar -xzf seeds.tgz from:" + bob.username())).isEmpty();
-    assertThat(found(api.person(), "tar -xzf seeds.tgz")).isEmpty();
+    assertThat(found(api.createUser(), "tar -xzf seeds.tgz")).isEmpty();
     await().until(() -> !search(bob, "tar").json().has("incomplete"));
   }
 
@@ -146,13 +146,13 @@ class SearchIT {
    * A direct conversation is named after the peer, and an unnamed group after its other members.
    */
   @Test
-  void shouldSearchInOneRoomAlone() {
-    Person kai = api.person();
+  void shouldRestrictSearchToOneRoom() {
+    ApiUser kai = api.createUser();
     String bobs = nameOf(bob);
     String kais = nameOf(kai);
-    say(ann, group("春 花見", bob), "plum in spring");
-    say(ann, group(null, bob), "plum of two");
-    say(ann, group(null, bob, kai), "plum of three");
+    send(ann, group("春 花見", bob), "plum in spring");
+    send(ann, group(null, bob), "plum of two");
+    send(ann, group(null, bob, kai), "plum of three");
     awaitFound(ann, "plum", "plum of three", "plum of two", "plum in spring");
 
     assertThat(found(ann, "plum in:\"春 花見\"")).containsExactly("plum in spring");
@@ -165,11 +165,11 @@ class SearchIT {
         .containsExactly("plum of two", "plum in spring");
   }
 
-  private static String nameOf(Person person) {
+  private static String nameOf(ApiUser person) {
     return person.get("/users/me").json().path("display_name").asText();
   }
 
-  private RoomId group(@Nullable String name, Person... others) {
+  private RoomId group(@Nullable String name, ApiUser... others) {
     Map<String, Object> wanted = new HashMap<>();
     wanted.put("room_type", "group");
     wanted.put("name", name);
@@ -187,14 +187,14 @@ class SearchIT {
     "/search?q=a&cursor=x, 422",
     "/search?q=a&limit=0, 422"
   })
-  void shouldSayWhatIsWrong(String path, int status) {
+  void shouldRejectInvalidQuery(String path, int status) {
     assertThat(ann.get(path).status()).isEqualTo(status);
   }
 
   @Test
   void shouldApplyEveryWordAndFilterOfALongQuery() {
     String words = IntStream.range(0, 150).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
-    say(ann, room, words + " last");
+    send(ann, room, words + " last");
     awaitFound(ann, words, words + " last");
 
     assertThat(found(ann, words + " absent")).isEmpty();

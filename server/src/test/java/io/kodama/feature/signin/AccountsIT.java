@@ -3,10 +3,10 @@ package io.kodama.feature.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.LogLines;
+import io.kodama.LogCapture;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.Credential;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.model.UserId;
@@ -28,36 +28,36 @@ class AccountsIT {
 
   private final ApiFixture api = ApiFixture.shared();
 
-  private Reply post(String path, Object body) {
+  private TestResponse post(String path, Object body) {
     return api.client.call(null, "POST", path, body);
   }
 
-  private Reply register(String username) {
+  private TestResponse register(String username) {
     return post("/auth/register", Map.of("username", username, "password", PASSWORD));
   }
 
-  private Reply login(String username, String password) {
+  private TestResponse login(String username, String password) {
     return post("/auth/login", Map.of("username", username, "password", password));
   }
 
-  private Reply refresh(String token) {
+  private TestResponse refresh(String token) {
     return post("/auth/refresh", Map.of("refresh_token", token));
   }
 
   @Test
-  void shouldMakeTheFirstUserAdministratorAndNoOther() {
-    Reply second = register(api.newName());
+  void shouldMakeOnlyFirstUserAdministrator() {
+    TestResponse second = register(api.newUsername());
 
     assertThat(api.admin().get("/users/me").json().get("admin").booleanValue()).isTrue();
-    Reply self = api.client.call(second.text("access_token"), "GET", "/users/me");
+    TestResponse self = api.client.call(second.text("access_token"), "GET", "/users/me");
     assertThat(self.json().get("admin").booleanValue()).isFalse();
   }
 
   @Test
   void shouldRegisterAndSignIn() {
-    String name = api.newName();
+    String name = api.newUsername();
 
-    Reply reply =
+    TestResponse reply =
         post(
             "/auth/register",
             Map.of(
@@ -76,16 +76,16 @@ class AccountsIT {
     assertThat(user.get("display_name").textValue()).isEqualTo("さくら 🌸");
     assertThat(reply.text("device_id")).isEqualTo("phone-1");
     assertThat(reply.json().get("expires_in").longValue()).isEqualTo(3600);
-    Reply self = api.client.call(reply.text("access_token"), "GET", "/users/me");
+    TestResponse self = api.client.call(reply.text("access_token"), "GET", "/users/me");
     assertThat(self.text("user_id")).isEqualTo(user.get("user_id").textValue());
   }
 
   @Test
-  void shouldNameTheDeviceAndTheUserWhenNobodyDoes() {
-    String name = api.newName();
+  void shouldDefaultDeviceIdAndDisplayName() {
+    String name = api.newUsername();
 
-    Reply first = register(name);
-    Reply second = login(name, PASSWORD);
+    TestResponse first = register(name);
+    TestResponse second = login(name, PASSWORD);
 
     assertThat(first.json().get("user").get("display_name").textValue()).isEqualTo(name);
     assertThat(second.status()).isEqualTo(200);
@@ -93,12 +93,12 @@ class AccountsIT {
   }
 
   @Test
-  void shouldKnowAUserNameInEverySpelling() {
-    String name = api.newName();
+  void shouldMatchUsernameIgnoringCaseAndWidth() {
+    String name = api.newUsername();
     register(name.toUpperCase(Locale.ROOT));
 
-    Reply taken = register(name);
-    Reply wide = register("ｕ" + name.substring(1));
+    TestResponse taken = register(name);
+    TestResponse wide = register("ｕ" + name.substring(1));
 
     assertThat(taken.status()).isEqualTo(409);
     assertThat(taken.code()).isEqualTo("username_taken");
@@ -107,8 +107,8 @@ class AccountsIT {
   }
 
   @Test
-  void shouldKnowAPasswordFromEveryKeyboard() {
-    String name = api.newName();
+  void shouldNormalizePasswords() {
+    String name = api.newUsername();
     Map<String, String> account = Map.of("username", name, "password", "Zür\u3000がくせい");
     assertThat(post("/auth/register", account).status()).isEqualTo(201);
 
@@ -119,29 +119,29 @@ class AccountsIT {
   }
 
   @Test
-  void shouldKnowPasswordsStoredBeforeTheyHadOneFormAndStoreThemAnew() {
-    String name = api.newName();
-    Reply user = register(name);
+  void shouldAcceptAndRehashUnnormalizedLegacyPassword() {
+    String name = api.newUsername();
+    TestResponse user = register(name);
     UserId id = UserId.parse(user.json().at("/user/user_id").textValue()).orElseThrow();
-    String apart = "Zu\u0308rich is far";
-    String stored = TestPasswords.fastHasher().hash(apart).orElseThrow();
+    String decomposed = "Zu\u0308rich is far";
+    String stored = TestPasswords.fastHasher().hash(decomposed).orElseThrow();
     api.users.changePassword(id, stored, Credential.NONE, Instant.now());
 
     assertThat(login(name, "Zurich is far").status()).isEqualTo(401);
-    assertThat(api.users.credentials(name).orElseThrow().passwordHash()).isEqualTo(stored);
+    assertThat(api.users.findCredentials(name).orElseThrow().passwordHash()).isEqualTo(stored);
     assertThat(login(name, "Zürich is far").status()).isEqualTo(200);
-    assertThat(api.users.credentials(name).orElseThrow().passwordHash()).isNotEqualTo(stored);
-    assertThat(login(name, apart).status()).isEqualTo(200);
+    assertThat(api.users.findCredentials(name).orElseThrow().passwordHash()).isNotEqualTo(stored);
+    assertThat(login(name, decomposed).status()).isEqualTo(200);
   }
 
   @Test
-  void shouldNotTellWhichOfNameAndPasswordIsWrong() {
-    String name = api.newName();
+  void shouldNotRevealWhetherUsernameOrPasswordIsWrong() {
+    String name = api.newUsername();
     register(name);
 
-    Reply wrongPassword = login(name, "another password");
-    Reply wrongName = login(api.newName(), PASSWORD);
-    Reply noName = login("no/name", PASSWORD);
+    TestResponse wrongPassword = login(name, "another password");
+    TestResponse wrongName = login(api.newUsername(), PASSWORD);
+    TestResponse noName = login("no/name", PASSWORD);
 
     assertThat(wrongPassword.status()).isEqualTo(401);
     assertThat(wrongPassword.code()).isEqualTo("wrong_credentials");
@@ -150,8 +150,8 @@ class AccountsIT {
   }
 
   @Test
-  void shouldNotSignInWhoHasNoPassword() {
-    Person person = api.person();
+  void shouldRejectSignInWhenUserHasNoPassword() {
+    ApiUser person = api.createUser();
 
     assertThat(login(person.username(), "nobody").status()).isEqualTo(401);
     assertThat(register(person.username()).status()).isEqualTo(409);
@@ -159,9 +159,9 @@ class AccountsIT {
 
   @Test
   void shouldExchangeARefreshTokenForTheSameUserAndDevice() {
-    Reply session = register(api.newName());
+    TestResponse session = register(api.newUsername());
 
-    Reply next = refresh(session.text("refresh_token"));
+    TestResponse next = refresh(session.text("refresh_token"));
 
     assertThat(next.status()).isEqualTo(200);
     assertThat(next.json().get("user")).isEqualTo(session.json().get("user"));
@@ -173,13 +173,13 @@ class AccountsIT {
 
   @Test
   void shouldRevokeTheFamilyWhenARefreshTokenIsUsedAfterItsSuccessor() {
-    String name = api.newName();
+    String name = api.newUsername();
     String first = register(name).text("refresh_token");
     String other = login(name, PASSWORD).text("refresh_token");
     String second = refresh(first).text("refresh_token");
     String third = refresh(second).text("refresh_token");
 
-    Reply reused = refresh(first);
+    TestResponse reused = refresh(first);
 
     assertThat(reused.status()).isEqualTo(401);
     assertThat(reused.code()).isEqualTo("invalid_refresh_token");
@@ -188,11 +188,11 @@ class AccountsIT {
   }
 
   @Test
-  void shouldAnswerARefreshAgainWhoseAnswerWasLost() {
-    Reply session = register(api.newName());
+  void shouldAllowRepeatedRefreshWhenResponseWasLost() {
+    TestResponse session = register(api.newUsername());
     refresh(session.text("refresh_token"));
 
-    Reply repeated = refresh(session.text("refresh_token"));
+    TestResponse repeated = refresh(session.text("refresh_token"));
 
     assertThat(repeated.status()).isEqualTo(200);
     assertThat(repeated.text("device_id")).isEqualTo(session.text("device_id"));
@@ -202,11 +202,11 @@ class AccountsIT {
 
   @Test
   void shouldRevokeTheFamilyWhenSigningOut() {
-    Reply session = register(api.newName());
+    TestResponse session = register(api.newUsername());
     String first = session.text("refresh_token");
     String second = refresh(first).text("refresh_token");
 
-    Reply out =
+    TestResponse out =
         api.client.call(
             session.text("access_token"), "POST", "/auth/logout", Map.of("refresh_token", second));
 
@@ -215,34 +215,35 @@ class AccountsIT {
   }
 
   @Test
-  void shouldNotTellWhetherARefreshTokenExistsWhenSigningOut() {
-    Reply out = api.person().post("/auth/logout", Map.of("refresh_token", "kdr_made-up"));
+  void shouldNotRevealWhetherRefreshTokenExistsOnSignOut() {
+    TestResponse out =
+        api.createUser().post("/auth/logout", Map.of("refresh_token", "kdr_made-up"));
 
     assertThat(out.status()).isEqualTo(204);
     assertThat(refresh("kdr_made-up").status()).isEqualTo(401);
   }
 
   @Test
-  void shouldTellTheLogWhoCameAndWhoWasRefused() {
-    String name = api.newName();
-    try (LogLines log = new LogLines()) {
+  void shouldLogSuccessfulAndRejectedSignIns() {
+    String name = api.newUsername();
+    try (LogCapture log = new LogCapture()) {
       register(name);
       Map<String, String> wrong = Map.of("username", name, "password", "a wrong password");
-      Map<String, String> nobody = Map.of("username", "typed-a-password", "password", "x");
+      Map<String, String> unknownUser = Map.of("username", "typed-a-password", "password", "x");
       Map<String, String> forged = Map.of("X-Forwarded-For", "2001:db8::7");
       Map<String, String> strange = Map.of("X-Forwarded-For", "192.0.2.1 as root");
       api.client.exchange("POST", "/api/v1/auth/login", wrong, forged);
-      api.client.exchange("POST", "/api/v1/auth/login", nobody, forged);
+      api.client.exchange("POST", "/api/v1/auth/login", unknownUser, forged);
       api.client.exchange("POST", "/api/v1/auth/login", wrong, strange);
 
-      assertThat(log.all())
+      assertThat(log.messages())
           .contains(
               "new account from 127.0.0.1, user " + name,
               "failed sign-in from 2001:db8:0:0:0:0:0:7, user " + name,
               "failed sign-in from 2001:db8:0:0:0:0:0:7, no user",
               "failed sign-in from an unknown address, user " + name)
           .noneMatch(line -> line.contains("typed-a-password"));
-      assertThat(log.all()).filteredOn(fail2ban().asPredicate()).hasSize(2);
+      assertThat(log.messages()).filteredOn(fail2ban().asPredicate()).hasSize(2);
     }
   }
 
@@ -258,20 +259,26 @@ class AccountsIT {
   }
 
   @Test
-  void shouldRefuseWhatIsNoNameOrPassword() {
+  void shouldRejectInvalidUsernameOrPassword() {
     for (String name :
         new String[] {"", " ", "a b", "-a", "a/b", "a\u0001", "x".repeat(65), "\u3164"}) {
       assertThat(register(name).status()).as(name).isEqualTo(422);
     }
     for (String password : new String[] {"", "1234567", "x".repeat(257)}) {
-      Reply reply = post("/auth/register", Map.of("username", api.newName(), "password", password));
+      TestResponse reply =
+          post("/auth/register", Map.of("username", api.newUsername(), "password", password));
       assertThat(reply.status()).as(password).isEqualTo(422);
     }
-    Reply reply =
+    TestResponse reply =
         post(
             "/auth/register",
             Map.of(
-                "username", api.newName(), "password", PASSWORD, "display_name", "x".repeat(65)));
+                "username",
+                api.newUsername(),
+                "password",
+                PASSWORD,
+                "display_name",
+                "x".repeat(65)));
     assertThat(reply.status()).isEqualTo(422);
     assertThat(reply.text("detail")).contains("display_name");
   }

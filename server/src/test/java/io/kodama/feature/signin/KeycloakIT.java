@@ -3,12 +3,12 @@ package io.kodama.feature.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.app.api.ApiClient;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.ProviderConfig;
-import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.OpenIdProviderConfig;
+import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,14 +49,14 @@ class KeycloakIT {
   private final HttpClient browser = HttpClient.newHttpClient();
 
   @Test
-  void shouldLetInWhoSignsInThere() throws Exception {
+  void shouldSignInThroughKeycloak() throws Exception {
     int port = freePort();
     String issuer = "http://127.0.0.1:" + port + "/realms/staff";
-    RoomId garden = api.group(api.person());
-    ApiClient server =
+    RoomId garden = api.createGroup(api.createUser());
+    ValidatingApiClient server =
         api.serve(
-            TeamChoices.NONE,
-            new ProviderConfig(
+            TeamOverrides.NONE,
+            new OpenIdProviderConfig(
                 "company",
                 "Morino",
                 issuer,
@@ -73,21 +73,23 @@ class KeycloakIT {
           .atMost(Duration.ofMinutes(8))
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> server.call(null, "POST", "/auth/providers/company", "").status() == 200);
-      Reply way = server.call(null, "POST", "/auth/providers/company", "");
+      TestResponse way = server.call(null, "POST", "/auth/providers/company", "");
 
       Map<String, String> back = signIn(URI.create(way.text("url")));
       back.put("ticket", way.text("ticket"));
       back.put("issuer", Objects.requireNonNull(back.remove("iss")));
-      Reply who = server.call(null, "POST", "/auth/providers/company/identity", back);
+      TestResponse who = server.call(null, "POST", "/auth/providers/company/identity", back);
 
       assertThat(who.text("username")).isEqualTo("sakura");
       assertThat(who.text("display_name")).isEqualTo("さくら 森野");
       Map<String, String> account =
-          Map.of("identity", who.text("identity"), "username", api.newName());
-      Reply session = server.call(null, "POST", "/auth/identity/account", account);
+          Map.of("identity", who.text("identity"), "username", api.newUsername());
+      TestResponse session = server.call(null, "POST", "/auth/identity/account", account);
       assertThat(session.status()).isEqualTo(201);
       assertThat(
-              server.call(session.text("access_token"), "GET", "/rooms").each("rooms", "room_id"))
+              server
+                  .call(session.text("access_token"), "GET", "/rooms")
+                  .fieldValues("rooms", "room_id"))
           .containsExactly(garden.toString());
     } finally {
       keycloak

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.model.RoomId;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -29,15 +29,15 @@ class ProfilesIT {
   private final ApiFixture api = ApiFixture.shared();
 
   @Test
-  void shouldShowAProfileWhereverThePersonStands() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId direct = api.direct(ann, bob);
+  void shouldIncludeProfileInEveryUserView() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId direct = api.createDirectRoom(ann, bob);
     String until =
         Instant.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.MILLIS).toString();
     Map<String, Object> status = Map.of("emoji", "☕", "text", " 休憩中 ", "until", until);
 
-    Reply changed =
+    TestResponse changed =
         ann.patch(
             "/users/me", Map.of("reading", "ﾀﾅｶ ﾊﾅｺ", "status", status, "working_hours", HOURS));
 
@@ -62,9 +62,9 @@ class ProfilesIT {
 
   @Test
   void shouldMarkAUserOnlyWhileTheAccountIsDeactivated() {
-    Person ann = api.person();
-    Person bob = api.person();
-    RoomId direct = api.direct(ann, bob);
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    RoomId direct = api.createDirectRoom(ann, bob);
     String account = "/admin/users/" + ann.id();
 
     for (boolean deactivated : List.of(true, false)) {
@@ -88,13 +88,13 @@ class ProfilesIT {
   }
 
   @Test
-  void shouldTakeAwayWhatIsEmpty() {
-    Person ann = api.person();
+  void shouldClearFieldsWhenSetToEmpty() {
+    ApiUser ann = api.createUser();
     Map<String, Object> all =
         Map.of("reading", "あん", "status", Map.of("text", "x"), "working_hours", HOURS);
 
     ann.patch("/users/me", all);
-    Reply none =
+    TestResponse none =
         ann.patch(
             "/users/me", Map.of("reading", "", "status", Map.of(), "working_hours", Map.of()));
     assertThat(none.json().fieldNames())
@@ -103,22 +103,22 @@ class ProfilesIT {
   }
 
   @Test
-  void shouldFindPeopleByHowTheirNameIsSaid() {
-    Person ann = api.person();
-    String mark = "ま" + api.newName();
+  void shouldFindUsersByPhoneticName() {
+    ApiUser ann = api.createUser();
+    String mark = "ま" + api.newUsername();
     ann.patch("/users/me", Map.of("display_name", "田中", "reading", "たなか" + mark));
 
     for (String renamed : List.of("田中", "田中 花子")) {
       ann.patch("/users/me", Map.of("display_name", renamed));
       String query = URLEncoder.encode("ナカ" + mark, StandardCharsets.UTF_8);
-      assertThat(ann.get("/users?query=" + query).each("users", "user_id"))
+      assertThat(ann.get("/users?query=" + query).fieldValues("users", "user_id"))
           .containsExactly(ann.id());
     }
   }
 
   @Test
-  void shouldRefuseWhatIsNone() {
-    Person ann = api.person();
+  void shouldRejectInvalidProfileFields() {
+    ApiUser ann = api.createUser();
     for (Map<String, Object> wrong :
         List.<Map<String, Object>>of(
             Map.of("reading", "田中"),
@@ -137,7 +137,7 @@ class ProfilesIT {
     }
   }
 
-  private static byte[] picture(int colour) throws IOException {
+  private static byte[] image(int colour) throws IOException {
     BufferedImage image = new BufferedImage(400, 400, BufferedImage.TYPE_INT_RGB);
     image.setRGB(10, 10, colour);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -146,23 +146,23 @@ class ProfilesIT {
   }
 
   @Test
-  void shouldShowAPictureToBrowsersUntilThereIsAnother() throws IOException {
-    Person ann = api.person();
+  void shouldServeAvatarUntilReplaced() throws IOException {
+    ApiUser ann = api.createUser();
 
-    Reply given = ann.put("/users/me/picture", picture(1));
+    TestResponse given = ann.put("/users/me/picture", image(1));
 
     String url = given.text("picture_url");
-    Reply shown = api.client.exchange("GET", url + "?size=small", null, Map.of());
+    TestResponse shown = api.client.exchange("GET", url + "?size=small", null, Map.of());
     assertThat(shown.status()).isEqualTo(200);
     assertThat(shown.headers().map())
         .containsEntry("content-type", List.of("image/jpeg"))
         .containsEntry("cache-control", List.of("private, max-age=31536000, immutable"))
         .containsEntry("content-security-policy", List.of("default-src 'none'; sandbox"));
-    assertThat(ann.put("/users/me/picture", picture(1)).text("picture_url")).isEqualTo(url);
+    assertThat(ann.put("/users/me/picture", image(1)).text("picture_url")).isEqualTo(url);
     assertThat(api.client.exchange("GET", url + "?size=huge", null, Map.of()).status())
         .isEqualTo(422);
 
-    Reply other = ann.put("/users/me/picture", picture(0xFFFFFF));
+    TestResponse other = ann.put("/users/me/picture", image(0xFFFFFF));
     assertThat(other.text("picture_url")).isNotEqualTo(url);
     assertThat(api.client.exchange("GET", url, null, Map.of()).status()).isEqualTo(404);
     assertThat(ann.delete("/users/me/picture").json().has("picture_url")).isFalse();
@@ -171,8 +171,8 @@ class ProfilesIT {
   }
 
   @Test
-  void shouldRefuseAPictureThatIsNoneOrTooLarge() {
-    Person ann = api.person();
+  void shouldRejectInvalidOrOversizedAvatar() {
+    ApiUser ann = api.createUser();
 
     assertThat(ann.put("/users/me/picture", "<svg/>").code()).isEqualTo("invalid");
     assertThat(ann.put("/users/me/picture", new byte[12 * 1024 * 1024 + 1]).code())
@@ -181,10 +181,10 @@ class ProfilesIT {
   }
 
   @Test
-  void shouldForgetTheProfileOfWhoIsRemoved() throws IOException {
-    Person ann = api.registered();
+  void shouldClearProfileWhenUserIsDeleted() throws IOException {
+    ApiUser ann = api.registerUser();
     ann.patch("/users/me", Map.of("status", Map.of("text", "here")));
-    String url = ann.put("/users/me/picture", picture(2)).text("picture_url");
+    String url = ann.put("/users/me/picture", image(2)).text("picture_url");
 
     api.admin().delete("/admin/users/" + ann.id());
 

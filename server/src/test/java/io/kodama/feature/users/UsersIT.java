@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.model.DeviceId;
 import java.util.Collections;
@@ -19,10 +19,10 @@ class UsersIT {
   private final ApiFixture api = ApiFixture.shared();
 
   @Test
-  void shouldChangeTheDisplayNameAndNothingElse() {
-    Person ann = api.person();
+  void shouldChangeOnlyDisplayName() {
+    ApiUser ann = api.createUser();
 
-    Reply changed =
+    TestResponse changed =
         ann.patch("/users/me", Map.of("display_name", " Ann ", "username", "x", "admin", true));
 
     assertThat(changed.status()).isEqualTo(200);
@@ -33,38 +33,38 @@ class UsersIT {
   }
 
   @Test
-  void shouldLeaveWhatIsAbsentAsItIs() {
-    Person ann = api.person();
+  void shouldKeepFieldsThatAreAbsent() {
+    ApiUser ann = api.createUser();
 
     assertThat(ann.patch("/users/me", Map.of()).text("display_name")).isEqualTo(ann.username());
-    Reply nothing = ann.patch("/users/me", Collections.singletonMap("display_name", null));
+    TestResponse nothing = ann.patch("/users/me", Collections.singletonMap("display_name", null));
     assertThat(nothing.text("display_name")).isEqualTo(ann.username());
     assertThat(ann.patch("/users/me", Map.of("display_name", " ")).status()).isEqualTo(422);
   }
 
   @Test
-  void shouldFindUsersByTheBeginningOfEitherName() {
-    List<Person> people = api.people(3);
-    String mark = "Zq" + people.getFirst().id();
-    people.forEach(person -> person.patch("/users/me", Map.of("display_name", mark + " X")));
-    Person ann = people.getFirst();
+  void shouldFindUsersByUsernameOrDisplayNamePrefix() {
+    List<ApiUser> users = api.createUsers(3);
+    String mark = "Zq" + users.getFirst().id();
+    users.forEach(person -> person.patch("/users/me", Map.of("display_name", mark + " X")));
+    ApiUser ann = users.getFirst();
 
-    Reply byDisplayName = ann.get("/users?query=" + mark.toLowerCase(Locale.ROOT));
-    Reply byUserName = ann.get("/users?query=" + ann.username().toUpperCase(Locale.ROOT));
+    TestResponse byDisplayName = ann.get("/users?query=" + mark.toLowerCase(Locale.ROOT));
+    TestResponse byUserName = ann.get("/users?query=" + ann.username().toUpperCase(Locale.ROOT));
 
-    assertThat(byDisplayName.each("users", "user_id"))
-        .containsExactlyInAnyOrderElementsOf(people.stream().map(Person::id).toList());
-    assertThat(byUserName.each("users", "user_id")).contains(ann.id());
-    assertThat(ann.get("/users?limit=2&query=" + mark).each("users", "user_id")).hasSize(2);
-    assertThat(ann.get("/users?query=" + mark + "%25").each("users", "user_id")).isEmpty();
+    assertThat(byDisplayName.fieldValues("users", "user_id"))
+        .containsExactlyInAnyOrderElementsOf(users.stream().map(ApiUser::id).toList());
+    assertThat(byUserName.fieldValues("users", "user_id")).contains(ann.id());
+    assertThat(ann.get("/users?limit=2&query=" + mark).fieldValues("users", "user_id")).hasSize(2);
+    assertThat(ann.get("/users?query=" + mark + "%25").fieldValues("users", "user_id")).isEmpty();
   }
 
   @Test
-  void shouldListTwentyUsersUnlessAskedForAnotherNumber() {
-    Person ann = api.people(25).getFirst();
+  void shouldListTwentyUsersByDefault() {
+    ApiUser ann = api.createUsers(25).getFirst();
 
-    assertThat(ann.get("/users").each("users", "user_id")).hasSize(20);
-    assertThat(ann.get("/users?limit=1").each("users", "user_id")).hasSize(1);
+    assertThat(ann.get("/users").fieldValues("users", "user_id")).hasSize(20);
+    assertThat(ann.get("/users?limit=1").fieldValues("users", "user_id")).hasSize(1);
     for (String limit : List.of("0", "101", "-1", "x", "", "1.5", "99999999999999999999")) {
       assertThat(ann.get("/users?limit=" + limit).status()).as(limit).isEqualTo(422);
     }
@@ -72,10 +72,10 @@ class UsersIT {
 
   @Test
   void shouldShowAUser() {
-    Person ann = api.person();
-    Person bob = api.person();
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
 
-    Reply reply = ann.get("/users/" + bob.id());
+    TestResponse reply = ann.get("/users/" + bob.id());
 
     assertThat(reply.status()).isEqualTo(200);
     assertThat(reply.text("username")).isEqualTo(bob.username());
@@ -84,9 +84,9 @@ class UsersIT {
   }
 
   @Test
-  void shouldTellWhetherAUserIsOnlineAndWhenLast() throws Exception {
-    Person ann = api.person();
-    Person bob = api.person();
+  void shouldReturnPresenceAndLastSeenTime() throws Exception {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
     Session session = new Session(bob.userId(), new DeviceId("phone"), "test", 1);
     String path = "/users/" + bob.id() + "/presence";
     assertThat(ann.get(path).json().get("last_seen").isNull()).isTrue();

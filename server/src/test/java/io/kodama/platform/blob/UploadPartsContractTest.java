@@ -20,44 +20,44 @@ public abstract class UploadPartsContractTest {
   private static final UploadId OTHER = new UploadId(18_236_051_738_912L);
 
   /** Opens a store that shares its contents with all others opened in this test. */
-  protected abstract UploadParts open() throws IOException;
+  protected abstract UploadPartStore open() throws IOException;
 
   /** Creates an empty file in the draft directory of the associated blob store. */
   protected abstract Path newDraft() throws IOException;
 
-  private static String text(UploadParts parts, UploadId upload, long part) throws IOException {
+  private static String text(UploadPartStore parts, UploadId upload, long part) throws IOException {
     try (InputStream in = parts.read(upload, part)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
   @Test
-  void shouldKeepPartsUntilTheirUploadIsRemoved() throws IOException {
-    UploadParts parts = open();
+  void shouldStorePartsUntilUploadIsRemoved() throws IOException {
+    UploadPartStore parts = open();
     Path draft = Files.writeString(newDraft(), "花");
-    parts.keep(ID, 7, draft);
-    parts.keep(ID, 12, Files.writeString(newDraft(), "見"));
-    parts.keep(OTHER, 7, Files.writeString(newDraft(), "other"));
+    parts.put(ID, 7, draft);
+    parts.put(ID, 12, Files.writeString(newDraft(), "見"));
+    parts.put(OTHER, 7, Files.writeString(newDraft(), "other"));
 
     assertThat(draft).doesNotExist();
     assertThat(text(open(), ID, 7)).isEqualTo("花");
     assertThat(text(open(), ID, 12)).isEqualTo("見");
-    parts.remove(ID);
-    parts.remove(ID);
+    parts.delete(ID);
+    parts.delete(ID);
 
     assertThatThrownBy(() -> text(parts, ID, 7)).isInstanceOf(IOException.class);
     assertThat(text(parts, OTHER, 7)).isEqualTo("other");
   }
 
   @Test
-  void shouldRemoveWhatNobodyTouched() throws IOException {
-    UploadParts parts = open();
-    parts.keep(ID, 7, Files.writeString(newDraft(), "left"));
+  void shouldRemoveStaleParts() throws IOException {
+    UploadPartStore parts = open();
+    parts.put(ID, 7, Files.writeString(newDraft(), "left"));
 
-    parts.removeUntouched(Instant.now().minus(Duration.ofDays(1)));
+    parts.deleteUnmodifiedSince(Instant.now().minus(Duration.ofDays(1)));
     assertThat(text(parts, ID, 7)).isEqualTo("left");
 
-    parts.removeUntouched(Instant.now().plus(Duration.ofDays(1)));
+    parts.deleteUnmodifiedSince(Instant.now().plus(Duration.ofDays(1)));
     assertThatThrownBy(() -> text(parts, ID, 7)).isInstanceOf(IOException.class);
   }
 }

@@ -26,12 +26,12 @@ class CassandraSettingsTest {
   }
 
   @Test
-  void shouldLeaveMessagesInPostgresUnlessNodesAreNamed() {
+  void shouldDisableCassandraUnlessNodesAreSet() {
     assertThat(cluster("cassandra.keyspace", "other").load().cassandra()).isEmpty();
   }
 
   @Test
-  void shouldTakeNodesWithOrWithoutAPort() {
+  void shouldAcceptNodesWithOrWithoutPort() {
     CassandraConfig config =
         cluster("cassandra.nodes", "one, two:19042", "cassandra.replication", "asia:3, europe:2")
             .load()
@@ -44,7 +44,7 @@ class CassandraSettingsTest {
   }
 
   @Test
-  void shouldLetWorkersPutMoreTogetherWhereNewMessagesGoThere() {
+  void shouldUseLargerWorkerBatchesWhenWritingToCassandra() {
     assertThat(cluster().load().worker().batchDrafts()).isEqualTo(500);
     assertThat(
             cluster("cassandra.nodes", "one", "cassandra.takes-new", "false")
@@ -61,7 +61,7 @@ class CassandraSettingsTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoNodeNoKeyspaceAndNoNumberOfCopies() {
+  void shouldRejectInvalidNodesKeyspaceAndReplication() {
     assertThatThrownBy(
             () ->
                 cluster(
@@ -75,7 +75,7 @@ class CassandraSettingsTest {
   }
 
   @Test
-  void shouldNotTellThePassword() {
+  void shouldOmitPasswordFromToString() {
     CassandraConfig config =
         cluster("cassandra.nodes", "one", "cassandra.password", "hidden")
             .load()
@@ -88,16 +88,16 @@ class CassandraSettingsTest {
 
   /** An embedded server must remain a single self-contained process. */
   @Test
-  void shouldSayThatAServerByItselfUsesNone() {
-    ConfigSources alone = new ConfigSources().flags(Map.of("cassandra.nodes", "one"));
+  void shouldWarnThatEmbeddedServerIgnoresCassandra() {
+    ConfigSources embedded = new ConfigSources().flags(Map.of("cassandra.nodes", "one"));
 
-    assertThat(alone.load().cassandra()).isEmpty();
-    assertThat(alone.warnings())
+    assertThat(embedded.load().cassandra()).isEmpty();
+    assertThat(embedded.warnings())
         .anySatisfy(warning -> assertThat(warning).startsWith("cassandra.nodes is not used"));
   }
 
   @Test
-  void shouldNotTakeWhoVouchesForConnectionsThatAreNotEncrypted() {
+  void shouldRejectCertificateAuthorityWithoutTls() {
     assertThatThrownBy(
             () ->
                 cluster("cassandra.nodes", "one", "cassandra.tls-authority", "ca.pem")

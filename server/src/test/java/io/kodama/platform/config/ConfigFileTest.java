@@ -29,7 +29,7 @@ class ConfigFileTest {
             "off",
         ".inf", ".5", "+1", "-0", "=", "a:b", "a#b", "é", "12:30:45.6", "0b11", "1,2"
       })
-  void shouldTakeEveryValueAsItIsWritten(String written) throws IOException {
+  void shouldReadValuesVerbatim(String written) throws IOException {
     Config config = load("auth: {admins: [\"" + written + "\"]}\n" + cluster(written));
 
     assertThat(config.db().orElseThrow().password()).isEqualTo(written);
@@ -37,14 +37,14 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldTakeKeysAndItemsOfListsAsTheyAreWrittenToo() throws IOException {
+  void shouldReadKeysAndListItemsVerbatim() throws IOException {
     assertThat(load("auth:\n  admins: [007, no, ~, null, 2026-12-18]\n").auth().admins())
         .containsExactly("007", "no", "~", "null", "2026-12-18");
     assertThat(problems("on: 1\n")).singleElement().asString().startsWith("on: there is no such");
   }
 
   @Test
-  void shouldLeaveTheDefaultWhereNothingIsSetAndSayWhereThatIsDoubtful() throws IOException {
+  void shouldUseDefaultForEmptyValueAndWarnAboutTilde() throws IOException {
     ConfigSources sources = new ConfigSources().file(yaml("http: {port: , host: ~}\nredis:\n"));
 
     assertThat(sources.load().http().port()).isEqualTo(8080);
@@ -53,7 +53,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldJoinSectionsThatAreWrittenTwice() throws IOException {
+  void shouldMergeRepeatedSections() throws IOException {
     Config config = load("http:\n  port: 9000\nhttp:\n  host: 127.0.0.1\nhttp.max-requests: 7\n");
 
     assertThat(config.http().port()).isEqualTo(9000);
@@ -62,7 +62,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldTakeTheLastOfTwoValuesAndNameBothLines() throws IOException {
+  void shouldUseLastDuplicateAndReportBothLines() throws IOException {
     Path file = yaml("http:\n  port: 9000\nlog:\n  format: json\nhttp:\n  port: 9001\n");
     ConfigSources sources = new ConfigSources().file(file);
 
@@ -73,7 +73,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldNameEverythingThatIsWrongAtOnceWithItsPlaceAndTheNearestName() throws IOException {
+  void shouldReportAllErrorsWithPositionAndSuggestion() throws IOException {
     Path file = yaml("trusted_proxies: [a]\nheartbeat: 25\nauht:\n  admins: x\nhttp: {port: x}\n");
 
     assertThat(problems(file))
@@ -99,7 +99,7 @@ class ConfigFileTest {
     "redis.ulr, redis.url",
     "db.passwrd, db.password",
   })
-  void shouldFindTheNameThatWasMeant(String written, String meant) throws IOException {
+  void shouldSuggestIntendedKey(String written, String meant) throws IOException {
     assertThat(problems(written + ": 1\n"))
         .singleElement()
         .asString()
@@ -107,13 +107,13 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldSuggestNothingForWhatIsLikeNothing() throws IOException {
+  void shouldSuggestNothingWhenNoKeyIsSimilar() throws IOException {
     assertThat(problems("zzz: 1\n")).singleElement().asString().doesNotContain("did you mean");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void shouldReadTheEncodingsThatTellThemselves(String charset) throws IOException {
+  void shouldDetectUnicodeEncodings(String charset) throws IOException {
     for (String mark : List.of("", "\uFEFF")) {
       String text = mark + "# こだま\r\nhttp:\r\n  port: 9000\r\n";
       Path file = Files.write(folder.resolve("f.yaml"), text.getBytes(Charset.forName(charset)));
@@ -129,7 +129,7 @@ class ConfigFileTest {
     "windows-1252, Zürich, Windows-1252",
     "windows-1252, détails, Windows-1252",
   })
-  void shouldNameAnotherEncodingAndWhereItBegins(String charset, String word, String named)
+  void shouldReportUnsupportedEncodingAndLine(String charset, String word, String named)
       throws IOException {
     byte[] bytes = ("http:\n  port: 9000\n# " + word + "\n").getBytes(Charset.forName(charset));
     Path file = Files.write(folder.resolve("old.yaml"), bytes);
@@ -161,7 +161,7 @@ class ConfigFileTest {
         "auth: {admins: [{a: b}]} | auth.admins: a list of plain values is needed",
         "x: '\\u0007' | line 1 has a character that no text has (U+0007)",
       })
-  void shouldSayWhyATextIsNoSettings(String text, String problem) throws IOException {
+  void shouldExplainSyntaxErrors(String text, String problem) throws IOException {
     String plain = text.replace("\\n", "\n").replace("\\t", "\t").replace("\\u0007", "\u0007");
 
     assertThat(problems(plain)).singleElement().asString().contains(problem);
@@ -179,14 +179,14 @@ class ConfigFileTest {
         "'hidden",
         "{hidden"
       })
-  void shouldNotShowHalfAPasswordThatIsMissingItsQuotes(String password) throws IOException {
+  void shouldNotLeakUnquotedPasswordInError(String password) throws IOException {
     assertThat(problems("db:\n  password: " + password + "\n"))
         .isNotEmpty()
         .noneMatch(problem -> problem.contains("hidden"));
   }
 
   @Test
-  void shouldSayThatAFileSetsNothing() throws IOException {
+  void shouldWarnWhenFileSetsNothing() throws IOException {
     Path file = yaml("# http:\n#   port: 9000\n");
     ConfigSources sources = new ConfigSources().file(file);
     sources.load();
@@ -196,7 +196,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldSayWhyAFileCannotBeRead() {
+  void shouldExplainWhyFileCannotBeRead() {
     assertThat(problems(folder.resolve("none.yaml")))
         .containsExactly("the configuration: there is no file " + folder.resolve("none.yaml"));
     assertThat(problems(folder))
@@ -204,18 +204,18 @@ class ConfigFileTest {
   }
 
   @Test
-  void shouldSayWhoMayNotReadAFile() throws IOException {
+  void shouldReportUserAndOwnerWhenAccessIsDenied() throws IOException {
     Path file = yaml("http:\n");
     String user = System.getProperty("user.name");
 
-    assertThat(SettingFile.why(file, new AccessDeniedException(file.toString())))
+    assertThat(SettingFile.describeFailure(file, new AccessDeniedException(file.toString())))
         .isEqualTo(
             "%s cannot be read: the user %s has no permission for it, which belongs to %s; use sudo, or for a service give its user read access"
                 .formatted(file, user, Files.getOwner(file).getName()));
   }
 
   @Test
-  void shouldTakeSharedPartsOfYaml() throws IOException {
+  void shouldSupportYamlAnchorsAndMerges() throws IOException {
     Config config =
         load(
             "http: &a {port: 9000, idle-timeout: &t 7s}\ngateway: {drain: *t}\nlimits: {<<: {watched-users: 5}}\n");
@@ -226,7 +226,7 @@ class ConfigFileTest {
 
   /** Any file content must produce either a configuration or an error message. */
   @Test
-  void shouldAnswerAnyTextWithSettingsOrSentences() throws IOException {
+  void shouldLoadOrExplainAnyInput() throws IOException {
     Random random = new Random(20_261_218);
     String[] parts = {
       "http", "port", ":", ": ", "\n", "\n  ", "- ", "[", "]", "{", "}", ",", "9000", "~", "<<",
@@ -255,7 +255,7 @@ class ConfigFileTest {
 
   /** Any text that YAML can write as a plain or quoted value is read back unchanged. */
   @Test
-  void shouldGiveBackAnyQuotedText() throws IOException {
+  void shouldRoundTripAnyQuotedText() throws IOException {
     Random random = new Random(7);
     for (int i = 0; i < 200; i++) {
       String text =

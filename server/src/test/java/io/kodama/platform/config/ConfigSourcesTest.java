@@ -18,7 +18,7 @@ class ConfigSourcesTest {
   @TempDir Path folder;
 
   @Test
-  void shouldStartFromDefaultsAlone() {
+  void shouldLoadWithDefaultsOnly() {
     Config config = new ConfigSources().load();
 
     assertThat(config.composition()).isEqualTo(Composition.EMBEDDED);
@@ -64,7 +64,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldReadSecretsFromFilesAndGiveThemToAddressesWithoutAny() throws IOException {
+  void shouldReadSecretFilesAndApplyToUrlsWithoutCredentials() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "p@ss word\n");
 
     Config config =
@@ -88,7 +88,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldNameAFileWithoutTheSecretThatItShouldHold() {
+  void shouldReportMissingSecretFile() {
     Map<String, String> environment = Map.of("KODAMA_API_KEY_FILE", "/no/such/file");
 
     assertThatThrownBy(() -> new ConfigSources().environment(environment).load())
@@ -96,7 +96,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldNameKeyValueSourceAndBoundsOfEachWrongSetting() {
+  void shouldReportKeyValueSourceAndBoundsOfInvalidSettings() {
     ConfigSources sources =
         new ConfigSources()
             .environment(Map.of("KODAMA_HTTP_PORT", "99999"))
@@ -110,7 +110,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldRefuseUnknownKeysAndSuggestTheNearest() throws IOException {
+  void shouldRejectUnknownKeysAndSuggestNearest() throws IOException {
     Path file = yaml("port: 8080\n");
 
     assertThatThrownBy(() -> new ConfigSources().file(file).load())
@@ -119,7 +119,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldTakeAddressesForRegisteringOnlyWhereLettersProveThem() {
+  void shouldRequireMailHostForEmailDomains() {
     Map<String, String> domains = Map.of("team.email-domains", "@Example.com, example.org");
 
     assertThatThrownBy(() -> new ConfigSources().flags(domains).load())
@@ -141,7 +141,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldPreferASecretToTheFileForItAndSaySo() throws IOException {
+  void shouldPreferSecretValueOverFileAndWarn() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "in-the-file");
     ConfigSources sources =
         new ConfigSources()
@@ -154,7 +154,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldReadASecretAsWindowsSavesIt() throws IOException {
+  void shouldReadUtf16SecretFile() throws IOException {
     Path secret = folder.resolve("secret");
     Files.write(secret, "\uFEFFsesame\r\n".getBytes(StandardCharsets.UTF_16LE));
 
@@ -176,7 +176,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldUnderstandTheHomeFolder() {
+  void shouldExpandHomeDirectory() {
     Path home = Path.of(System.getProperty("user.home"));
 
     assertThat(new ConfigSources().flags(Map.of("data.dir", "~/kodama")).load().dataDir())
@@ -186,7 +186,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldNameWhatIsMissingOfACertificateAndItsKeyAmongOtherProblems() {
+  void shouldReportMissingCertificateWithOtherErrors() {
     Map<String, String> flags = Map.of("http.tls-key", "key.pem", "roles", "", "http.port", "x");
 
     assertThatThrownBy(() -> new ConfigSources().flags(flags).load())
@@ -196,7 +196,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldSayNothingOfWhatOnlyFollowsFromAWrongValue() {
+  void shouldSuppressErrorsCausedByInvalidValue() {
     Map<String, String> flags = Map.of("composition", "clutser", "roles", "api");
 
     assertThatThrownBy(() -> new ConfigSources().flags(flags).load())
@@ -205,7 +205,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldAskAClusterForItsThreeServices() {
+  void shouldRequireDatabaseRedisAndRabbitForCluster() {
     assertThatThrownBy(() -> new ConfigSources().flags(Map.of("composition", "cluster")).load())
         .hasMessageContaining("db.url")
         .hasMessageContaining("redis.url")
@@ -213,7 +213,7 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void shouldKnowAsManyProvidersAsAreNamed() throws IOException {
+  void shouldLoadMultipleIdentityProviders() throws IOException {
     Path file =
         yaml(
             """
@@ -230,7 +230,7 @@ class ConfigSourcesTest {
 
     Config config = new ConfigSources().file(file).environment(environment).load();
 
-    ProviderConfig company = config.providers().getFirst();
+    OpenIdProviderConfig company = config.providers().getFirst();
     assertThat(company.name()).isEqualTo("company");
     assertThat(company.clientSecret()).isEqualTo("hidden");
     assertThat(company.toString()).doesNotContain("hidden");

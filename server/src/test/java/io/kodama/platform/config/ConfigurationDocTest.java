@@ -31,7 +31,7 @@ class ConfigurationDocTest {
     StringBuilder table =
         new StringBuilder(
             "\n| key and flag | variable | default | allowed | what for |\n|---|---|---|---|---|\n");
-    for (Setting<?> s : Settings.described()) {
+    for (Setting<?> s : SettingsCatalog.documented()) {
       table.append(
           "| `%s` | `%s` | %s | %s%s | %s |\n"
               .formatted(
@@ -40,7 +40,7 @@ class ConfigurationDocTest {
                   s.defaultText().isEmpty() ? "–" : "`" + s.defaultText() + "`",
                   s.allowed().replace("|", "\\|"),
                   s.secret() ? " (secret)" : "",
-                  s.reason()));
+                  s.description()));
     }
     return table.toString();
   }

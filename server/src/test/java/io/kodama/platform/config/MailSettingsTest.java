@@ -68,7 +68,7 @@ class MailSettingsTest {
     "mail.security, none",
     "mail.ehlo-name, two words"
   })
-  void shouldNameTheSettingThatIsWrong(String key, String value) {
+  void shouldReportInvalidSetting(String key, String value) {
     settings.put(key, value);
 
     assertThatThrownBy(this::load)

@@ -2,7 +2,7 @@ package io.kodama.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.releases.ReleaseList;
+import io.kodama.releases.CompatibilityList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,20 +20,20 @@ import org.junit.jupiter.api.Test;
 class ReleasedSettingsTest {
 
   private static final String DEFAULT = "default";
-  private static final String TAKES = "takes ";
+  private static final String ACCEPTS = "takes ";
   private static final String VARIABLE = "variable ";
-  private static final String NOTHING = "\"\"";
-  private static final String REFUSED = "refused";
+  private static final String EMPTY_VALUE = "\"\"";
+  private static final String REJECTED = "refused";
 
   private final Map<String, Setting<?>> settings =
-      Settings.all().stream().collect(Collectors.toMap(Setting::key, setting -> setting));
+      SettingsCatalog.all().stream().collect(Collectors.toMap(Setting::key, setting -> setting));
 
   @Test
-  void shouldStillHaveEverySetting() {
-    SortedMap<String, List<String>> today = new TreeMap<>();
-    settings.forEach((key, setting) -> today.put(key, lines(setting)));
+  void shouldKeepAllReleasedSettings() {
+    SortedMap<String, List<String>> current = new TreeMap<>();
+    settings.forEach((key, setting) -> current.put(key, lines(setting)));
 
-    ReleaseList.assertKept("settings.txt", today, this::faults);
+    CompatibilityList.assertCompatible("settings.txt", current, this::violations);
   }
 
   private static List<String> lines(Setting<?> setting) {
@@ -43,11 +43,11 @@ class ReleasedSettingsTest {
     if (setting.secret()) {
       lines.add(VARIABLE + setting.variable() + "_FILE");
     }
-    if (read(setting, "to").equals(REFUSED)) { // Otherwise the setting accepts any text.
+    if (read(setting, "to").equals(REJECTED)) { // Otherwise the setting accepts any text.
       Arrays.stream(setting.allowed().split("[ ,()]+"))
           .map(word -> read(setting, word))
-          .filter(meaning -> !meaning.equals(REFUSED))
-          .forEach(meaning -> lines.add(TAKES + meaning));
+          .filter(meaning -> !meaning.equals(REJECTED))
+          .forEach(meaning -> lines.add(ACCEPTS + meaning));
     }
     return lines;
   }
@@ -56,29 +56,29 @@ class ReleasedSettingsTest {
   private static String read(Setting<?> setting, String text) {
     try {
       Object value = setting.parse(text, "a test");
-      return "%s (%s)".formatted(text.isEmpty() ? NOTHING : text, value);
+      return "%s (%s)".formatted(text.isEmpty() ? EMPTY_VALUE : text, value);
     } catch (ConfigException e) {
-      return REFUSED;
+      return REJECTED;
     }
   }
 
-  private List<String> faults(String key, List<String> then, List<String> now) {
-    List<String> faults = new ArrayList<>();
-    for (String line : then) {
+  private List<String> violations(String key, List<String> released, List<String> now) {
+    List<String> violations = new ArrayList<>();
+    for (String line : released) {
       boolean kept =
-          line.startsWith(TAKES)
-              ? takes(key, line.substring(TAKES.length()))
+          line.startsWith(ACCEPTS)
+              ? accepts(key, line.substring(ACCEPTS.length()))
               : line.startsWith(DEFAULT)
                   ? meaning(line).equals(meaning(now.getFirst()))
                   : now.contains(line);
       if (!kept) {
-        faults.add(line + " (today: " + String.join(", ", now) + ")");
+        violations.add(line + " (today: " + String.join(", ", now) + ")");
       }
     }
-    return faults;
+    return violations;
   }
 
-  private boolean takes(String key, String valueAndMeaning) {
+  private boolean accepts(String key, String valueAndMeaning) {
     String text = valueAndMeaning.substring(0, valueAndMeaning.indexOf(" ("));
     return read(Objects.requireNonNull(settings.get(key)), text).equals(valueAndMeaning);
   }
@@ -88,10 +88,11 @@ class ReleasedSettingsTest {
   }
 
   @Test
-  void shouldKnowEveryVariable() {
+  void shouldRecognizeEveryEnvironmentVariable() {
     ConfigSources sources = new ConfigSources();
     Map<String, String> environment =
-        Settings.all().stream().collect(Collectors.toMap(Setting::variable, Setting::defaultText));
+        SettingsCatalog.all().stream()
+            .collect(Collectors.toMap(Setting::variable, Setting::defaultText));
 
     sources.environment(environment).load();
 

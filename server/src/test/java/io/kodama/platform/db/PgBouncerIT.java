@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.RemoteNumbers;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.store.postgres.WriteNumberAllocator;
 import io.kodama.local.PgBouncerServer;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
@@ -66,14 +66,14 @@ class PgBouncerIT {
   @Test
   void shouldMigrateConcurrentlyAndWriteWithDefaultSettings() {
     start("");
-    try (PostgresDatabase one = new PostgresDatabase(pooled);
-        PostgresDatabase other = new PostgresDatabase(pooled)) {
-      List.of(one, other).parallelStream().forEach(PostgresDatabase::migrate);
+    try (ChatDatabase one = new ChatDatabase(pooled);
+        ChatDatabase other = new ChatDatabase(pooled)) {
+      List.of(one, other).parallelStream().forEach(ChatDatabase::migrate);
 
       // Often enough for the driver to use named prepared statements.
       for (int i = 0; i < 10; i++) {
-        assertThat(one.installationFact("key", "first")).isEqualTo("first");
-        assertThat(other.installationFact("key", "second")).isEqualTo("first");
+        assertThat(one.getOrSetInstallationValue("key", "first")).isEqualTo("first");
+        assertThat(other.getOrSetInstallationValue("key", "second")).isEqualTo("first");
       }
       await().until(one::isReady);
     }
@@ -88,10 +88,10 @@ class PgBouncerIT {
     }
     start(settings);
     for (DbConfig config : List.of(direct, pooled)) {
-      try (PostgresDatabase database = new PostgresDatabase(config)) {
-        assertThatThrownBy(() -> ask(database, "SELECT 1 / 0")).hasMessageContaining("by zero");
+      try (ChatDatabase database = new ChatDatabase(config)) {
+        assertThatThrownBy(() -> query(database, "SELECT 1 / 0")).hasMessageContaining("by zero");
 
-        assertThat(ask(database, SETTINGS)).isEqualTo(EXPECTED);
+        assertThat(query(database, SETTINGS)).isEqualTo(EXPECTED);
       }
     }
   }
@@ -100,30 +100,30 @@ class PgBouncerIT {
   void shouldReleaseTheLocksOfAPausedProcess() {
     start("");
     String lock = "SELECT pg_advisory_xact_lock(1)";
-    try (PostgresDatabase paused = new PostgresDatabase(pooled);
-        PostgresDatabase other = new PostgresDatabase(pooled)) {
+    try (ChatDatabase paused = new ChatDatabase(pooled);
+        ChatDatabase other = new ChatDatabase(pooled)) {
       Database.Work<String> idleWithLock =
           connection -> {
-            ask(connection, lock);
-            return ask(other, lock); // Returns once PostgreSQL has terminated the idle session.
+            query(connection, lock);
+            return query(other, lock); // Returns once PostgreSQL has terminated the idle session.
           };
 
       assertThatThrownBy(() -> paused.transact("paused", idleWithLock))
           .isInstanceOf(StoreUnavailableException.class)
           .hasMessageStartingWith("paused: ");
-      assertThat(ask(paused, SETTINGS)).isEqualTo(EXPECTED);
+      assertThat(query(paused, SETTINGS)).isEqualTo(EXPECTED);
     }
   }
 
-  /** {@link RemoteNumbers} begins an epoch per connection, and needs one per session. */
+  /** {@link WriteNumberAllocator} begins an epoch per connection, and needs one per session. */
   @Test
   void shouldLoseAConnectionTogetherWithItsSession() throws SQLException {
     start("");
     try (Connection client = connect(pooled);
         Connection admin = connect(direct)) {
-      ask(
+      query(
           admin,
-          "SELECT pg_terminate_backend(" + ask(client, "SELECT pg_backend_pid()") + ", 60000)");
+          "SELECT pg_terminate_backend(" + query(client, "SELECT pg_backend_pid()") + ", 60000)");
 
       assertThat(client.isValid(10)).isFalse();
     }
@@ -138,9 +138,9 @@ class PgBouncerIT {
         "pool_mode = transaction\nserver_reset_query_always = 1",
         "pool_mode = statement"
       })
-  void shouldRefuseAPoolerThatSharesSessionsBeforeMigrating(String settings) throws SQLException {
+  void shouldRejectSessionSharingPoolerBeforeMigrating(String settings) throws SQLException {
     start(settings);
-    try (PostgresDatabase database = new PostgresDatabase(pooled);
+    try (ChatDatabase database = new ChatDatabase(pooled);
         Connection admin = connect(direct)) {
       assertThatThrownBy(database::migrate)
           .isInstanceOf(ConfigException.class)
@@ -148,7 +148,8 @@ class PgBouncerIT {
           .hasMessageContaining("pool_mode = session");
 
       assertThat(database.isReady()).isFalse();
-      assertThat(ask(admin, "SELECT to_regclass('flyway_schema_history') IS NULL")).isEqualTo("t");
+      assertThat(query(admin, "SELECT to_regclass('flyway_schema_history') IS NULL"))
+          .isEqualTo("t");
     }
   }
 
@@ -162,7 +163,7 @@ class PgBouncerIT {
       List<Connection> clients = List.of(a, b, c).subList(0, sessions);
       for (Connection client : clients) {
         client.setAutoCommit(false);
-        ask(client, "SELECT 1");
+        query(client, "SELECT 1");
       }
       for (Connection client : clients) {
         client.commit();
@@ -173,26 +174,26 @@ class PgBouncerIT {
   }
 
   @Test
-  void shouldRefuseAStandbyBehindSuchAPooler() {
+  void shouldRejectStandbyBehindSessionSharingPooler() {
     start("pool_mode = transaction");
-    try (PostgresDatabase database = new PostgresDatabase(direct)) {
-      assertThatThrownBy(() -> database.readFrom(pooled, new Metrics()))
+    try (ChatDatabase database = new ChatDatabase(direct)) {
+      assertThatThrownBy(() -> database.useStandby(pooled, new Metrics()))
           .isInstanceOf(ConfigException.class)
           .hasMessageStartingWith("db.read-url: ");
     }
   }
 
   @Test
-  void shouldStopUsingAPoolerWhileItIsReconfiguredToShareSessions() {
+  void shouldStopUsingPoolerWhileItSharesSessions() {
     start("");
-    DbConfig impatient =
+    DbConfig shortTimeout =
         new DbConfig(pooled.url(), pooled.user(), pooled.password(), 2, Duration.ofSeconds(1));
-    try (PostgresDatabase database = new PostgresDatabase(impatient)) {
+    try (ChatDatabase database = new ChatDatabase(shortTimeout)) {
       await().until(database::isReady);
 
       pooler.configure("pool_mode = transaction\nserver_reset_query_always = 1");
       await().until(() -> !database.isReady());
-      assertThatThrownBy(() -> ask(database, "SELECT 1"))
+      assertThatThrownBy(() -> query(database, "SELECT 1"))
           .isInstanceOf(StoreUnavailableException.class);
 
       pooler.configure("pool_mode = session");
@@ -204,11 +205,11 @@ class PgBouncerIT {
     return DriverManager.getConnection(config.url(), config.user(), config.password());
   }
 
-  private static String ask(PostgresDatabase database, String sql) {
-    return database.transact("test", connection -> ask(connection, sql));
+  private static String query(ChatDatabase database, String sql) {
+    return database.transact("test", connection -> query(connection, sql));
   }
 
-  private static String ask(Connection connection, String sql) throws SQLException {
+  private static String query(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {
       row.next();

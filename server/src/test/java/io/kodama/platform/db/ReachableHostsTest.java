@@ -2,7 +2,7 @@ package io.kodama.platform.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.runtime.HostLookup;
+import io.kodama.platform.runtime.HostResolver;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class ReachableHostsTest {
 
-  private final ReachableHosts reachable =
-      new ReachableHosts(new HostLookup(ReachableHostsTest::resolve, Duration.ofMinutes(1)));
+  private final JdbcHostFilter reachable =
+      new JdbcHostFilter(new HostResolver(ReachableHostsTest::resolve, Duration.ofMinutes(1)));
 
   private static InetAddress[] resolve(String host) throws UnknownHostException {
     if (host.startsWith("gone")) {
@@ -21,18 +21,18 @@ class ReachableHostsTest {
   }
 
   @Test
-  void shouldLeaveOutServersWhoseNamesAreNotKnown() {
-    assertThat(reachable.in("jdbc:postgresql://gone-1:5432,b,gone-2,[::1]:5433/kodama?a=b,c"))
+  void shouldOmitUnresolvableHosts() {
+    assertThat(reachable.filter("jdbc:postgresql://gone-1:5432,b,gone-2,[::1]:5433/kodama?a=b,c"))
         .isEqualTo("jdbc:postgresql://b,[::1]:5433/kodama?a=b,c");
   }
 
   @Test
-  void shouldLeaveTheUrlAsItIsWhenNothingWouldBeLeft() {
+  void shouldKeepUrlWhenNoHostResolves() {
     for (String url :
         new String[] {
           "jdbc:postgresql://gone-1,gone-2/kodama", "jdbc:postgresql://gone/kodama", "jdbc:other"
         }) {
-      assertThat(reachable.in(url)).isEqualTo(url);
+      assertThat(reachable.filter(url)).isEqualTo(url);
     }
   }
 }

@@ -8,44 +8,51 @@ import org.junit.jupiter.api.Test;
 
 class SearchKeyTest {
 
-  private static final List<String> SIGNS =
+  private static final List<String> CHARACTERS =
       List.of(
           "a", "B", "é", "ß", "Ø", "1", " ", "\u3000", "-", ".", "_", "'", "+", "田", "中", "太", "か",
           "ガ", "ｶ", "ー", "Я", "김", "🍣", "Ａ");
 
-  private static String some(Random random, int most) {
+  private static String randomText(Random random, int maxLength) {
     StringBuilder text = new StringBuilder();
-    for (int length = random.nextInt(1, most + 1); length > 0; length--) {
-      text.append(SIGNS.get(random.nextInt(SIGNS.size())));
+    for (int length = random.nextInt(1, maxLength + 1); length > 0; length--) {
+      text.append(CHARACTERS.get(random.nextInt(CHARACTERS.size())));
     }
     return text.toString();
   }
 
   @Test
-  void shouldFindEveryPartOfEveryName() {
+  void shouldMatchEverySubstringOfName() {
     Random random = new Random(16);
     for (int i = 0; i < 20_000; i++) {
-      String before = some(random, 4);
-      String part = some(random, 4);
-      String name = before + part + some(random, 4);
+      String before = randomText(random, 4);
+      String part = randomText(random, 4);
+      String name = before + part + randomText(random, 4);
 
-      assertThat(SearchKey.of("x", name)).as(name).contains(SearchKey.part(part));
-      assertThat(SearchKey.of(part + before)).as(name).contains("\n" + SearchKey.part(part));
+      assertThat(NameSearchKey.of("x", name)).as(name).contains(NameSearchKey.normalizeQuery(part));
+      assertThat(NameSearchKey.of(part + before))
+          .as(name)
+          .contains("\n" + NameSearchKey.normalizeQuery(part));
     }
   }
 
   @Test
-  void shouldKnowWhereNamesAndWordsBegin() {
-    assertThat(SearchKey.of("Ann O'Neill", "ann.neill"))
-        .contains("\n" + SearchKey.part("ANN"), "\nann neill\n", " " + SearchKey.part("neill"));
-    assertThat(SearchKey.of("田中　太郎"))
-        .contains("\n" + SearchKey.part("田中太郎") + "\n", " " + SearchKey.part("太郎"));
-    assertThat(SearchKey.of("田中太郎")).contains(SearchKey.part("田中 太郎"));
+  void shouldMarkStartOfNamesAndWords() {
+    assertThat(NameSearchKey.of("Ann O'Neill", "ann.neill"))
+        .contains(
+            "\n" + NameSearchKey.normalizeQuery("ANN"),
+            "\nann neill\n",
+            " " + NameSearchKey.normalizeQuery("neill"));
+    assertThat(NameSearchKey.of("田中　太郎"))
+        .contains(
+            "\n" + NameSearchKey.normalizeQuery("田中太郎") + "\n",
+            " " + NameSearchKey.normalizeQuery("太郎"));
+    assertThat(NameSearchKey.of("田中太郎")).contains(NameSearchKey.normalizeQuery("田中 太郎"));
   }
 
   @Test
-  void shouldNotLetAQueryReachBeyondAName() {
-    assertThat(SearchKey.part("a\nb")).isEqualTo("a b");
-    assertThat(SearchKey.part("\n\u200B \u3000")).isEmpty();
+  void shouldNotLetQuerySpanNames() {
+    assertThat(NameSearchKey.normalizeQuery("a\nb")).isEqualTo("a b");
+    assertThat(NameSearchKey.normalizeQuery("\n\u200B \u3000")).isEmpty();
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SqlTest {
 
   @Test
-  void shouldCountEachPlaceOfAParameterAndLeaveTypesAlone() {
+  void shouldMapEachParameterOccurrenceAndIgnoreCasts() {
     Sql sql = Sql.parse("SELECT :b::bigint FROM t WHERE a = :a AND b > :b AND c = '0/0'::pg_lsn");
 
     assertThat(sql.text())
@@ -19,15 +19,15 @@ class SqlTest {
   }
 
   @Test
-  void shouldCountOnInStatementsThatAreSentTogether() {
-    Sql both = Sql.together(Sql.parse("DELETE FROM t WHERE a = :a"), Sql.parse("SELECT :b, :a"));
+  void shouldContinueNumberingInCombinedStatements() {
+    Sql both = Sql.combine(Sql.parse("DELETE FROM t WHERE a = :a"), Sql.parse("SELECT :b, :a"));
 
     assertThat(both.text()).isEqualTo("DELETE FROM t WHERE a = ?;\nSELECT ?, ?");
     assertThat(both.places()).isEqualTo(Map.of("a", List.of(1, 3), "b", List.of(2)));
   }
 
   @Test
-  void shouldNameAStatementThatIsMissing() {
+  void shouldReportMissingStatement() {
     assertThatThrownBy(() -> Sql.of("rooms", "no_such_statement"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no_such_statement")

@@ -11,7 +11,7 @@ import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.StoreFixture;
-import io.kodama.local.Part;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.PostgresServer;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -41,21 +41,21 @@ class StandbyIT {
   private StoreFixture store;
   private UserId ann;
   private RoomId room;
-  private List<Message> told;
+  private List<Message> sent;
 
   @BeforeEach
-  void tellSomething() {
+  void sendMessages() {
     store = new StoreFixture(TestStandbys.database(metrics));
     ann = store.user();
     room = store.group(List.of(ann));
-    told = IntStream.range(0, 10).mapToObj(i -> store.send(room, ann, "m" + i)).toList();
+    sent = IntStream.range(0, 10).mapToObj(i -> store.send(room, ann, "m" + i)).toList();
     awaitReplay();
-    awaitAnswers();
+    awaitStandbyReads();
   }
 
   @AfterEach
   void close() {
-    STANDBYS.forEach(Part::start);
+    STANDBYS.forEach(ClusterComponent::start);
     replay("resume");
     store.close();
   }
@@ -65,8 +65,8 @@ class StandbyIT {
   }
 
   private MessagePage page(long after, int limit) {
-    return store.messages.page(
-        room, new PageRange.After(after), limit, new RoomHead(told.size(), 0));
+    return store.messages.readPage(
+        room, new PageRange.After(after), limit, new RoomHead(sent.size(), 0));
   }
 
   /** Waits until every standby has replayed what the primary has written so far. */
@@ -78,7 +78,7 @@ class StandbyIT {
         standby -> await().until(() -> standby.sql(query, TIMEOUT).strip().equals("t")));
   }
 
-  private void awaitAnswers() {
+  private void awaitStandbyReads() {
     await()
         .until(
             () -> {
@@ -104,35 +104,35 @@ class StandbyIT {
   }
 
   @Test
-  void shouldReadOldMessagesFromAStandbyThatLagsAndNewOnesFromThePrimary() {
+  void shouldReadOldMessagesFromLaggingStandbyAndNewFromPrimary() {
     replay("pause");
     Message newest = store.send(room, ann, "newest");
     double answered = count("answered");
     double behind = count("behind");
 
-    assertThat(page(0, 5)).isEqualTo(new MessagePage(told.subList(0, 5), true, 0));
+    assertThat(page(0, 5)).isEqualTo(new MessagePage(sent.subList(0, 5), true, 0));
     assertThat(count("answered")).isEqualTo(answered + 1);
     assertThat(count("behind")).isEqualTo(behind);
 
     MessagePage last =
-        store.messages.page(room, new PageRange.After(9), 5, new RoomHead(newest.seq(), 0));
-    assertThat(last).isEqualTo(new MessagePage(List.of(told.getLast(), newest), false, 0));
+        store.messages.readPage(room, new PageRange.After(9), 5, new RoomHead(newest.seq(), 0));
+    assertThat(last).isEqualTo(new MessagePage(List.of(sent.getLast(), newest), false, 0));
     assertThat(count("behind")).isEqualTo(behind + 1);
     MessagePage end =
-        store.messages.page(room, new PageRange.Newest(), 1, new RoomHead(newest.seq(), 0));
+        store.messages.readPage(room, new PageRange.Newest(), 1, new RoomHead(newest.seq(), 0));
     assertThat(end).isEqualTo(new MessagePage(List.of(newest), true, 0));
     assertThat(count("behind")).isEqualTo(behind + 2);
   }
 
   @Test
-  void shouldListWhatWasDoneAMomentAgoThoughTheStandbyLags() {
-    assertThat(store.rooms.roomsOf(ann, null, 10).items()).hasSize(1);
+  void shouldListRecentChangesDespiteStandbyLag() {
+    assertThat(store.rooms.listRooms(ann, null, 10).items()).hasSize(1);
 
     replay("pause");
     RoomId another = store.group(List.of(ann));
     store.rooms.removeMember(room, ann, StoreFixture.NOW);
 
-    assertThat(store.rooms.roomsOf(ann, null, 10).items())
+    assertThat(store.rooms.listRooms(ann, null, 10).items())
         .extracting(summary -> summary.room().roomId())
         .containsExactly(another);
     await().until(() -> number("kodama_standby_lag_seconds ") > 0.5);
@@ -142,30 +142,30 @@ class StandbyIT {
   }
 
   @Test
-  void shouldAnswerWhileNoStandbyDoes() {
-    STANDBYS.forEach(Part::kill);
+  void shouldFallBackToPrimaryWhenStandbysAreDown() {
+    STANDBYS.forEach(ClusterComponent::kill);
 
-    assertThat(page(0, 20).messages()).isEqualTo(told);
-    assertThat(store.rooms.roomsOf(ann, null, 10).items()).hasSize(1);
+    assertThat(page(0, 20).messages()).isEqualTo(sent);
+    assertThat(store.rooms.listRooms(ann, null, 10).items()).hasSize(1);
     assertThat(count("away")).isGreaterThan(0);
 
-    STANDBYS.forEach(Part::start);
-    awaitAnswers();
+    STANDBYS.forEach(ClusterComponent::start);
+    awaitStandbyReads();
   }
 
   @Test
-  void shouldWaitForAStandbyThatStandsStillOnceOnly() {
+  void shouldTimeOutOnlyOnceOnPausedStandby() {
     Logger logger = (Logger) LoggerFactory.getLogger(Standby.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
     logger.addAppender(log);
-    STANDBYS.forEach(Part::pause);
+    STANDBYS.forEach(ClusterComponent::pause);
     try {
       for (int i = 0; i <= 100; i++) {
-        assertThat(page(0, 20).messages()).isEqualTo(told);
+        assertThat(page(0, 20).messages()).isEqualTo(sent);
       }
     } finally {
-      STANDBYS.forEach(Part::resume);
+      STANDBYS.forEach(ClusterComponent::resume);
       logger.detachAppender(log);
     }
 
@@ -178,16 +178,16 @@ class StandbyIT {
   @Test
   @Tag("long")
   void shouldReadQuicklyAfterAStandbyHasTimedOut() {
-    STANDBYS.forEach(Part::pause);
+    STANDBYS.forEach(ClusterComponent::pause);
     try {
-      assertThat(page(0, 20).messages()).isEqualTo(told);
+      assertThat(page(0, 20).messages()).isEqualTo(sent);
       long begin = System.nanoTime();
       for (int i = 0; i < 100; i++) {
-        assertThat(page(0, 20).messages()).isEqualTo(told);
+        assertThat(page(0, 20).messages()).isEqualTo(sent);
       }
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
     } finally {
-      STANDBYS.forEach(Part::resume);
+      STANDBYS.forEach(ClusterComponent::resume);
     }
   }
 }

@@ -11,44 +11,44 @@ class StandbyLagTest {
   private final AtomicLong nanos = new AtomicLong();
   private final StandbyLag lag = new StandbyLag(nanos::get);
 
-  private void pass(int seconds) {
+  private void advance(int seconds) {
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
   }
 
   @Test
-  void shouldBeTheAgeOfTheFirstThingThatIsMissing() {
-    lag.replayed(0);
-    lag.wrote(100);
-    pass(1);
-    lag.wrote(200);
-    pass(1);
+  void shouldBeAgeOfOldestUnreplayedWrite() {
+    lag.recordReplayedPosition(0);
+    lag.recordPrimaryPosition(100);
+    advance(1);
+    lag.recordPrimaryPosition(200);
+    advance(1);
     assertThat(lag.seconds()).isEqualTo(2);
 
-    lag.replayed(150);
+    lag.recordReplayedPosition(150);
     assertThat(lag.seconds()).isEqualTo(1);
 
-    lag.replayed(200);
+    lag.recordReplayedPosition(200);
     assertThat(lag.seconds()).isZero();
   }
 
   @Test
   void shouldNotGrowWhileNothingIsWritten() {
-    lag.wrote(100);
-    lag.replayed(100);
-    pass(5);
-    lag.wrote(100);
-    pass(5);
+    lag.recordPrimaryPosition(100);
+    lag.recordReplayedPosition(100);
+    advance(5);
+    lag.recordPrimaryPosition(100);
+    advance(5);
 
     assertThat(lag.seconds()).isZero();
   }
 
   @Test
-  void shouldBeNoNumberUntilThereWasAStandby() {
-    lag.wrote(100);
-    pass(600);
+  void shouldBeNanUntilStandbyReports() {
+    lag.recordPrimaryPosition(100);
+    advance(600);
     assertThat(lag.seconds()).isNaN();
 
-    lag.replayed(50);
+    lag.recordReplayedPosition(50);
     assertThat(lag.seconds()).isEqualTo(600);
   }
 }

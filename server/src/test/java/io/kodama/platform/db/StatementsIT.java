@@ -2,7 +2,7 @@ package io.kodama.platform.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,11 +26,11 @@ class StatementsIT {
   }
 
   @Test
-  void shouldFitTheSchema() throws IOException {
+  void shouldPrepareEveryStatement() throws IOException {
     List<String> wrong = new ArrayList<>();
-    try (PostgresDatabase database = TestPostgres.migrated()) {
+    try (ChatDatabase database = TestPostgres.migrated()) {
       for (String file : files()) {
-        Sql.all(file)
+        Sql.loadAll(file)
             .forEach(
                 (name, text) -> {
                   try {
@@ -54,7 +54,7 @@ class StatementsIT {
   }
 
   @Test
-  void shouldAllBeUsed() throws IOException {
+  void shouldUseEveryStatement() throws IOException {
     StringBuilder code = new StringBuilder();
     try (Stream<Path> sources = Files.list(CODE)) {
       for (Path source : sources.toList()) {
@@ -62,7 +62,7 @@ class StatementsIT {
       }
     }
     for (String file : files()) {
-      assertThat(Sql.all(file).keySet())
+      assertThat(Sql.loadAll(file).keySet())
           .allMatch(name -> code.indexOf("(\"" + file + "\",\"" + name + "\")") >= 0);
     }
   }

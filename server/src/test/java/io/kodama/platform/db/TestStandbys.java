@@ -1,7 +1,7 @@
 package io.kodama.platform.db;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.local.Part;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.PostgresGroup;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.runtime.FileTree;
@@ -41,7 +41,8 @@ public final class TestStandbys {
     private static void stop(PostgresGroup servers, Path folder) {
       servers
           .members()
-          .forEach(Part::kill); // No clean shutdown is needed, because the data is deleted.
+          .forEach(
+              ClusterComponent::kill); // No clean shutdown is needed, because the data is deleted.
       try {
         FileTree.delete(folder);
       } catch (IOException e) {
@@ -58,13 +59,13 @@ public final class TestStandbys {
    * Creates a database that writes to the primary and reads from a standby when possible. The
    * caller closes it.
    */
-  public static PostgresDatabase database(Metrics metrics) {
+  public static ChatDatabase database(Metrics metrics) {
     PostgresGroup servers = servers();
     String name = "test_" + DATABASES.incrementAndGet();
     servers.primary().sql("CREATE DATABASE " + name, Duration.ofSeconds(60));
-    PostgresDatabase database = new PostgresDatabase(config(servers.jdbcUrl(), name));
+    ChatDatabase database = new ChatDatabase(config(servers.jdbcUrl(), name));
     database.migrate();
-    database.readFrom(config(servers.standbyUrl(), name), metrics);
+    database.useStandby(config(servers.standbyUrl(), name), metrics);
     return database;
   }
 

@@ -20,13 +20,13 @@ class BodyGateTest {
 
   private final ChannelInboundHandlerAdapter last = new ChannelInboundHandlerAdapter();
   private final EmbeddedChannel channel = new EmbeddedChannel(last);
-  private final BodyGate gate = new BodyGate(channel.pipeline().context(last));
+  private final RequestBodyGate gate = new RequestBodyGate(channel.pipeline().context(last));
 
-  private static HttpContent piece(int bytes) {
+  private static HttpContent chunk(int bytes) {
     return new DefaultHttpContent(Unpooled.wrappedBuffer(new byte[bytes]));
   }
 
-  private List<Object> passed() {
+  private List<Object> forwarded() {
     List<Object> all = new ArrayList<>();
     for (Object next = channel.readInbound(); next != null; next = channel.readInbound()) {
       all.add(next);
@@ -34,54 +34,54 @@ class BodyGateTest {
     return all;
   }
 
-  private boolean isRead() {
+  private boolean isAutoRead() {
     return channel.config().isAutoRead();
   }
 
   @Test
-  void shouldHoldBackWhatThereIsNoRoomFor() {
-    HttpContent one = piece(10);
-    HttpContent two = piece(10);
-    HttpContent three = piece(10);
+  void shouldHoldBackContentBeyondCapacity() {
+    HttpContent one = chunk(10);
+    HttpContent two = chunk(10);
+    HttpContent three = chunk(10);
     channel.writeInbound(one, two, three);
 
-    assertThat(passed()).isEmpty();
-    assertThat(isRead()).isFalse();
+    assertThat(forwarded()).isEmpty();
+    assertThat(isAutoRead()).isFalse();
 
     gate.open(15);
-    assertThat(passed()).containsExactly(one, two);
-    assertThat(isRead()).isFalse();
+    assertThat(forwarded()).containsExactly(one, two);
+    assertThat(isAutoRead()).isFalse();
 
     gate.open(100);
-    assertThat(passed()).containsExactly(three);
-    assertThat(isRead()).isTrue();
+    assertThat(forwarded()).containsExactly(three);
+    assertThat(isAutoRead()).isTrue();
   }
 
   @Test
-  void shouldBeGoneBehindTheEndOfTheBody() {
+  void shouldRemoveItselfAfterEndOfBody() {
     Object end = new DefaultLastHttpContent();
     Object next = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
-    HttpContent body = piece(10);
+    HttpContent body = chunk(10);
     channel.writeInbound(body, end, next);
 
     gate.open(11);
 
-    assertThat(passed()).containsExactly(body, end, next);
+    assertThat(forwarded()).containsExactly(body, end, next);
     assertThat(channel.pipeline().toMap()).containsValue(last).doesNotContainValue(gate);
-    assertThat(isRead()).isTrue();
+    assertThat(isAutoRead()).isTrue();
     gate.open(0);
-    gate.leave();
-    assertThat(isRead()).isTrue();
+    gate.remove();
+    assertThat(isAutoRead()).isTrue();
   }
 
   @Test
-  void shouldGiveBytesToWhoeverTakesThemAndTellOthersOfTheEndOnly() {
+  void shouldPassBytesToConsumerAndForwardOnlyEndOfBody() {
     ByteBuf taken = Unpooled.buffer(15, 15);
-    HttpContent one = piece(10);
-    HttpContent two = piece(10);
+    HttpContent one = chunk(10);
+    HttpContent two = chunk(10);
     channel.writeInbound(one, two);
 
-    gate.giveTo(
+    gate.divertTo(
         bytes -> {
           while (bytes.hasRemaining() && taken.isWritable()) {
             taken.writeByte(bytes.get());
@@ -89,43 +89,43 @@ class BodyGateTest {
         });
     assertThat(taken.isWritable()).isFalse();
     assertThat(one.refCnt()).isZero();
-    assertThat(passed()).isEmpty();
-    assertThat(isRead()).isFalse();
+    assertThat(forwarded()).isEmpty();
+    assertThat(isAutoRead()).isFalse();
 
     taken.clear();
-    gate.moveOn();
+    gate.drain();
     assertThat(taken.readableBytes()).isEqualTo(5);
-    assertThat(isRead()).isTrue();
+    assertThat(isAutoRead()).isTrue();
 
     HttpContent end = new DefaultLastHttpContent(Unpooled.wrappedBuffer(new byte[11]));
     Object next = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
     channel.writeInbound(end, next);
     assertThat(taken.isWritable()).isFalse();
-    assertThat(passed()).isEmpty();
+    assertThat(forwarded()).isEmpty();
 
     taken.clear();
-    gate.moveOn();
+    gate.drain();
     assertThat(taken.readableBytes()).isEqualTo(1);
-    assertThat(passed()).containsExactly(end, next);
+    assertThat(forwarded()).containsExactly(end, next);
     assertThat(end.content().isReadable()).isFalse();
     assertThat(channel.pipeline().toMap()).doesNotContainValue(gate);
   }
 
   @Test
-  void shouldLetEverythingPassWhenItLeaves() {
-    HttpContent body = piece(10);
+  void shouldForwardEverythingAfterRemoval() {
+    HttpContent body = chunk(10);
     channel.writeInbound(body);
 
-    gate.leave();
-    HttpContent more = piece(10);
+    gate.remove();
+    HttpContent more = chunk(10);
     channel.writeInbound(more);
 
-    assertThat(passed()).containsExactly(body, more);
-    assertThat(isRead()).isTrue();
+    assertThat(forwarded()).containsExactly(body, more);
+    assertThat(isAutoRead()).isTrue();
   }
 
   @Test
-  void shouldKeepNothingOfAConnectionThatIsGone() {
+  void shouldReleaseBuffersWhenConnectionCloses() {
     ByteBuf bytes = Unpooled.buffer().writeInt(1);
     channel.writeInbound(new DefaultHttpContent(bytes));
 

@@ -12,7 +12,7 @@ class ClientAddressTest {
       new ClientAddress(Set.of("10.0.0.1", "10.0.0.2")::contains);
 
   @Test
-  void shouldBelieveNobodyButTrustedProxies() {
+  void shouldTrustHeadersOnlyFromTrustedProxies() {
     assertThat(addresses.of("192.0.2.1", List.of("198.51.100.7"), "198.51.100.8"))
         .isEqualTo("192.0.2.1");
     assertThat(addresses.of("10.0.0.1", List.of("198.51.100.7"), null)).isEqualTo("198.51.100.7");
@@ -28,18 +28,18 @@ class ClientAddressTest {
   }
 
   @Test
-  void shouldNotBelieveALineThatTheClientPutBeforeTheProxysOwn() {
+  void shouldIgnoreHeaderLinePrependedByClient() {
     assertThat(addresses.of("10.0.0.1", List.of("203.0.113.66", "198.51.100.7"), null))
         .isEqualTo("198.51.100.7");
   }
 
   @Test
-  void shouldBoundWhatItTakesForAnAddress() {
+  void shouldLimitAddressLength() {
     assertThat(addresses.of("10.0.0.1", List.of("x".repeat(1000)), null)).hasSize(64);
   }
 
   @Test
-  void shouldTakeWhatOnePartyHoldsForOneNetwork() {
+  void shouldGroupAddressesByNetwork() {
     assertThat(ClientAddress.network("192.0.2.1")).isEqualTo("192.0.2.1");
     assertThat(ClientAddress.network("2001:db8:1:2::1"))
         .isEqualTo(ClientAddress.network("2001:0DB8:1:2:ffff:ffff:ffff:ffff"))
@@ -49,7 +49,7 @@ class ClientAddressTest {
   }
 
   @Test
-  void shouldKnowWhatOnePartyCanEasilyHave() {
+  void shouldGroupAddressesBySite() {
     assertThat(ClientAddress.site("192.0.2.77")).isEqualTo("192.0.2.0/24");
     assertThat(ClientAddress.site("2001:db8:1:2::1"))
         .isEqualTo(ClientAddress.site("2001:db8:1:ffff::1"))

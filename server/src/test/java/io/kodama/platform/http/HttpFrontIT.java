@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.LogLines;
+import io.kodama.LogCapture;
+import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.config.Network;
-import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.IpNetwork;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.telemetry.Metrics;
@@ -44,9 +44,9 @@ class HttpFrontIT {
           0,
           Optional.empty(),
           Optional.empty(),
-          List.of(Network.parse("127.0.0.2")),
-          List.of(Network.parse("127.0.0.0/8"), Network.parse("10.0.0.0/8")),
-          new Origins(List.of()),
+          List.of(IpNetwork.parse("127.0.0.2")),
+          List.of(IpNetwork.parse("127.0.0.0/8"), IpNetwork.parse("10.0.0.0/8")),
+          new AllowedOrigins(List.of()),
           Optional.empty(),
           "/chat",
           10,
@@ -59,14 +59,14 @@ class HttpFrontIT {
   private final Metrics metrics = new Metrics();
   private final HttpClient client = HttpClient.newHttpClient();
   private final CountDownLatch stopDelay = new CountDownLatch(1);
-  private final HttpFront front =
-      new HttpFront(
+  private final HttpFrontend server =
+      new HttpFrontend(
           vertx,
           CONFIG,
           null,
           new Readiness(),
           metrics,
-          new HttpFront.Handlers(GATEWAY, API),
+          new HttpFrontend.Handlers(GATEWAY, API),
           new MemoryRateLimiter(System::nanoTime),
           stopDelay::await);
 
@@ -79,7 +79,7 @@ class HttpFrontIT {
   }
 
   private HttpResponse<String> post(String path) throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + front.port() + path);
+    URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
     HttpRequest request = HttpRequest.newBuilder(uri).POST(BodyPublishers.ofString("x")).build();
     return client.send(request, BodyHandlers.ofString());
   }
@@ -88,47 +88,48 @@ class HttpFrontIT {
    * Sends a request from the given local address, as a proxy at that address would, and returns the
    * status code.
    */
-  private String ask(String from, String path, String... headers) throws IOException {
+  private String statusOf(String from, String path, String... headers) throws IOException {
     try (Socket socket = new Socket()) {
       socket.bind(new InetSocketAddress(from, 0));
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), front.port()));
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
       String request =
           "GET %s HTTP/1.1\r\nHost: x\r\nConnection: close\r\n%s\r\n"
               .formatted(path, Stream.of(headers).map(line -> line + "\r\n").collect(joining()));
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return answer.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
+      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return response.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
     }
   }
 
   @Test
-  void shouldShowMetricsToWhoIsNearAndToNobodyWhoseAddressIsNotKnown() throws Exception {
-    front.start();
+  void shouldServeMetricsOnlyToKnownAllowedAddresses() throws Exception {
+    server.start();
     String proxy = "127.0.0.2";
 
-    assertThat(ask("127.0.0.1", "/metrics")).isEqualTo("200");
-    assertThat(ask("127.0.0.1", "/metrics", "X-Forwarded-For: 10.0.0.7")).isEqualTo("403");
-    assertThat(ask("127.0.0.1", "/metrics", "X-Real-IP: 10.0.0.7")).isEqualTo("403");
-    assertThat(ask("127.0.0.1", "/metrics", "Forwarded: for=10.0.0.7")).isEqualTo("403");
+    assertThat(statusOf("127.0.0.1", "/metrics")).isEqualTo("200");
+    assertThat(statusOf("127.0.0.1", "/metrics", "X-Forwarded-For: 10.0.0.7")).isEqualTo("403");
+    assertThat(statusOf("127.0.0.1", "/metrics", "X-Real-IP: 10.0.0.7")).isEqualTo("403");
+    assertThat(statusOf("127.0.0.1", "/metrics", "Forwarded: for=10.0.0.7")).isEqualTo("403");
 
-    assertThat(ask(proxy, "/metrics")).isEqualTo("200");
-    assertThat(ask(proxy, "/metrics", "X-Forwarded-For: 10.0.0.7")).isEqualTo("200");
-    assertThat(ask(proxy, "/metrics", "X-Forwarded-For: 192.0.2.7")).isEqualTo("403");
-    assertThat(ask(proxy, "/metrics", "X-Forwarded-For: 10.0.0.7, 192.0.2.7")).isEqualTo("403");
-    assertThat(ask(proxy, "/metrics", "Forwarded: for=192.0.2.7")).isEqualTo("403");
+    assertThat(statusOf(proxy, "/metrics")).isEqualTo("200");
+    assertThat(statusOf(proxy, "/metrics", "X-Forwarded-For: 10.0.0.7")).isEqualTo("200");
+    assertThat(statusOf(proxy, "/metrics", "X-Forwarded-For: 192.0.2.7")).isEqualTo("403");
+    assertThat(statusOf(proxy, "/metrics", "X-Forwarded-For: 10.0.0.7, 192.0.2.7"))
+        .isEqualTo("403");
+    assertThat(statusOf(proxy, "/metrics", "Forwarded: for=192.0.2.7")).isEqualTo("403");
   }
 
   @Test
-  void shouldTellTheLogOnceOfAProxyThatIsNotSetUp() throws Exception {
-    front.start();
-    try (LogLines log = new LogLines()) {
+  void shouldLogMisconfiguredProxyOnce() throws Exception {
+    server.start();
+    try (LogCapture log = new LogCapture()) {
       for (int i = 0; i < 3; i++) {
-        ask("127.0.0.3", "/api", "X-Forwarded-For: 192.0.2.7");
-        ask("127.0.0.3", "/ws", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==");
-        ask("127.0.0.2", "/api", "X-Forwarded-For: 192.0.2.7");
+        statusOf("127.0.0.3", "/api", "X-Forwarded-For: 192.0.2.7");
+        statusOf("127.0.0.3", "/ws", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==");
+        statusOf("127.0.0.2", "/api", "X-Forwarded-For: 192.0.2.7");
       }
 
-      assertThat(log.all())
+      assertThat(log.messages())
           .filteredOn(line -> line.contains("127.0.0."))
           .satisfiesExactly(
               line -> assertThat(line).contains("from 127.0.0.3 ", "http.trusted-proxies"),
@@ -137,16 +138,16 @@ class HttpFrontIT {
   }
 
   @Test
-  void shouldHoldBackAnAddressThatAsksForTooManySocketsAndNothingElseOfIt() throws Exception {
-    front.start();
+  void shouldRateLimitOnlyWebSocketRequestsPerAddress() throws Exception {
+    server.start();
     for (int i = 0; i < 3; i++) {
       assertThat(post("/ws").body()).isEqualTo("ws");
     }
 
-    HttpResponse<String> refused = post("/ws");
+    HttpResponse<String> rejected = post("/ws");
 
-    assertThat(refused.statusCode()).isEqualTo(429);
-    assertThat(refused.headers().firstValue("Retry-After")).isPresent();
+    assertThat(rejected.statusCode()).isEqualTo(429);
+    assertThat(rejected.headers().firstValue("Retry-After")).isPresent();
     assertThat(post("/api").body()).isEqualTo("api");
   }
 
@@ -155,25 +156,25 @@ class HttpFrontIT {
    * know whether it was processed.
    */
   @Test
-  void shouldGoOnForAMomentAndEndConnectionsWithTheirAnswersWhenItStops() throws Exception {
-    front.start();
+  void shouldServeBrieflyAndSendConnectionCloseDuringShutdown() throws Exception {
+    server.start();
     assertThat(post("/api").headers().firstValue("Connection")).isEmpty();
     CompletableFuture<Void> stopping =
         CompletableFuture.runAsync(
             () -> {
               try {
-                front.stop();
+                server.stop();
               } catch (Exception e) {
                 throw new IllegalStateException(e);
               }
             });
-    HttpResponse<String> answer;
+    HttpResponse<String> response;
     do {
-      answer = post("/api");
-      assertThat(answer.body()).isEqualTo("api");
-    } while (answer.headers().firstValue("Connection").isEmpty());
+      response = post("/api");
+      assertThat(response.body()).isEqualTo("api");
+    } while (response.headers().firstValue("Connection").isEmpty());
 
-    assertThat(answer.headers().firstValue("Connection")).hasValue("close");
+    assertThat(response.headers().firstValue("Connection")).hasValue("close");
     assertThat(stopping).isNotDone();
     stopDelay.countDown();
     stopping.join();

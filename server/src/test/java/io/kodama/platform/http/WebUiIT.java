@@ -2,7 +2,7 @@ package io.kodama.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.AllowedOrigins;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -67,9 +67,10 @@ class WebUiIT {
                 Map.entry("data.gz", bytes("a file that is compressed by itself"))),
             new ClientAddress("127.0.0.1"::equals),
             Optional.of("https://files.example"),
-            new Origins(List.of("https://shop.example")),
+            new AllowedOrigins(List.of("https://shop.example")),
             "");
-    Site site = new Site(request -> request.response().setStatusCode(418).end("api"), ui);
+    SiteRouter site =
+        new SiteRouter(request -> request.response().setStatusCode(418).end("api"), ui);
     port =
         vertx
             .createHttpServer()
@@ -82,7 +83,7 @@ class WebUiIT {
   }
 
   @Test
-  void shouldLetOnlyPagesThatMayHaveARoomInAFrame() throws Exception {
+  void shouldAllowFramingOnlyForEmbedPageAndAllowedOrigins() throws Exception {
     HttpResponse<String> room = get("/embed/room.html");
     assertThat(room.headers().firstValue("Content-Security-Policy").orElse(""))
         .endsWith("frame-ancestors 'self' https://shop.example");
@@ -98,7 +99,7 @@ class WebUiIT {
   }
 
   @Test
-  void shouldServeThePageWithoutLettingAnythingForeignIn() throws Exception {
+  void shouldServeIndexWithStrictSecurityHeaders() throws Exception {
     HttpResponse<String> page = get("/");
 
     assertThat(page.statusCode()).isEqualTo(200);
@@ -122,12 +123,12 @@ class WebUiIT {
     "/odd, application/octet-stream",
     "/data.gz, application/octet-stream",
   })
-  void shouldKnowTheTypeOfEachFile(String path, String type) throws Exception {
+  void shouldSetContentTypeOfEachFile(String path, String type) throws Exception {
     assertThat(header(get(path), "Content-Type")).isEqualTo(type);
   }
 
   @Test
-  void shouldLetBrowsersKeepWhatNeverChangesAndAskForTheRest() throws Exception {
+  void shouldCacheHashedAssetsAndRevalidateOthers() throws Exception {
     assertThat(header(get("/assets/app-1a2b3c.js"), "Cache-Control"))
         .isEqualTo("public, max-age=31536000, immutable");
     assertThat(header(get("/sw.js"), "Cache-Control")).isEqualTo("no-cache");
@@ -149,7 +150,7 @@ class WebUiIT {
         "gzip;q=0|false",
         "x-gzip|false"
       })
-  void shouldCompressForWhoTakesIt(String accepted, boolean compressed) throws Exception {
+  void shouldCompressWhenClientAcceptsGzip(String accepted, boolean compressed) throws Exception {
     HttpResponse<byte[]> script =
         http.send(
             request("/assets/app-1a2b3c.js").header("Accept-Encoding", accepted).build(),
@@ -169,13 +170,13 @@ class WebUiIT {
         "gzip|gzipped",
         "brx|plain",
       })
-  void shouldSendTheSmallestFormThatIsTaken(String accepted, String form) throws Exception {
+  void shouldSendSmallestAcceptedEncoding(String accepted, String form) throws Exception {
     assertThat(get("/assets/both.js", "Accept-Encoding", accepted).body()).isEqualTo(form);
     assertThat(get("/assets/both.js.br").statusCode()).isEqualTo(404);
   }
 
   @Test
-  void shouldCompressTextThatTheBuildDidNot() throws Exception {
+  void shouldCompressTextThatIsNotPrecompressed() throws Exception {
     assertThat(encoding("/assets/app-4d5e6f.css")).hasValue("gzip");
     assertThat(encoding("/sw.js")).as("too small to gain").isEmpty();
     assertThat(encoding("/fonts/a.woff2")).as("no text").isEmpty();
@@ -187,7 +188,7 @@ class WebUiIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"/rooms/123", "/login", "/apixyz", "/a/b/c?d=e"})
-  void shouldGiveThePageToABrowserThatComesBackToAPathOfTheUi(String path) throws Exception {
+  void shouldServeIndexForClientSideRoutes(String path) throws Exception {
     HttpResponse<String> page = get(path, "Accept", "text/html,application/xhtml+xml,*/*;q=0.8");
 
     assertThat(page.statusCode()).isEqualTo(200);
@@ -196,28 +197,28 @@ class WebUiIT {
   }
 
   @Test
-  void shouldGivePreviewsTheAddressByWhichThePageWasAskedFor() throws Exception {
-    String picture = "127.0.0.1:" + port + "/icons/a.png\"";
+  void shouldUseRequestHostInPreviewImageUrl() throws Exception {
+    String image = "127.0.0.1:" + port + "/icons/a.png\"";
 
-    assertThat(get("/").body()).contains("content=\"http://" + picture);
+    assertThat(get("/").body()).contains("content=\"http://" + image);
     assertThat(get("/", "X-Forwarded-Proto", "https").body())
-        .contains("content=\"https://" + picture);
-    assertThat(get("/").body()).contains("content=\"http://" + picture);
+        .contains("content=\"https://" + image);
+    assertThat(get("/").body()).contains("content=\"http://" + image);
     assertThat(raw("GET / HTTP/1.1", "a\"><script>"))
         .contains("content=\"/icons/a.png\"")
         .doesNotContain("<script>");
   }
 
   @Test
-  void shouldCallTheServerWhatAdministratorsCallIt() throws Exception {
-    ui.rename("\"><script>$1 & 木霊");
+  void shouldInsertEscapedServerName() throws Exception {
+    ui.setServerName("\"><script>$1 & 木霊");
     assertThat(get("/").body()).contains("content=\"&quot;&gt;&lt;script&gt;$1 &amp; 木霊\"");
-    ui.rename("Kodama");
+    ui.setServerName("Kodama");
     assertThat(get("/").body()).contains(TITLE);
   }
 
   @Test
-  void shouldNotPretendThatAMissingAssetIsThePage() throws Exception {
+  void shouldNotServeIndexForMissingAsset() throws Exception {
     assertThat(get("/assets/app-old.js", "Accept", "text/html").statusCode()).isEqualTo(404);
     assertThat(get("/assets/app-1a2b3c.js.gz").statusCode()).isEqualTo(404);
   }
@@ -235,18 +236,18 @@ class WebUiIT {
         "/db/migration/V1__schema.sql",
         "/io/kodama/app/cli/Main.class",
       })
-  void shouldServeNothingFromOutside(String path) throws IOException {
+  void shouldRejectPathTraversal(String path) throws IOException {
     assertThat(raw("GET " + path + " HTTP/1.1")).startsWith("HTTP/1.1 404").doesNotContain("root:");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/api", "/api/v1/users/me", "/api/none", "/openapi.yaml"})
-  void shouldLeaveTheApiToTheApi(String path) throws Exception {
+  void shouldPassApiPathsToApi(String path) throws Exception {
     assertThat(get(path, "Accept", "text/html").statusCode()).isEqualTo(418);
   }
 
   @Test
-  void shouldLeaveWhatChangesThingsToTheApi() throws Exception {
+  void shouldPassPostRequestsToApi() throws Exception {
     HttpRequest post = request("/").POST(HttpRequest.BodyPublishers.noBody()).build();
 
     assertThat(http.send(post, BodyHandlers.ofString()).statusCode()).isEqualTo(418);
@@ -261,7 +262,7 @@ class WebUiIT {
   }
 
   @Test
-  void shouldHaveAPageInTheProgram() {
+  void shouldBundleIndexOnClassPath() {
     assertThat(ClassPathFolder.read("web", "index.html")).containsKey("index.html");
   }
 

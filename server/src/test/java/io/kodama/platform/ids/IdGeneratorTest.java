@@ -22,10 +22,10 @@ class IdGeneratorTest {
       new IdGenerator(NodeNumber.fixed(5), () -> Instant.ofEpochMilli(millis.get()));
 
   @Test
-  void shouldMakeEachIdOnceOverThreads() throws Exception {
+  void shouldGenerateUniqueIdsAcrossThreads() throws Exception {
     int threads = 4;
     int each = 50_000;
-    long[][] made = new long[threads][each];
+    long[][] generated = new long[threads][each];
     CountDownLatch start = new CountDownLatch(1);
     List<Thread> running =
         IntStream.range(0, threads)
@@ -36,7 +36,7 @@ class IdGeneratorTest {
                             () -> {
                               awaitUnchecked(start);
                               for (int i = 0; i < each; i++) {
-                                made[thread][i] = ids.getAsLong();
+                                generated[thread][i] = ids.getAsLong();
                               }
                             }))
             .toList();
@@ -45,15 +45,15 @@ class IdGeneratorTest {
       thread.join();
     }
 
-    for (long[] ofOne : made) {
-      assertThat(ofOne).isSorted();
+    for (long[] threadIds : generated) {
+      assertThat(threadIds).isSorted();
     }
-    assertThat(Arrays.stream(made).flatMapToLong(LongStream::of).distinct().count())
+    assertThat(Arrays.stream(generated).flatMapToLong(LongStream::of).distinct().count())
         .isEqualTo((long) threads * each);
   }
 
   @Test
-  void shouldHoldMillisecondsNodeAndCounter() {
+  void shouldEncodeMillisecondsNodeAndCounter() {
     long first = ids.getAsLong();
     long second = ids.getAsLong();
 
@@ -71,7 +71,7 @@ class IdGeneratorTest {
   }
 
   @Test
-  void shouldGoOnFromTheLastMillisecondWhenTheClockJumpsBack() {
+  void shouldStayMonotonicWhenClockJumpsBack() {
     long before = ids.getAsLong();
     millis.addAndGet(-60_000);
 
@@ -83,15 +83,15 @@ class IdGeneratorTest {
 
   @Test
   void shouldBorrowFromTheNextMillisecond() {
-    List<Long> made = new ArrayList<>();
+    List<Long> generated = new ArrayList<>();
     for (int i = 0; i < 2 * COUNTERS + 1; i++) {
-      made.add(ids.getAsLong());
+      generated.add(ids.getAsLong());
     }
 
-    assertThat(made).isSorted().doesNotHaveDuplicates();
-    assertThat(millisOf(made.getFirst())).isEqualTo(START);
-    assertThat(millisOf(made.get(COUNTERS))).isEqualTo(START + 1);
-    assertThat(millisOf(made.getLast())).isEqualTo(START + 2);
+    assertThat(generated).isSorted().doesNotHaveDuplicates();
+    assertThat(millisOf(generated.getFirst())).isEqualTo(START);
+    assertThat(millisOf(generated.get(COUNTERS))).isEqualTo(START + 1);
+    assertThat(millisOf(generated.getLast())).isEqualTo(START + 2);
   }
 
   @Test
@@ -102,16 +102,16 @@ class IdGeneratorTest {
   }
 
   @Test
-  void shouldNotUseATimeThatWasReadWhileTheRightEnded() {
+  void shouldDiscardTimeReadWhileLeaseExpired() {
     // The process is suspended right after checking its lease, and resumes an hour later.
-    Lapsing stopped = new Lapsing(1);
-    Lapsing next = new Lapsing(2);
-    List<Lapsing> rights = new ArrayList<>(List.of(stopped, next));
+    ExpiringLease stopped = new ExpiringLease(1);
+    ExpiringLease next = new ExpiringLease(2);
+    List<ExpiringLease> leases = new ArrayList<>(List.of(stopped, next));
     NodeNumber node =
         new NodeNumber() {
           @Override
-          public Right current() {
-            Lapsing given = rights.removeFirst();
+          public Lease current() {
+            ExpiringLease given = leases.removeFirst();
             if (given.equals(stopped)) {
               millis.addAndGet(3_600_000);
               stopped.held = false;
@@ -136,11 +136,11 @@ class IdGeneratorTest {
     assertThat(millisOf(id)).isEqualTo(START + 3_600_001);
   }
 
-  private static final class Lapsing implements NodeNumber.Right {
+  private static final class ExpiringLease implements NodeNumber.Lease {
     private final int number;
     private boolean held = true;
 
-    Lapsing(int number) {
+    ExpiringLease(int number) {
       this.number = number;
     }
 

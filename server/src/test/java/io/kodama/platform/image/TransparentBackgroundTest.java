@@ -23,7 +23,7 @@ class TransparentBackgroundTest {
       }
     }
 
-    ByteBuffer jpeg = Pixels.onContrastingBackground(drawing).jpeg();
+    ByteBuffer jpeg = RgbImage.onContrastingBackground(drawing).toJpeg();
 
     byte[] bytes = new byte[jpeg.remaining()];
     jpeg.get(bytes);

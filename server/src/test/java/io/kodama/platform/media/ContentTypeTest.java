@@ -26,10 +26,10 @@ class ContentTypeTest {
         "OggS\u0000\u0002 | song.ogg | audio/ogg | true",
         "RIFF\u0001\u0001\u0001\u0001WAVE | song.wav | audio/wav | true"
       })
-  void shouldGoByTheBytes(String bytes, String name, String type, boolean opens) {
+  void shouldDetectTypeFromContent(String bytes, String name, String type, boolean opens) {
     String found = ContentType.of(bytes.getBytes(StandardCharsets.ISO_8859_1), name);
 
     assertThat(found).isEqualTo(type);
-    assertThat(ContentType.opens(found)).isEqualTo(opens);
+    assertThat(ContentType.isSafeInline(found)).isEqualTo(opens);
   }
 }

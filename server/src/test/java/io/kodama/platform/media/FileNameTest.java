@@ -32,12 +32,12 @@ class FileNameTest {
         "\u200B | file",
         "🌸.png | 🌸.png"
       })
-  void shouldBeWhatPeopleSeeAndNoPath(String sent, String kept) {
-    assertThat(FileName.of(sent)).isEqualTo(kept);
+  void shouldStripPathAndInvisibleCharacters(String sent, String expected) {
+    assertThat(FileName.of(sent)).isEqualTo(expected);
   }
 
   @Test
-  void shouldComposeWhatAMacTakesApart() {
+  void shouldNormalizeDecomposedName() {
     String composed = "資料が.pdf";
 
     assertThat(FileName.of(Normalizer.normalize(composed, Normalizer.Form.NFD)))
@@ -45,7 +45,7 @@ class FileNameTest {
   }
 
   @Test
-  void shouldKeepTheEndingOfWhatIsTooLong() {
+  void shouldKeepExtensionWhenTruncating() {
     String name = FileName.of("木".repeat(300) + ".pdf");
 
     assertThat(name.codePointCount(0, name.length())).isEqualTo(FileName.MAX_LENGTH);
@@ -74,7 +74,7 @@ class FileNameTest {
   }
 
   @RepeatedTest(200)
-  void shouldNeverBeAPathWhateverWasSent(RepetitionInfo run) {
+  void shouldNeverReturnPathForRandomInput(RepetitionInfo run) {
     Random random = new Random(run.getCurrentRepetition());
     StringBuilder sent = new StringBuilder();
     for (int i = random.nextInt(400); i > 0; i--) {

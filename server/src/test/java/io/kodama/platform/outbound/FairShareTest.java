@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class FairShareTest {
 
-  private final FairShare<String> share = new FairShare<>(8, 3);
+  private final FairShareLimiter<String> share = new FairShareLimiter<>(8, 3);
 
   private int takeAll(String key) {
     int taken = 0;
@@ -31,7 +31,7 @@ class FairShareTest {
   }
 
   @Test
-  void shouldNameTheKeysThatHaveHadTheirShare() {
+  void shouldListSaturatedKeys() {
     takeAll("a");
     assertThat(share.saturated()).containsExactly("a");
 

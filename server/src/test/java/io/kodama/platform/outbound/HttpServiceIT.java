@@ -3,7 +3,7 @@ package io.kodama.platform.outbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.feature.notifications.push.http.StandIn;
+import io.kodama.feature.notifications.push.http.FakePushServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -28,23 +28,23 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HttpServiceIT {
 
-  private static StandIn standIn;
-  private HttpService service;
+  private static FakePushServer pushServer;
+  private BoundedHttpClient service;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    standIn = new StandIn(folder);
+    pushServer = new FakePushServer(folder);
   }
 
   @AfterAll
   static void stop() {
-    standIn.close();
+    pushServer.close();
   }
 
   @BeforeEach
   void open() {
-    standIn.forget();
-    service = standIn.client();
+    pushServer.reset();
+    service = pushServer.client();
   }
 
   @AfterEach
@@ -54,62 +54,62 @@ class HttpServiceIT {
 
   private HttpResponse<String> call() throws IOException, InterruptedException {
     return service.call(
-        HttpRequest.newBuilder(URI.create(standIn.url() + "/x"))
+        HttpRequest.newBuilder(URI.create(pushServer.url() + "/x"))
             .POST(HttpRequest.BodyPublishers.ofString("{}"))
             .build());
   }
 
-  private List<Integer> callAtOnce(int times) throws Exception {
+  private List<Integer> callConcurrently(int times) throws Exception {
     Callable<Integer> call = () -> call().statusCode();
     List<Integer> statuses = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Integer> answer : threads.invokeAll(Collections.nCopies(times, call))) {
-        statuses.add(answer.get());
+      for (Future<Integer> response : threads.invokeAll(Collections.nCopies(times, call))) {
+        statuses.add(response.get());
       }
     }
     return statuses;
   }
 
   @Test
-  void shouldNotAskMoreAtOnceThanAConnectionBears() throws Exception {
-    assertThat(callAtOnce(100)).hasSize(100).containsOnly(200);
+  void shouldNotExceedStreamLimitOfConnection() throws Exception {
+    assertThat(callConcurrently(100)).hasSize(100).containsOnly(200);
 
-    assertThat(standIn.waiting()).isEqualTo(100);
-    assertThat(standIn.connected()).isEqualTo(1);
+    assertThat(pushServer.requestCount()).isEqualTo(100);
+    assertThat(pushServer.connectionCount()).isEqualTo(1);
   }
 
   @Test
-  void shouldGoOnWhenTheServiceEndsConnections() throws Exception {
+  void shouldContinueAfterGoAway() throws Exception {
     for (int round = 0; round < 5; round++) {
-      assertThat(callAtOnce(20)).hasSize(20).containsOnly(200);
-      standIn.goAway();
+      assertThat(callConcurrently(20)).hasSize(20).containsOnly(200);
+      pushServer.goAway();
     }
 
     // A closing connection may still accept requests, which are then retried on the next one.
-    assertThat(standIn.waiting()).isBetween(100, 200);
+    assertThat(pushServer.requestCount()).isBetween(100, 200);
   }
 
   @Test
-  void shouldAskOnceMoreWhenAConnectionEndsUnderARequest() throws Exception {
+  void shouldRetryOnceWhenConnectionClosesDuringRequest() throws Exception {
     call();
-    standIn.willClose();
+    pushServer.willClose();
 
     assertThat(call().statusCode()).isEqualTo(200);
 
-    assertThat(standIn.waiting()).isEqualTo(3);
-    standIn.willClose();
-    standIn.willClose();
+    assertThat(pushServer.requestCount()).isEqualTo(3);
+    pushServer.willClose();
+    pushServer.willClose();
     assertThatThrownBy(this::call).isInstanceOf(IOException.class);
-    assertThat(standIn.waiting()).isEqualTo(5);
+    assertThat(pushServer.requestCount()).isEqualTo(5);
   }
 
   @Test
-  void shouldNotRepeatWhatWasAnswered() throws Exception {
+  void shouldNotRetryAfterResponseStarted() throws Exception {
     call();
-    standIn.willAnswer(200, "x".repeat(100_000));
+    pushServer.willRespond(200, "x".repeat(100_000));
 
     assertThatThrownBy(this::call).isInstanceOf(IOException.class);
 
-    assertThat(standIn.waiting()).isEqualTo(2);
+    assertThat(pushServer.requestCount()).isEqualTo(2);
   }
 }

@@ -2,7 +2,7 @@ package io.kodama.platform.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.Network;
+import io.kodama.platform.config.IpNetwork;
 import io.kodama.platform.outbound.WebhookClient.Result;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +17,12 @@ class WebhookClientIT {
 
   private static final byte[] BODY = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
 
-  @AutoClose private final Receiver receiver = new Receiver();
+  @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
 
   private Result post(Duration timeout) throws InterruptedException {
-    Reach reach = new Reach(List.of(Network.parse("127.0.0.1")));
-    try (var client = new WebhookClient(new HttpService(timeout), reach, InstantSource.system())) {
+    EgressPolicy egressPolicy = new EgressPolicy(List.of(IpNetwork.parse("127.0.0.1")));
+    try (var client =
+        new WebhookClient(new BoundedHttpClient(timeout), egressPolicy, InstantSource.system())) {
       return client.post(receiver.url("/"), StandardWebhook.newSecret(), "1", BODY);
     }
   }
@@ -30,7 +31,7 @@ class WebhookClientIT {
   @Test
   void shouldOfferNoUpgradeWithoutTls() throws Exception {
     assertThat(post(Duration.ofSeconds(60))).isInstanceOf(Result.Accepted.class);
-    try (HttpService push = new HttpService(Duration.ofSeconds(60))) {
+    try (BoundedHttpClient push = new BoundedHttpClient(Duration.ofSeconds(60))) {
       push.call(
           StandardWebhook.request(URI.create(receiver.url("/")), BODY, "2", Instant.now(), BODY));
     }

@@ -35,33 +35,33 @@ public abstract class RateLimiterContractTest {
   protected abstract void elapse(String key, Duration time);
 
   @Test
-  void shouldAllowABurstAndNoMore() {
-    assertThat(take("a", SLOW, 1)).isEqualTo(allowed());
-    assertThat(take("a", SLOW, 4)).isEqualTo(allowed());
-    assertThat(take("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
+  void shouldAllowBurstAndThenLimit() {
+    assertThat(acquire("a", SLOW, 1)).isEqualTo(allowed());
+    assertThat(acquire("a", SLOW, 4)).isEqualTo(allowed());
+    assertThat(acquire("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
   }
 
   @Test
-  void shouldTakeAllPermitsOrNone() {
-    take("a", SLOW, 2);
+  void shouldAcquireAllPermitsOrNone() {
+    acquire("a", SLOW, 2);
 
-    assertThat(take("a", SLOW, 4)).isInstanceOf(Decision.Limited.class);
-    assertThat(take("a", SLOW, 3)).isEqualTo(allowed());
+    assertThat(acquire("a", SLOW, 4)).isInstanceOf(Decision.Limited.class);
+    assertThat(acquire("a", SLOW, 3)).isEqualTo(allowed());
   }
 
   @Test
-  void shouldLimitEachKeyApart() {
-    take("a", SLOW, 5);
+  void shouldLimitEachKeySeparately() {
+    acquire("a", SLOW, 5);
 
-    assertThat(take("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
-    assertThat(take("b", SLOW, 5)).isEqualTo(allowed());
+    assertThat(acquire("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
+    assertThat(acquire("b", SLOW, 5)).isEqualTo(allowed());
   }
 
   @Test
-  void shouldSayWhenPermitsAreThere() {
-    take("a", SLOW, 4);
+  void shouldReportRetryAfter() {
+    acquire("a", SLOW, 4);
 
-    assertThat(take("a", SLOW, 3))
+    assertThat(acquire("a", SLOW, 3))
         .asInstanceOf(type(Decision.Limited.class))
         .extracting(Decision.Limited::retryAfter)
         .satisfies(
@@ -73,33 +73,33 @@ public abstract class RateLimiterContractTest {
   }
 
   @Test
-  void shouldRefillInTimeAndNotBefore() {
-    assertThat(take("a", HOURLY, 2)).isEqualTo(allowed());
-    Decision refused = take("a", HOURLY, 1);
-    assertThat(refused).isInstanceOf(Decision.Limited.class);
-    Duration promised = ((Decision.Limited) refused).retryAfter();
-    assertThat(promised).isBetween(HOUR.minus(TOLERANCE), HOUR.plus(ROUNDING));
+  void shouldRefillAtRetryAfterAndNotBefore() {
+    assertThat(acquire("a", HOURLY, 2)).isEqualTo(allowed());
+    Decision limited = acquire("a", HOURLY, 1);
+    assertThat(limited).isInstanceOf(Decision.Limited.class);
+    Duration retryAfter = ((Decision.Limited) limited).retryAfter();
+    assertThat(retryAfter).isBetween(HOUR.minus(TOLERANCE), HOUR.plus(ROUNDING));
 
-    elapse("a", promised.minus(TOLERANCE));
-    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+    elapse("a", retryAfter.minus(TOLERANCE));
+    assertThat(acquire("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
     elapse("a", TOLERANCE);
 
-    assertThat(take("a", HOURLY, 1)).isEqualTo(allowed());
-    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+    assertThat(acquire("a", HOURLY, 1)).isEqualTo(allowed());
+    assertThat(acquire("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
   }
 
   @Test
-  void shouldNotSaveUpMoreThanTheBurst() {
-    take("a", HOURLY, 2);
+  void shouldNotAccumulateMoreThanBurst() {
+    acquire("a", HOURLY, 2);
 
     elapse("a", HOUR.multipliedBy(30));
 
-    assertThat(take("a", HOURLY, 2)).isEqualTo(allowed());
-    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+    assertThat(acquire("a", HOURLY, 2)).isEqualTo(allowed());
+    assertThat(acquire("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
   }
 
   @Test
-  void shouldRefuseToBeAskedForWhatCanNeverBe() {
+  void shouldRejectInvalidPermitCount() {
     assertThatThrownBy(() -> limiter().acquire("a", SLOW, 6))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("burst of 5");
@@ -108,17 +108,17 @@ public abstract class RateLimiterContractTest {
   }
 
   @Test
-  void shouldGiveNoPermitTwiceToThoseWhoAskAtOnce() {
-    List<CompletionStage<Decision>> asked = new ArrayList<>();
+  void shouldNotExceedBurstUnderConcurrentRequests() {
+    List<CompletionStage<Decision>> requests = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
-      asked.add(limiter().acquire("a", SLOW, 1));
+      requests.add(limiter().acquire("a", SLOW, 1));
     }
 
-    assertThat(asked.stream().map(RateLimiterContractTest::get).filter(allowed()::equals))
+    assertThat(requests.stream().map(RateLimiterContractTest::get).filter(allowed()::equals))
         .hasSize(5);
   }
 
-  protected final Decision take(String key, Rate rate, int permits) {
+  protected final Decision acquire(String key, Rate rate, int permits) {
     return get(limiter().acquire(key, rate, permits));
   }
 

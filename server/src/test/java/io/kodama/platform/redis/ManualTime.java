@@ -3,7 +3,7 @@ package io.kodama.platform.redis;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.local.RedisServer;
-import io.kodama.platform.config.Credentials;
+import io.kodama.platform.config.ServiceCredentials;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import java.time.Duration;
 import java.util.List;
@@ -88,10 +88,10 @@ public final class ManualTime {
 
   /** Connects a client that uses this clock and scheduler. The caller closes it. */
   public RedisClients connect(String url) {
-    return connect(url, new Credentials("", ""));
+    return connect(url, new ServiceCredentials("", ""));
   }
 
-  RedisClients connect(String url, Credentials sentinels) {
+  RedisClients connect(String url, ServiceCredentials sentinels) {
     RedisClients client = RedisClients.connect(url, sentinels, new ClientTiming());
     clients.add(client);
     return client;

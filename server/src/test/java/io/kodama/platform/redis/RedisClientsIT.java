@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires(Program.REDIS)
 class RedisClientsIT {
 
-  private static final LuaScript ECHO = LuaScript.named("test_echo");
+  private static final LuaScript ECHO = LuaScript.load("test_echo");
 
   private final ManualTime time = new ManualTime();
   private final RedisServer server;
@@ -41,7 +41,7 @@ class RedisClientsIT {
   }
 
   @BeforeEach
-  void shouldBeReady() {
+  void assertReady() {
     assertThat(redis.isReady()).isTrue();
   }
 
@@ -52,15 +52,15 @@ class RedisClientsIT {
   }
 
   @Test
-  void shouldRunAScriptThatRedisDoesNotKnow() {
-    List<Object> answer = redis.run(ECHO, List.of(), List.of("木霊", 2)).join();
+  void shouldRunUncachedScript() {
+    List<Object> reply = redis.run(ECHO, List.of(), List.of("木霊", 2)).join();
 
-    assertThat(RedisClients.text(answer.getFirst())).isEqualTo("木霊");
-    assertThat(answer.get(1)).isEqualTo(2L);
+    assertThat(RedisClients.text(reply.getFirst())).isEqualTo("木霊");
+    assertThat(reply.get(1)).isEqualTo(2L);
   }
 
   @Test
-  void shouldFailAtOnceWhileRedisIsAwayAndGoOnAfterwards() {
+  void shouldFailFastWhileRedisIsDownAndRecover() {
     server.kill();
     await().until(() -> redis.run(ECHO, List.of(), List.of("a")).isCompletedExceptionally());
     await().until(() -> !redis.isReady());
@@ -72,13 +72,13 @@ class RedisClientsIT {
   }
 
   @Test
-  void shouldCompleteWhenRedisStandsStill() {
+  void shouldTimeOutWhileRedisIsPaused() {
     time.whilePaused(
         server,
         () -> {
-          CompletableFuture<List<Object>> asked = redis.run(ECHO, List.of(), List.of("a"));
-          await().until(asked::isDone);
-          assertThatThrownBy(asked::join).hasCauseInstanceOf(RedisCommandTimeoutException.class);
+          CompletableFuture<List<Object>> pending = redis.run(ECHO, List.of(), List.of("a"));
+          await().until(pending::isDone);
+          assertThatThrownBy(pending::join).hasCauseInstanceOf(RedisCommandTimeoutException.class);
           assertThat(redis.isReady()).isTrue();
 
           time.advance(Duration.ofSeconds(3));
@@ -95,9 +95,9 @@ class RedisClientsIT {
     try (RedisClients real = RedisClients.connect(server.uri())) {
       server.pause();
       try {
-        CompletableFuture<List<Object>> asked = real.run(ECHO, List.of(), List.of("a"));
+        CompletableFuture<List<Object>> pending = real.run(ECHO, List.of(), List.of("a"));
 
-        await().atMost(5, TimeUnit.SECONDS).until(asked::isCompletedExceptionally);
+        await().atMost(5, TimeUnit.SECONDS).until(pending::isCompletedExceptionally);
         await().atMost(5, TimeUnit.SECONDS).until(() -> !real.isReady());
       } finally {
         server.resume();
@@ -118,8 +118,8 @@ class RedisClientsIT {
   /** Otherwise a subscription to a vanished host would hang for two hours. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void shouldHaveTheKernelLookAfterSilentConnections() {
-    try (var subscription = redis.subscriptions()) {
+  void shouldEnableTcpKeepAlive() {
+    try (var subscription = redis.openPubSubConnection()) {
       String port = ":%04X".formatted(server.port());
       List<String[]> sockets =
           Stream.of("/proc/net/tcp", "/proc/net/tcp6")

@@ -3,7 +3,7 @@ package io.kodama.platform.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.local.Part;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.RedisServer;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.testing.Program;
@@ -21,11 +21,11 @@ class RedisClusterModeIT {
   /** A node with a few hash slots, and a cluster with a single shard. */
   @ParameterizedTest
   @ValueSource(ints = {10, 16383})
-  void shouldRefuseARedisInClusterMode(int lastSlot, @TempDir Path folder) {
+  void shouldRejectRedisInClusterMode(int lastSlot, @TempDir Path folder) {
     try (RedisServer redis = RedisServer.temporary(folder)) {
-      redis.configure("cluster-enabled yes\ncluster-port " + Part.freePort());
+      redis.configure("cluster-enabled yes\ncluster-port " + ClusterComponent.freePort());
       redis.start();
-      assertThat(redis.ask("CLUSTER ADDSLOTSRANGE 0 " + lastSlot, 3)).isEqualTo("+OK");
+      assertThat(redis.execute("CLUSTER ADDSLOTSRANGE 0 " + lastSlot, 3)).isEqualTo("+OK");
 
       assertThatThrownBy(() -> RedisClients.connect(redis.uri().replace("//admin:", "//kodama:")))
           .isInstanceOf(ConfigException.class)

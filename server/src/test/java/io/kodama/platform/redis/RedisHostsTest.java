@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 class RedisHostsTest {
 
   /** Less than Netty's default timeout. */
-  private static final long BRIEF_MILLIS = 4000;
+  private static final long TIMEOUT_MILLIS = 4000;
 
   @Test
-  void shouldSoonGiveUpANameThatNobodyAnswersFor() throws Exception {
+  void shouldTimeOutUnansweredDnsLookupQuickly() throws Exception {
     EventLoopGroup loops =
         EpollProvider.isAvailable()
             ? EpollProvider.getResources().newEventLoopGroup(1, Thread::new)
@@ -28,14 +28,14 @@ class RedisHostsTest {
       var servers =
           DnsServerAddresses.singleton((InetSocketAddress) silent.getLocalSocketAddress());
       try (AddressResolverGroup<InetSocketAddress> hosts =
-          RedisHosts.lookup(host -> servers.stream())) {
-        var answer =
+          RedisDnsResolver.create(host -> servers.stream())) {
+        var resolution =
             hosts
                 .getResolver(loops.next())
                 .resolve(InetSocketAddress.createUnresolved("sentinel-1.test.", 26379));
 
-        assertThat(answer.await(BRIEF_MILLIS)).isTrue();
-        assertThat(answer.cause()).hasMessageContaining("sentinel-1.test");
+        assertThat(resolution.await(TIMEOUT_MILLIS)).isTrue();
+        assertThat(resolution.cause()).hasMessageContaining("sentinel-1.test");
       }
     } finally {
       loops.shutdownGracefully();

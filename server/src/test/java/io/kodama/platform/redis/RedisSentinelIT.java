@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.local.RedisGroup;
 import io.kodama.local.RedisServer;
 import io.kodama.platform.config.ConfigException;
-import io.kodama.platform.config.Credentials;
+import io.kodama.platform.config.ServiceCredentials;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Requires(Program.REDIS)
 class RedisSentinelIT {
 
-  private static final LuaScript ECHO = LuaScript.named("test_echo");
+  private static final LuaScript ECHO = LuaScript.load("test_echo");
 
   private static final String PASSWORD = "s@ntinel:/%";
 
@@ -57,7 +57,7 @@ class RedisSentinelIT {
   }
 
   private RedisClients connect(String user, String password) {
-    return time.connect(group.uri(), new Credentials(user, password));
+    return time.connect(group.uri(), new ServiceCredentials(user, password));
   }
 
   @ParameterizedTest
@@ -70,7 +70,7 @@ class RedisSentinelIT {
 
   @ParameterizedTest
   @CsvSource({"default, '', NOAUTH", "default, guess, WRONGPASS", "other, s@ntinel:/%, WRONGPASS"})
-  void shouldNameTheSettingWhenTheSentinelsRejectTheCredentials(
+  void shouldReportSettingWhenSentinelsRejectCredentials(
       String user, String password, String error) {
     assertThatThrownBy(() -> connect(user, password))
         .isInstanceOf(ConfigException.class)
@@ -81,22 +81,22 @@ class RedisSentinelIT {
   /** The hardest failure to detect: the connections stay open but Redis never replies. */
   @Test
   @Order(Integer.MAX_VALUE) // Runs last, because it leaves the group in the middle of a failover.
-  void shouldGoToAnotherRedisWhenTheOneInUseStandsStill() {
+  void shouldFailOverWhenPrimaryHangs() {
     try (RedisClients redis = connect("default", PASSWORD);
-        StatefulRedisPubSubConnection<String, byte[]> subscription = redis.subscriptions()) {
-      AtomicReference<String> heard = new AtomicReference<>();
+        StatefulRedisPubSubConnection<String, byte[]> subscription = redis.openPubSubConnection()) {
+      AtomicReference<String> received = new AtomicReference<>();
       subscription.addListener(
           new RedisPubSubAdapter<>() {
             @Override
             public void message(String channel, byte[] message) {
-              heard.set(new String(message, StandardCharsets.UTF_8));
+              received.set(new String(message, StandardCharsets.UTF_8));
             }
           });
       subscription.sync().subscribe("kodama:news");
-      RedisServer lost = group.inUse();
+      RedisServer lost = group.primary();
       lost.pause();
       try {
-        await().until(() -> group.inUse() != lost);
+        await().until(() -> group.primary() != lost);
         // The client drops its connections after five seconds without a reply.
         time.advance(Duration.ofMillis(5_001));
         time.runUntil(redis::isReady);
@@ -106,7 +106,7 @@ class RedisSentinelIT {
                 () -> {
                   byte[] news = "on".getBytes(StandardCharsets.UTF_8);
                   redis.send(commands -> commands.publish("kodama:news", news));
-                  return "on".equals(heard.get());
+                  return "on".equals(received.get());
                 });
       } finally {
         lost.resume();

@@ -35,7 +35,8 @@ class BackgroundJobTest {
   @Test
   void shouldCountEveryFailureAndWarnOncePerMinute() {
     AtomicLong nanos = new AtomicLong();
-    BackgroundJob job = counted(() -> new BackgroundJob("flapping job", new Reminder(nanos::get)));
+    BackgroundJob job =
+        counted(() -> new BackgroundJob("flapping job", new LogThrottle(nanos::get)));
     Logger logger = (Logger) LoggerFactory.getLogger(BackgroundJob.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
@@ -87,7 +88,8 @@ class BackgroundJobTest {
 
   @Test
   void shouldKeepWorkersRunningAfterAnError() {
-    try (Workers workers = counted(() -> new Workers("deep", 1, BackgroundJobTest::overflow))) {
+    try (PollingWorkerPool workers =
+        counted(() -> new PollingWorkerPool("deep", 1, BackgroundJobTest::overflow))) {
       workers.start();
 
       await().until(() -> counted.size() > 1);
@@ -95,7 +97,7 @@ class BackgroundJobTest {
   }
 
   @Test
-  void shouldIgnoreFailuresOfAClosedTask() {
+  void shouldIgnoreFailuresOfClosedTask() {
     PeriodicTask task = counted(() -> new PeriodicTask("closed", Duration.ofDays(1), () -> {}));
     task.close();
 

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Test;
 
 class HostLookupTest {
 
-  private static final InetAddress[] HERE = {InetAddress.getLoopbackAddress()};
+  private static final InetAddress[] LOOPBACK = {InetAddress.getLoopbackAddress()};
 
-  private final CountDownLatch answer = new CountDownLatch(1);
-  private final AtomicInteger asked = new AtomicInteger();
+  private final CountDownLatch released = new CountDownLatch(1);
+  private final AtomicInteger lookups = new AtomicInteger();
 
   private InetAddress[] resolve(String host) throws UnknownHostException {
-    asked.incrementAndGet();
+    lookups.incrementAndGet();
     if (host.equals("silent")) {
       try {
-        answer.await();
+        released.await();
       } catch (InterruptedException e) {
         throw new AssertionError(e);
       }
@@ -33,43 +33,43 @@ class HostLookupTest {
     if (host.equals("unknown")) {
       throw new UnknownHostException(host);
     }
-    return HERE;
+    return LOOPBACK;
   }
 
-  private HostLookup lookup(Duration patience) {
-    return new HostLookup(this::resolve, patience);
+  private HostResolver lookup(Duration timeout) {
+    return new HostResolver(this::resolve, timeout);
   }
 
   @AfterEach
-  void answer() {
-    answer.countDown();
+  void releaseLookups() {
+    released.countDown();
   }
 
   @Test
-  void shouldFindWhatThereIsAndSayWhatThereIsNot() throws UnknownHostException {
-    HostLookup lookup = lookup(Duration.ofMinutes(1));
-    assertThat(lookup.find("here")).isEqualTo(HERE);
+  void shouldResolveKnownHostAndFailForUnknown() throws UnknownHostException {
+    HostResolver lookup = lookup(Duration.ofMinutes(1));
+    assertThat(lookup.find("here")).isEqualTo(LOOPBACK);
     assertThatThrownBy(() -> lookup.find("unknown")).isInstanceOf(UnknownHostException.class);
   }
 
   @Test
-  void shouldNotWaitForANameThatNobodyAnswersFor() throws UnknownHostException {
-    HostLookup lookup = lookup(Duration.ofMillis(20));
-    lookup.begin(List.of("silent", "here"));
+  void shouldTimeOutHangingLookup() throws UnknownHostException {
+    HostResolver lookup = lookup(Duration.ofMillis(20));
+    lookup.prefetch(List.of("silent", "here"));
     for (int i = 0; i < 3; i++) {
       assertThatThrownBy(() -> lookup.find("silent")).hasMessageContaining("no name server");
     }
-    assertThat(asked).as("the same question goes on").hasValueLessThanOrEqualTo(2);
+    assertThat(lookups).as("the same question goes on").hasValueLessThanOrEqualTo(2);
 
-    answer.countDown();
+    released.countDown();
     await()
         .ignoreExceptionsInstanceOf(UnknownHostException.class)
-        .untilAsserted(() -> assertThat(lookup.find("silent")).isEqualTo(HERE));
+        .untilAsserted(() -> assertThat(lookup.find("silent")).isEqualTo(LOOPBACK));
   }
 
   @Test
-  void shouldNotRememberForLongThatAHostWasUnknown() {
-    HostLookup.forgetUnknownHostsSoon();
+  void shouldShortenNegativeDnsCache() {
+    HostResolver.shortenNegativeCacheTtl();
     assertThat(Security.getProperty("networkaddress.cache.negative.ttl")).isEqualTo("1");
   }
 }

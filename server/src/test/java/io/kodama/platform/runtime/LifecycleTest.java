@@ -12,7 +12,7 @@ class LifecycleTest {
   private final Lifecycle lifecycle = new Lifecycle();
 
   @Test
-  void shouldStopInReverse() {
+  void shouldStopInReverseOrder() {
     lifecycle.onStop("first", () -> stopped.add("first"));
     lifecycle.onStop("second", () -> stopped.add("second"));
 
@@ -22,7 +22,7 @@ class LifecycleTest {
   }
 
   @Test
-  void shouldStopTheOthersWhenOneFails() {
+  void shouldStopRemainingComponentsWhenOneFails() {
     lifecycle.onStop("first", () -> stopped.add("first"));
     lifecycle.onStop(
         "second",

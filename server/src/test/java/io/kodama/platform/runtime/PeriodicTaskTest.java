@@ -10,21 +10,21 @@ import org.junit.jupiter.api.Test;
 
 class PeriodicTaskTest {
 
-  private final AtomicInteger times = new AtomicInteger();
+  private final AtomicInteger runs = new AtomicInteger();
 
   private final CompletableFuture<Thread> thread = new CompletableFuture<>();
 
   private void fail() {
     thread.complete(Thread.currentThread());
-    times.incrementAndGet();
+    runs.incrementAndGet();
     throw new IllegalStateException("as often as it runs");
   }
 
   @Test
-  void shouldGoOnAfterFailuresUntilItIsClosed() throws InterruptedException {
+  void shouldContinueAfterFailuresUntilClosed() throws InterruptedException {
     PeriodicTask task = new PeriodicTask("failing", Duration.ofMillis(1), this::fail);
     task.start();
-    await().until(() -> times.get() > 2);
+    await().until(() -> runs.get() > 2);
 
     task.close();
 
@@ -32,16 +32,16 @@ class PeriodicTaskTest {
   }
 
   @Test
-  void shouldRunAtOnceOrAfterAPeriod() {
-    AtomicInteger laterTimes = new AtomicInteger();
-    try (PeriodicTask now = new PeriodicTask("now", Duration.ofDays(1), times::incrementAndGet);
+  void shouldRunImmediatelyOrAfterOnePeriod() {
+    AtomicInteger laterRuns = new AtomicInteger();
+    try (PeriodicTask now = new PeriodicTask("now", Duration.ofDays(1), runs::incrementAndGet);
         PeriodicTask later =
-            new PeriodicTask("later", Duration.ofDays(1), laterTimes::incrementAndGet)) {
-      later.startLater();
+            new PeriodicTask("later", Duration.ofDays(1), laterRuns::incrementAndGet)) {
+      later.startDelayed();
       now.start();
 
-      await().untilAsserted(() -> assertThat(times).hasValue(1));
-      assertThat(laterTimes).hasValue(0);
+      await().untilAsserted(() -> assertThat(runs).hasValue(1));
+      assertThat(laterRuns).hasValue(0);
     }
   }
 }

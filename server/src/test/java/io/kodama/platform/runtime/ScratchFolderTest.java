@@ -11,45 +11,45 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the cleanup of the temporary directory. */
 class ScratchFolderTest {
 
-  @TempDir private Path place;
+  @TempDir private Path tempDir;
 
   /** A separate process that halts without cleaning up, as if it were killed. */
-  static final class Killed {
+  static final class KilledProcess {
 
-    private Killed() {}
+    private KilledProcess() {}
 
     public static void main(String[] arguments) throws Exception {
-      Path folder = ScratchFolder.in(Path.of(arguments[0])).path();
+      Path folder = ScratchFolder.create(Path.of(arguments[0])).path();
       Files.writeString(folder.resolve("export.zip"), "what people wrote");
       Runtime.getRuntime().halt(9);
     }
   }
 
   @Test
-  void shouldRemoveWhatAKilledProcessLeft() throws Exception {
+  void shouldRemoveFilesLeftByKilledProcess() throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                Killed.class.getName(),
-                place.toString())
+                KilledProcess.class.getName(),
+                tempDir.toString())
             .redirectErrorStream(true)
             .start();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).isEqualTo(9);
-    assertThat(place).isDirectoryRecursivelyContaining("glob:**/export.zip");
+    assertThat(tempDir).isDirectoryRecursivelyContaining("glob:**/export.zip");
 
-    try (ScratchFolder inUse = ScratchFolder.in(place)) {
+    try (ScratchFolder inUse = ScratchFolder.create(tempDir)) {
       Path file = Files.writeString(inUse.path().resolve("export.zip"), "still needed");
-      ScratchFolder.sweep(place);
+      ScratchFolder.deleteAbandoned(tempDir);
 
       assertThat(file).exists();
-      assertThat(place).isDirectoryContaining(inUse.path()::equals);
-      try (var folders = Files.list(place)) {
+      assertThat(tempDir).isDirectoryContaining(inUse.path()::equals);
+      try (var folders = Files.list(tempDir)) {
         assertThat(folders).hasSize(1);
       }
     }
-    assertThat(place).isEmptyDirectory();
+    assertThat(tempDir).isEmptyDirectory();
   }
 }

@@ -17,8 +17,8 @@ class WritableDirectoryTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldAcceptADirectoryThatCanBeCreatedWithoutCreatingIt() {
-    assertThat(WritableDirectory.problem(folder.resolve("a/b"))).isEmpty();
+  void shouldAcceptCreatableDirectoryWithoutCreatingIt() {
+    assertThat(WritableDirectory.findProblem(folder.resolve("a/b"))).isEmpty();
     assertThat(folder).isEmptyDirectory();
   }
 
@@ -47,15 +47,15 @@ class WritableDirectoryTest {
   }
 
   @Test
-  void shouldGiveAReasonWhereJavaGivesOnlyAPath() {
-    assertThat(StartFailure.root(new AccessDeniedException("/a")))
+  void shouldAddReasonToPathOnlyExceptions() {
+    assertThat(StartupException.rootMessage(new AccessDeniedException("/a")))
         .isEqualTo("/a: permission denied");
-    assertThat(StartFailure.root(new IOException(new NoSuchFileException("/a"))))
+    assertThat(StartupException.rootMessage(new IOException(new NoSuchFileException("/a"))))
         .isEqualTo("/a: no such file or directory");
   }
 
   @Test
-  void shouldReadWhereAUnitMayWrite() throws IOException {
+  void shouldParseWritablePathsOfUnit() throws IOException {
     Path listed = Files.createDirectory(folder.resolve("listed"));
     Path link = Files.createSymbolicLink(folder.resolve("link"), listed);
     ServiceSandbox sandbox =

@@ -29,7 +29,7 @@ class EmojiNamesTest {
     "::skin-tone-2, :::skin-tone-2:",
   })
   void shouldApplySkinTones(String name, String expected) {
-    assertThat(EmojiNames.inText(name)).isEqualTo(expected);
+    assertThat(EmojiNames.toText(name)).isEqualTo(expected);
   }
 
   @Test
@@ -38,7 +38,7 @@ class EmojiNamesTest {
       for (String alias : emoji.getSlackAliases()) {
         for (int tone = 0; tone < 5 && !alias.contains("skin-tone"); tone++) {
           String name = alias.replace(":", "") + "::skin-tone-" + (tone + 2);
-          String toned = EmojiNames.inText(name);
+          String toned = EmojiNames.toText(name);
           int modifier = 0x1F3FB + tone;
 
           assertThat(EmojiManager.isEmoji(toned)).as(name).isTrue();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MrkdwnTest {
 
-  private static final Names NAMES = new TestNames();
+  private static final SlackMentionResolver NAMES = new TestSlackNames();
 
   @ParameterizedTest
   @ValueSource(
@@ -29,7 +29,7 @@ class MrkdwnTest {
         "std::thread::spawn host:100:200 fe80::a:b:1 00:ab:cd:00 a:b:c"
       })
   void shouldKeepLiteralText(String text) {
-    assertThat(Mrkdwn.toMarkdown(text, NAMES)).isEqualTo(text);
+    assertThat(MrkdwnConverter.toMarkdown(text, NAMES)).isEqualTo(text);
   }
 
   @ParameterizedTest
@@ -46,8 +46,8 @@ class MrkdwnTest {
         "'a ```@all``` b ```c```' → 'a \n```\n@all\n```\n b \n```\nc\n```'",
         "'&gt; ```a```' → '> ```\n> a\n> ```'"
       })
-  void shouldConvert(String mrkdwn, String markdown) {
-    assertThat(Mrkdwn.toMarkdown(mrkdwn, NAMES)).isEqualTo(markdown);
+  void shouldConvertMrkdwnToMarkdown(String mrkdwn, String markdown) {
+    assertThat(MrkdwnConverter.toMarkdown(mrkdwn, NAMES)).isEqualTo(markdown);
   }
 
   @Test
@@ -59,9 +59,9 @@ class MrkdwnTest {
           {"type": "rich_text_preformatted", "elements": [{"text": "```\\n@all"}]}]}]}
         """;
 
-    String markdown = SlackText.of(new ObjectMapper().readTree(message), NAMES);
+    String markdown = SlackMessageConverter.toMarkdown(new ObjectMapper().readTree(message), NAMES);
 
     assertThat(markdown).isEqualTo("`` `@all` ``\n````\n```\n@all\n````");
-    assertThat(Mentions.in(markdown)).isEmpty();
+    assertThat(Mentions.findCandidates(markdown)).isEmpty();
   }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class SlackTextFuzzTest {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final Names NAMES = new TestNames();
-  private static final int BODY = 256 * 1024;
+  private static final SlackMentionResolver NAMES = new TestSlackNames();
+  private static final int MAX_BODY_BYTES = 256 * 1024;
 
   private static final List<String> TOKENS =
       List.of(
@@ -59,7 +59,7 @@ class SlackTextFuzzTest {
 
   @BeforeAll
   static void loadEmoji() {
-    assertThat(EmojiNames.emoji("+1::skin-tone-2")).isPresent();
+    assertThat(EmojiNames.findEmoji("+1::skin-tone-2")).isPresent();
   }
 
   private static ObjectNode richText(ObjectNode element) {
@@ -77,16 +77,17 @@ class SlackTextFuzzTest {
 
   @Test
   void shouldConvertRepetitionsInLinearTime() {
-    Fuzz.repetitions(
+    Fuzz.forEachRepetition(
         TOKENS,
-        BODY,
+        MAX_BODY_BYTES,
         text -> {
-          SlackText.of(NODES.objectNode().put("text", text), NAMES);
-          SlackText.of(bold(text), NAMES);
-          SlackText.of(
+          SlackMessageConverter.toMarkdown(NODES.objectNode().put("text", text), NAMES);
+          SlackMessageConverter.toMarkdown(bold(text), NAMES);
+          SlackMessageConverter.toMarkdown(
               richText(NODES.objectNode().put("url", text).put("text", text + "!")), NAMES);
-          SlackText.of(richText(NODES.objectNode().put("type", "emoji").put("name", text)), NAMES);
-          SlackText.plain(text, NAMES);
+          SlackMessageConverter.toMarkdown(
+              richText(NODES.objectNode().put("type", "emoji").put("name", text)), NAMES);
+          SlackMessageConverter.toPlainText(text, NAMES);
         });
   }
 
@@ -100,7 +101,11 @@ class SlackTextFuzzTest {
       rows.addArray();
     }
 
-    Fuzz.capped("table", () -> assertThat(SlackText.of(message, NAMES)).hasSizeLessThan(2 * BODY));
+    Fuzz.runCapped(
+        "table",
+        () ->
+            assertThat(SlackMessageConverter.toMarkdown(message, NAMES))
+                .hasSizeLessThan(2 * MAX_BODY_BYTES));
   }
 
   @Test
@@ -111,25 +116,29 @@ class SlackTextFuzzTest {
       blocks = blocks.addObject().put("type", "container").putArray("child_blocks");
     }
 
-    Fuzz.capped(
+    Fuzz.runCapped(
         "nesting",
         () -> {
-          assertThat(SlackText.of(message, NAMES)).isEqualTo("fallback");
-          assertThat(Pressable.of(message)).isEmpty();
+          assertThat(SlackMessageConverter.toMarkdown(message, NAMES)).isEqualTo("fallback");
+          assertThat(SlackButton.findAll(message)).isEmpty();
         });
   }
 
   @Test
   void shouldKeepTheWordsOfAnyTextInOrder() {
     List<String> tokens = List.of("*", "~", "_", " ", "\n", "`", "```", "&amp;", "ab", "c", "森");
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
-          String text = Fuzz.text(random, tokens, 60);
+          String text = Fuzz.randomText(random, tokens, 60);
           String words = letters(text.replace("&amp;", ""));
 
-          assertThat(letters(SlackText.of(NODES.objectNode().put("text", text), NAMES)))
+          assertThat(
+                  letters(
+                      SlackMessageConverter.toMarkdown(
+                          NODES.objectNode().put("text", text), NAMES)))
               .isEqualTo(words);
-          assertThat(letters(SlackText.of(bold(text), NAMES))).isEqualTo(letters(text));
+          assertThat(letters(SlackMessageConverter.toMarkdown(bold(text), NAMES)))
+              .isEqualTo(letters(text));
         });
   }
 
@@ -139,16 +148,18 @@ class SlackTextFuzzTest {
 
   @Test
   void shouldConvertAnyJson() {
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
           ObjectNode message = NODES.objectNode();
           for (int i = 0; i < 20; i++) {
             message.withArray(i % 4 == 0 ? "attachments" : "blocks").add(object(random, 0));
           }
 
-          assertThat(SlackText.of(message, NAMES))
+          assertThat(SlackMessageConverter.toMarkdown(message, NAMES))
               .hasSizeLessThan(20 * message.toString().length());
-          assertThat(Pressable.of(message)).extracting(Pressable::id).doesNotHaveDuplicates();
+          assertThat(SlackButton.findAll(message))
+              .extracting(SlackButton::id)
+              .doesNotHaveDuplicates();
         });
   }
 
@@ -165,7 +176,7 @@ class SlackTextFuzzTest {
       case 0 -> NODES.nullNode();
       case 1 -> NODES.booleanNode(true);
       case 2 -> NODES.numberNode(random.nextLong() >> random.nextInt(64));
-      case 3 -> NODES.textNode(Fuzz.text(random, TOKENS, 8));
+      case 3 -> NODES.textNode(Fuzz.randomText(random, TOKENS, 8));
       case 4 -> object(random, depth);
       default -> NODES.arrayNode().add(object(random, depth)).add(value(random, depth + 1));
     };

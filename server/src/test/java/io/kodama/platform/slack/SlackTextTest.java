@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.Fuzz;
-import io.kodama.Seeds;
+import io.kodama.SeededProperty;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +18,8 @@ class SlackTextTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private static final Names NAMES =
-      new Names() {
+  private static final SlackMentionResolver NAMES =
+      new SlackMentionResolver() {
         @Override
         public String user(String id, @Nullable String label) {
           return "@" + (label == null ? id.toLowerCase(Locale.ROOT) : label);
@@ -38,7 +38,7 @@ class SlackTextTest {
 
   private static String markdown(String json) {
     try {
-      return SlackText.of(JSON.readTree(json), NAMES);
+      return SlackMessageConverter.toMarkdown(JSON.readTree(json), NAMES);
     } catch (JsonProcessingException e) {
       throw new AssertionError(e);
     }
@@ -62,14 +62,14 @@ class SlackTextTest {
         ":leaves: at 10:30:00 :ours: → 🍃 at 10:30:00 :ours:",
         "<> <unclosed → <> <unclosed",
       })
-  void shouldReadSlacksMarks(String written, String expected) {
+  void shouldConvertSlackMarkup(String written, String expected) {
     JsonNode message = JSON.createObjectNode().put("text", written);
 
-    assertThat(SlackText.of(message, NAMES)).isEqualTo(expected);
+    assertThat(SlackMessageConverter.toMarkdown(message, NAMES)).isEqualTo(expected);
   }
 
   @Test
-  void shouldPreferWhatStandsInBlocks() {
+  void shouldPreferBlocksOverFallbackText() {
     assertThat(
             markdown(
                 """
@@ -96,7 +96,7 @@ class SlackTextTest {
   }
 
   @Test
-  void shouldReadWhatProgramsAttach() {
+  void shouldConvertAttachments() {
     assertThat(
             markdown(
                 """
@@ -116,25 +116,25 @@ class SlackTextTest {
   }
 
   @Test
-  void shouldReadWhateverComes() {
+  void shouldConvertAnyInput() {
     List<String> parts =
         List.of(
             "*", "~", "`", "```", "<", ">", "|", "@U1", "#", "!", ":", "a", " ", "\n", "&amp;",
             "\uFDD2");
-    Seeds.each(
+    SeededProperty.check(
         random -> {
-          StringBuilder soup = new StringBuilder();
-          random.ints(60, 0, parts.size()).forEach(i -> soup.append(parts.get(i)));
-          JsonNode message = JSON.createObjectNode().put("text", soup.toString());
-          assertThat(SlackText.of(message, NAMES)).doesNotContain("\uFDD2");
+          StringBuilder text = new StringBuilder();
+          random.ints(60, 0, parts.size()).forEach(i -> text.append(parts.get(i)));
+          JsonNode message = JSON.createObjectNode().put("text", text.toString());
+          assertThat(SlackMessageConverter.toMarkdown(message, NAMES)).doesNotContain("\uFDD2");
         });
   }
 
   @Test
-  void shouldTakeNoLongerThanATextIsLong() {
+  void shouldConvertInLinearTime() {
     for (String part : List.of("*a ", "`", "```", "<", "~ ~", ":a", "*~`<", "<a|")) {
       JsonNode message = JSON.createObjectNode().put("text", part.repeat(40_000));
-      Fuzz.capped(part, () -> SlackText.of(message, NAMES));
+      Fuzz.runCapped(part, () -> SlackMessageConverter.toMarkdown(message, NAMES));
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.kodama.platform.telemetry;
 
-import io.kodama.platform.telemetry.Metrics.AskedRemote;
-import io.kodama.platform.telemetry.Metrics.PushHop;
-import io.kodama.releases.ReleaseList;
+import io.kodama.platform.telemetry.Metrics.PushStage;
+import io.kodama.platform.telemetry.Metrics.RemoteOperation;
+import io.kodama.releases.CompatibilityList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,38 +19,41 @@ class ReleasedMetricsTest {
   private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"([^\"]*)\"");
 
   /** JVM metrics that appear only after their first event. */
-  private static final Pattern LATER = Pattern.compile("jvm_gc_(pause|concurrent).*");
+  private static final Pattern LAZY_METRICS = Pattern.compile("jvm_gc_(pause|concurrent).*");
 
   private enum Kind {
     WEBPUSH
   }
 
-  private enum Follower {
+  private enum ConsumerName {
     PUSH,
     SEARCH
   }
 
   @Test
-  void shouldStillMeasureEverything() {
+  void shouldKeepAllReleasedMetrics() {
     try (Metrics metrics = new Metrics()) {
-      metrics.standbyLag(this, any -> 0);
-      metrics.ingestWindow(this, any -> 0, any -> 0);
-      metrics.ingestQueue(this, any -> 0, any -> 0);
-      metrics.ingestFrames(this, any -> 0);
-      metrics.connections(this, any -> 0, any -> 0, any -> 0, any -> 0);
-      metrics.partitions(this, any -> 0);
-      metrics.fileStore();
-      Arrays.stream(Follower.values()).forEach(name -> metrics.follower(name, this, any -> 0));
-      metrics.files(this, any -> 0, any -> 0, any -> 0);
-      metrics.searchIndex(this, any -> 0, any -> 0);
-      metrics.retention(this, any -> 0);
-      metrics.disk(this, any -> 0, any -> 0);
-      metrics.backup(this, any -> 0);
-      metrics.certificate(this, any -> 0);
-      Arrays.stream(AskedRemote.values()).forEach(call -> metrics.asked(call, Duration.ZERO));
-      Arrays.stream(PushHop.values()).forEach(hop -> metrics.push(hop, Kind.WEBPUSH));
+      metrics.registerStandbyLag(this, any -> 0);
+      metrics.registerIngestWindow(this, any -> 0, any -> 0);
+      metrics.registerIngestQueue(this, any -> 0, any -> 0);
+      metrics.registerIngestFrames(this, any -> 0);
+      metrics.registerConnections(this, any -> 0, any -> 0, any -> 0, any -> 0);
+      metrics.registerPartitions(this, any -> 0);
+      metrics.registerBlobStore();
+      Arrays.stream(ConsumerName.values())
+          .forEach(name -> metrics.registerConsumerLag(name, this, any -> 0));
+      metrics.registerFileStorage(this, any -> 0, any -> 0, any -> 0);
+      metrics.registerSearchIndex(this, any -> 0, any -> 0);
+      metrics.registerRetentionLag(this, any -> 0);
+      metrics.registerDisk(this, any -> 0, any -> 0);
+      metrics.registerBackupTime(this, any -> 0);
+      metrics.registerCertificateExpiry(this, any -> 0);
+      Arrays.stream(RemoteOperation.values())
+          .forEach(call -> metrics.recordCall(call, Duration.ZERO));
+      Arrays.stream(PushStage.values()).forEach(hop -> metrics.recordPush(hop, Kind.WEBPUSH));
 
-      ReleaseList.assertKept("metrics.txt", read(metrics.scrape()), ReleaseList.SAME_LINES);
+      CompatibilityList.assertCompatible(
+          "metrics.txt", read(metrics.scrape()), CompatibilityList.SAME_LINES);
     }
   }
 
@@ -68,18 +71,18 @@ class ReleasedMetricsTest {
         found.computeIfAbsent(family, name -> new TreeSet<>()).add(words[3]);
       } else if (!line.startsWith("#")) {
         TreeSet<String> lines = found.computeIfAbsent(family, name -> new TreeSet<>());
-        boolean ours = family.startsWith("kodama_");
+        boolean isKodamaMetric = family.startsWith("kodama_");
         LABEL
             .matcher(line)
             .results()
             .filter(label -> !label.group(1).equals("le"))
-            .forEach(label -> lines.add(ours ? label.group() : label.group(1)));
+            .forEach(label -> lines.add(isKodamaMetric ? label.group() : label.group(1)));
       }
     }
     SortedMap<String, List<String>> metrics = new TreeMap<>();
     found.forEach(
         (name, lines) -> {
-          if (!LATER.matcher(name).matches()) {
+          if (!LAZY_METRICS.matcher(name).matches()) {
             metrics.put(name, new ArrayList<>(lines));
           }
         });

@@ -15,57 +15,57 @@ class TracesTest {
   private static final UUID MESSAGE = UUID.fromString("0f0e0d0c-0b0a-4908-87ff-ffffffffffff");
   private static final Instant ACCEPTED = Instant.parse("2026-01-01T00:00:00Z");
 
-  private final List<Span> told = new ArrayList<>();
+  private final List<TraceSpan> exported = new ArrayList<>();
 
   @Test
-  void shouldHangEveryStepBelowTheMessageWhoeverTellsFirst() {
-    try (Traces gateway = Traces.oneIn(1, told::add);
-        Traces worker = Traces.oneIn(1, told::add)) {
+  void shouldParentEverySpanToMessageRegardlessOfOrder() {
+    try (MessageTracer gateway = MessageTracer.sampling(1, exported::add);
+        MessageTracer worker = MessageTracer.sampling(1, exported::add)) {
       Instant committed = ACCEPTED.plusMillis(20);
-      gateway.acked(MESSAGE, ACCEPTED);
-      gateway.delivered(MESSAGE, committed);
-      worker.committed(MESSAGE, ACCEPTED, committed, System.nanoTime(), "42", 7);
+      gateway.recordAck(MESSAGE, ACCEPTED);
+      gateway.recordDelivery(MESSAGE, committed);
+      worker.recordCommit(MESSAGE, ACCEPTED, committed, System.nanoTime(), "42", 7);
     }
 
-    assertThat(told)
-        .extracting(Span::name)
+    assertThat(exported)
+        .extracting(TraceSpan::name)
         .containsExactly("ack", "deliver", "message", "wait", "commit");
-    Span message = told.get(2);
+    TraceSpan message = exported.get(2);
     assertThat(message.parent()).isZero();
-    assertThat(told).allMatch(span -> span.trace().equals(MESSAGE));
-    assertThat(told)
+    assertThat(exported).allMatch(span -> span.trace().equals(MESSAGE));
+    assertThat(exported)
         .filteredOn(span -> !span.equals(message))
         .allMatch(span -> span.parent() == message.id());
-    assertThat(told).extracting(Span::id).doesNotHaveDuplicates();
-    assertThat(told).noneMatch(span -> span.until().isBefore(span.from()));
+    assertThat(exported).extracting(TraceSpan::id).doesNotHaveDuplicates();
+    assertThat(exported).noneMatch(span -> span.until().isBefore(span.from()));
   }
 
   @Test
-  void shouldFollowTheSameMessagesEverywhere() {
-    List<Span> elsewhere = new ArrayList<>();
-    try (Traces one = Traces.oneIn(10, told::add);
-        Traces other = Traces.oneIn(10, elsewhere::add)) {
+  void shouldSampleSameMessagesInEveryProcess() {
+    List<TraceSpan> elsewhere = new ArrayList<>();
+    try (MessageTracer one = MessageTracer.sampling(10, exported::add);
+        MessageTracer other = MessageTracer.sampling(10, elsewhere::add)) {
       for (int i = 0; i < 10_000; i++) {
         UUID message = UUID.randomUUID();
-        one.acked(message, ACCEPTED);
-        other.delivered(message, ACCEPTED);
+        one.recordAck(message, ACCEPTED);
+        other.recordDelivery(message, ACCEPTED);
       }
     }
-    assertThat(told).hasSizeBetween(800, 1200);
+    assertThat(exported).hasSizeBetween(800, 1200);
     assertThat(elsewhere)
-        .extracting(Span::trace)
-        .isEqualTo(told.stream().map(Span::trace).toList());
+        .extracting(TraceSpan::trace)
+        .isEqualTo(exported.stream().map(TraceSpan::trace).toList());
   }
 
   @Test
-  void shouldTakeNoMemoryForAMessageThatIsNotFollowed() {
+  void shouldNotAllocateForUnsampledMessage() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    try (Traces off = Traces.off()) {
+    try (MessageTracer off = MessageTracer.disabled()) {
       long before = threads.getCurrentThreadAllocatedBytes();
       for (int i = 0; i < 100_000; i++) {
-        off.acked(MESSAGE, ACCEPTED);
-        off.committed(MESSAGE, ACCEPTED, ACCEPTED, 0, MESSAGE, i);
-        off.delivered(MESSAGE, ACCEPTED);
+        off.recordAck(MESSAGE, ACCEPTED);
+        off.recordCommit(MESSAGE, ACCEPTED, ACCEPTED, 0, MESSAGE, i);
+        off.recordDelivery(MESSAGE, ACCEPTED);
       }
       assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10_000);
     }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.kodama.platform.config.AcmeConfig;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class AcmeCertificateIT {
   private volatile Instant now = START;
   private String domain = "chat.test";
   private AcmeServerStub authority;
-  private AcmeCertificate acme;
+  private AcmeCertificateManager acme;
 
   @BeforeEach
   void start() throws Exception {
@@ -53,12 +53,12 @@ class AcmeCertificateIT {
     return folder.resolve("backoff.properties");
   }
 
-  private AcmeCertificate open() throws StartFailure {
-    return new AcmeCertificate(
+  private AcmeCertificateManager open() throws StartupException {
+    return new AcmeCertificateManager(
         new AcmeConfig(domain, "", authority.url("directory"), 0), files(), 443, () -> now);
   }
 
-  private void restartAt(Duration elapsed) throws StartFailure {
+  private void restartAt(Duration elapsed) throws StartupException {
     now = START.plus(elapsed);
     acme.close();
     acme = open();
@@ -67,7 +67,7 @@ class AcmeCertificateIT {
 
   private String failedRestartAt(Duration elapsed) {
     Throwable failure = catchThrowable(() -> restartAt(elapsed));
-    assertThat(failure).isInstanceOf(StartFailure.class);
+    assertThat(failure).isInstanceOf(StartupException.class);
     return String.valueOf(failure.getMessage());
   }
 
@@ -107,7 +107,7 @@ class AcmeCertificateIT {
   }
 
   @Test
-  void shouldRetryAtOnceWhenTheFileIsDeletedOrDamagedOrTheSettingsChange() throws IOException {
+  void shouldRetryImmediatelyWhenBackoffFileOrSettingsChange() throws IOException {
     authority.orderError = "connection";
     failedRestartAt(Duration.ZERO);
 
@@ -144,7 +144,8 @@ class AcmeCertificateIT {
     assertThat(ordersAt(ofDays(30).minusMinutes(1))).isEqualTo(1);
     assertThat(ordersAt(ofDays(30))).isEqualTo(2);
     assertThat(authority.orders.getLast().has("replaces")).isFalse();
-    assertThat(ServerCertificate.read(files()).end()).isEqualTo(now.plus(AcmeServerStub.LIFETIME));
+    assertThat(ServerCertificate.read(files()).expiresAt())
+        .isEqualTo(now.plus(AcmeServerStub.LIFETIME));
   }
 
   @Test
@@ -180,7 +181,8 @@ class AcmeCertificateIT {
     acme.obtainIfMissing();
 
     assertThat(ordersAt(ofDays(1))).isEqualTo(3);
-    assertThat(ServerCertificate.read(files()).end()).isEqualTo(now.plus(AcmeServerStub.LIFETIME));
+    assertThat(ServerCertificate.read(files()).expiresAt())
+        .isEqualTo(now.plus(AcmeServerStub.LIFETIME));
   }
 
   @Test

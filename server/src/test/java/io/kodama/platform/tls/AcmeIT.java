@@ -61,7 +61,7 @@ class AcmeIT {
       """;
 
   @Test
-  void shouldGetACertificateAndLeadPeopleToIt() throws Exception {
+  void shouldObtainCertificateAndRedirectToHttps() throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(

@@ -20,7 +20,8 @@ class AcmeKeysTest {
   void shouldReadBackTheAccountKeyThatItCreated() throws IOException {
     Path file = folder.resolve("account.pem");
 
-    assertThat(AcmeKeys.account(file).getPublic()).isEqualTo(AcmeKeys.account(file).getPublic());
+    assertThat(AcmeKeys.loadAccountKey(file).getPublic())
+        .isEqualTo(AcmeKeys.loadAccountKey(file).getPublic());
   }
 
   @Test
@@ -31,13 +32,13 @@ class AcmeKeysTest {
       KeyPairUtils.writeKeyPair(original, out);
     }
 
-    assertThat(AcmeKeys.account(file).getPublic()).isEqualTo(original.getPublic());
+    assertThat(AcmeKeys.loadAccountKey(file).getPublic()).isEqualTo(original.getPublic());
   }
 
   @Test
-  void shouldSayWhatToDoAboutADamagedKey() throws IOException {
+  void shouldSuggestDeletingDamagedKey() throws IOException {
     Path file = Files.writeString(folder.resolve("account.pem"), "damaged");
 
-    assertThatThrownBy(() -> AcmeKeys.account(file)).hasMessageContaining("delete it");
+    assertThatThrownBy(() -> AcmeKeys.loadAccountKey(file)).hasMessageContaining("delete it");
   }
 }

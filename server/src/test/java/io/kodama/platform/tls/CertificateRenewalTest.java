@@ -27,18 +27,18 @@ class CertificateRenewalTest {
   private static LocalhostCertificate first;
   private static LocalhostCertificate second;
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(CertificateRenewal.class);
+  private final Logger logger = (Logger) LoggerFactory.getLogger(CertificateReloader.class);
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
 
   @TempDir private Path folder;
   private HttpConfig.Tls files;
-  private CertificateRenewal renewal;
+  private CertificateReloader renewal;
 
   @BeforeAll
-  static void makeKeys() throws Exception {
-    first = LocalhostCertificate.make(keys.resolve("first.p12"));
-    second = LocalhostCertificate.make(keys.resolve("second.p12"), "RSA", "+0d", 90);
+  static void createKeys() throws Exception {
+    first = LocalhostCertificate.create(keys.resolve("first.p12"));
+    second = LocalhostCertificate.create(keys.resolve("second.p12"), "RSA", "+0d", 90);
   }
 
   @BeforeEach
@@ -46,51 +46,51 @@ class CertificateRenewalTest {
     log.start();
     logger.addAppender(log);
     files = new HttpConfig.Tls(folder.resolve("cert.pem"), folder.resolve("key.pem"));
-    write(first.certificate(), first.key());
-    renewal = new CertificateRenewal(files, now::get);
+    write(first.certificatePem(), first.keyPem());
+    renewal = new CertificateReloader(files, now::get);
   }
 
   @AfterEach
-  void end() {
+  void detachAppender() {
     logger.detachAppender(log);
   }
 
   @Test
-  void shouldShowNewConnectionsWhatIsNewAndFinishThoseUnderWay() throws Exception {
-    String before = Objects.requireNonNull(chosen("EC"));
+  void shouldServeNewCertificateAndFinishPendingHandshakes() throws Exception {
+    String before = Objects.requireNonNull(chooseAlias("EC"));
 
-    write(second.certificate(), second.key());
-    renewal.look();
+    write(second.certificatePem(), second.keyPem());
+    renewal.check();
 
-    String after = Objects.requireNonNull(chosen("RSA"));
-    assertThat(shown(after)).isEqualTo(second.keys().getCertificate("server"));
-    assertThat(renewal.keys().getPrivateKey(after).getAlgorithm()).isEqualTo("RSA");
-    assertThat(chosen("EC")).isNull();
-    assertThat(shown(before)).isEqualTo(first.keys().getCertificate("server"));
-    assertThat(renewal.keys().getPrivateKey(before).getAlgorithm()).isEqualTo("EC");
+    String after = Objects.requireNonNull(chooseAlias("RSA"));
+    assertThat(certificateOf(after)).isEqualTo(second.keys().getCertificate("server"));
+    assertThat(renewal.keyManager().getPrivateKey(after).getAlgorithm()).isEqualTo("RSA");
+    assertThat(chooseAlias("EC")).isNull();
+    assertThat(certificateOf(before)).isEqualTo(first.keys().getCertificate("server"));
+    assertThat(renewal.keyManager().getPrivateKey(before).getAlgorithm()).isEqualTo("EC");
   }
 
   @Test
   void shouldWaitForBothFilesOfARenewal() throws Exception {
-    Files.writeString(files.certificate(), second.certificate());
-    renewal.look();
-    assertThat(chosen("EC")).isNotNull();
+    Files.writeString(files.certificate(), second.certificatePem());
+    renewal.check();
+    assertThat(chooseAlias("EC")).isNotNull();
 
-    Files.writeString(files.key(), second.key());
-    renewal.look();
+    Files.writeString(files.key(), second.keyPem());
+    renewal.check();
 
-    assertThat(chosen("RSA")).isNotNull();
+    assertThat(chooseAlias("RSA")).isNotNull();
     assertThat(messages()).singleElement().asString().startsWith("the certificate was renewed");
   }
 
   @Test
-  void shouldKeepTheOldOneWhenARenewalIsBrokenAndSaySoOnce() throws Exception {
+  void shouldKeepOldCertificateAndLogOnceWhenRenewalIsBroken() throws Exception {
     Files.delete(files.key());
     for (int i = 0; i < 4; i++) {
-      renewal.look();
+      renewal.check();
     }
 
-    assertThat(chosen("EC")).isNotNull();
+    assertThat(chooseAlias("EC")).isNotNull();
     assertThat(messages())
         .singleElement()
         .asString()
@@ -102,26 +102,26 @@ class CertificateRenewalTest {
   }
 
   @Test
-  void shouldWarnEachDayWhenItEndsSoon() {
-    renewal.look();
+  void shouldWarnDailyBeforeExpiry() {
+    renewal.check();
     assertThat(messages()).isEmpty();
 
     now.updateAndGet(time -> time.plus(Duration.ofDays(70)));
-    renewal.look();
-    renewal.look();
+    renewal.check();
+    renewal.check();
     assertThat(messages()).singleElement().asString().startsWith("the certificate ends on ");
 
     now.updateAndGet(time -> time.plus(Duration.ofDays(30)));
-    renewal.look();
+    renewal.check();
     assertThat(messages()).hasSize(2).last().asString().startsWith("the certificate ended on ");
   }
 
-  private String chosen(String keyType) {
-    return renewal.keys().chooseServerAlias(keyType, null, null);
+  private String chooseAlias(String keyType) {
+    return renewal.keyManager().chooseServerAlias(keyType, null, null);
   }
 
-  private Object shown(String name) {
-    return renewal.keys().getCertificateChain(name)[0];
+  private Object certificateOf(String name) {
+    return renewal.keyManager().getCertificateChain(name)[0];
   }
 
   private List<String> messages() {

@@ -31,9 +31,9 @@ class ServerCertificateTest {
   private HttpConfig.Tls files;
 
   @BeforeAll
-  static void makeKeys() throws Exception {
-    rsa = LocalhostCertificate.make(keys.resolve("rsa.p12"), "RSA", "+0d", 90);
-    elliptic = LocalhostCertificate.make(keys.resolve("ec.p12"));
+  static void createKeys() throws Exception {
+    rsa = LocalhostCertificate.create(keys.resolve("rsa.p12"), "RSA", "+0d", 90);
+    elliptic = LocalhostCertificate.create(keys.resolve("ec.p12"));
   }
 
   @BeforeEach
@@ -42,15 +42,19 @@ class ServerCertificateTest {
   }
 
   @Test
-  void shouldReadKeysInEveryFormThatProgramsWrite() throws Exception {
-    for (LocalhostCertificate made : List.of(rsa, elliptic)) {
-      String own = made.equals(rsa) ? "RSA PRIVATE KEY" : "EC PRIVATE KEY";
+  void shouldReadKeysInAllCommonFormats() throws Exception {
+    for (LocalhostCertificate generated : List.of(rsa, elliptic)) {
+      String own = generated.equals(rsa) ? "RSA PRIVATE KEY" : "EC PRIVATE KEY";
       byte[] pkcs8 =
-          made.keys().getKey("server", LocalhostCertificate.PASSWORD.toCharArray()).getEncoded();
-      String older = LocalhostCertificate.pem(own, inner(pkcs8));
+          generated
+              .keys()
+              .getKey("server", LocalhostCertificate.PASSWORD.toCharArray())
+              .getEncoded();
+      String older = LocalhostCertificate.toPem(own, unwrapPkcs8(pkcs8));
 
-      for (String key : List.of(made.key(), older, made.certificate() + "a comment\n" + older)) {
-        write(made.certificate(), key);
+      for (String key :
+          List.of(generated.keyPem(), older, generated.certificatePem() + "a comment\n" + older)) {
+        write(generated.certificatePem(), key);
 
         assertThat(ServerCertificate.read(files).key().getEncoded()).isEqualTo(pkcs8);
       }
@@ -58,7 +62,7 @@ class ServerCertificateTest {
   }
 
   /** Returns the key that PKCS #8 wraps: the octet string after the version and the algorithm. */
-  private static byte[] inner(byte[] pkcs8) {
+  private static byte[] unwrapPkcs8(byte[] pkcs8) {
     int algorithm = (pkcs8[1] < 0 ? 2 + (pkcs8[1] & 0x7F) : 2) + 3;
     int octets = algorithm + 2 + pkcs8[algorithm + 1];
     int header = pkcs8[octets + 1] < 0 ? 2 + (pkcs8[octets + 1] & 0x7F) : 2;
@@ -66,8 +70,8 @@ class ServerCertificateTest {
   }
 
   @Test
-  void shouldKeepThoseThatVouchForIt() throws Exception {
-    write(elliptic.certificate() + "\r\n" + rsa.certificate(), elliptic.key());
+  void shouldKeepCertificateChain() throws Exception {
+    write(elliptic.certificatePem() + "\r\n" + rsa.certificatePem(), elliptic.keyPem());
 
     assertThat(ServerCertificate.read(files).chain())
         .extracting(certificate -> certificate.getPublicKey().getAlgorithm())
@@ -75,10 +79,10 @@ class ServerCertificateTest {
   }
 
   @Test
-  void shouldRefuseTheKeyOfAnother() throws Exception {
-    LocalhostCertificate other = LocalhostCertificate.make(folder.resolve("other.p12"));
+  void shouldRejectMismatchedKey() throws Exception {
+    LocalhostCertificate other = LocalhostCertificate.create(folder.resolve("other.p12"));
     for (LocalhostCertificate wrong : List.of(rsa, other)) {
-      write(elliptic.certificate(), wrong.key());
+      write(elliptic.certificatePem(), wrong.keyPem());
 
       assertThat(problem())
           .isEqualTo(
@@ -88,38 +92,38 @@ class ServerCertificateTest {
   }
 
   @Test
-  void shouldNameWhatIsMissingEncryptedOrDamaged() throws Exception {
+  void shouldReportMissingEncryptedOrDamagedFiles() throws Exception {
     assertThatThrownBy(() -> ServerCertificate.read(files))
         .hasMessage(
             "http.tls-certificate: there is no file %s%nhttp.tls-key: there is no file %s"
                 .formatted(files.certificate(), files.key()));
 
-    write(elliptic.key(), elliptic.key());
+    write(elliptic.keyPem(), elliptic.keyPem());
     assertThat(problem()).endsWith("cert.pem holds no certificate in PEM");
 
-    write(elliptic.certificate(), elliptic.certificate());
+    write(elliptic.certificatePem(), elliptic.certificatePem());
     assertThat(problem()).endsWith("key.pem holds no private key in PEM");
 
-    write(elliptic.certificate(), elliptic.key().replace("PRIVATE", "ENCRYPTED PRIVATE"));
+    write(elliptic.certificatePem(), elliptic.keyPem().replace("PRIVATE", "ENCRYPTED PRIVATE"));
     assertThat(problem()).contains("key.pem is encrypted: write it without its password");
 
     String older =
         "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----";
-    write(elliptic.certificate(), older);
+    write(elliptic.certificatePem(), older);
     assertThat(problem()).contains("key.pem is encrypted");
 
-    write(elliptic.certificate().replace("MII", "xII"), elliptic.key());
+    write(elliptic.certificatePem().replace("MII", "xII"), elliptic.keyPem());
     assertThat(problem()).contains("cert.pem is damaged");
   }
 
   @ParameterizedTest
   @CsvSource({"8, 2", "44, 11", "64, 16", "365, 30"})
   void shouldWarnOnlyWhenRenewalIsOverdue(int lifetimeDays, int noticeDays) throws Exception {
-    LocalhostCertificate made =
-        LocalhostCertificate.make(folder.resolve("short.p12"), "EC", "+0d", lifetimeDays);
-    write(made.certificate(), made.key());
+    LocalhostCertificate generated =
+        LocalhostCertificate.create(folder.resolve("short.p12"), "EC", "+0d", lifetimeDays);
+    write(generated.certificatePem(), generated.keyPem());
     ServerCertificate certificate = ServerCertificate.read(files);
-    Instant overdue = certificate.end().minus(Duration.ofDays(noticeDays));
+    Instant overdue = certificate.expiresAt().minus(Duration.ofDays(noticeDays));
 
     assertThat(certificate.warning(overdue.minusSeconds(1))).isEmpty();
     assertThat(certificate.warning(overdue.plusSeconds(1))).isPresent();
@@ -127,9 +131,9 @@ class ServerCertificateTest {
 
   @Test
   void shouldWarnBeforeAndAfterItsValidity() throws Exception {
-    write(elliptic.certificate(), elliptic.key());
+    write(elliptic.certificatePem(), elliptic.keyPem());
     ServerCertificate certificate = ServerCertificate.read(files);
-    Instant end = certificate.end();
+    Instant end = certificate.expiresAt();
 
     assertThat(certificate.warning(end.minus(Duration.ofDays(31)))).isEmpty();
     assertThat(certificate.warning(end.minus(Duration.ofDays(22))).orElseThrow())
@@ -146,9 +150,9 @@ class ServerCertificateTest {
   }
 
   private String problem() {
-    ConfigException refusal =
+    ConfigException failure =
         catchThrowableOfType(ConfigException.class, () -> ServerCertificate.read(files));
-    assertThat(refusal.problems()).hasSize(1);
-    return refusal.problems().getFirst();
+    assertThat(failure.problems()).hasSize(1);
+    return failure.problems().getFirst();
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.verify.check;
 
-import io.kodama.verify.history.Row;
+import io.kodama.verify.history.MessageRow;
 import java.util.List;
 
 /**
@@ -9,7 +9,7 @@ import java.util.List;
  * @param lines the log lines that prove it, ascending
  * @param stored the history rows that prove it
  */
-public record Violation(String sentence, List<Long> lines, List<Row> stored) {
+public record Violation(String description, List<Long> lines, List<MessageRow> stored) {
 
   public Violation {
     lines = lines.stream().filter(line -> line > 0).sorted().distinct().toList();

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClockAgent implements ClassFileTransformer {
 
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   /** The class that creates every current instant. */
@@ -44,8 +44,8 @@ public final class ClockAgent implements ClassFileTransformer {
 
   private static final ClassDesc INSTANT = ClassDesc.of("java.time.Instant");
   private static final ClassDesc WALL_CLOCK = ClassDesc.of("io.kodama.verify.clock.WallClock");
-  private static final String BY_INSTANT = "currentInstant";
-  private static final String BY_MILLIS = "millis";
+  private static final String INSTANT_METHOD = "currentInstant";
+  private static final String MILLIS_METHOD = "millis";
 
   private ClockAgent() {}
 
@@ -59,23 +59,23 @@ public final class ClockAgent implements ClassFileTransformer {
     for (String clock : List.copyOf(CLOCKS)) {
       jvm.retransformClasses(Class.forName(clock.replace('/', '.')));
     }
-    prove();
-    Thread.ofPlatform().name("wall-clock").daemon().start(() -> follow(Path.of(file)));
+    verifyOffsetWorks();
+    Thread.ofPlatform().name("wall-clock").daemon().start(() -> pollOffsetFile(Path.of(file)));
   }
 
   /**
    * Checks that the offset takes effect, because the JVM ignores a failing transformer silently.
    */
-  private static void prove() {
+  private static void verifyOffsetWorks() {
     WallClock.set(HOUR_MILLIS);
-    long off = InstantSource.system().millis() - System.currentTimeMillis();
+    long offset = InstantSource.system().millis() - System.currentTimeMillis();
     WallClock.set(0);
-    if (off < HOUR_MILLIS / 2) {
+    if (offset < HOUR_MILLIS / 2) {
       throw new IllegalStateException("the clocks of this JVM cannot be set");
     }
   }
 
-  private static void follow(Path file) {
+  private static void pollOffsetFile(Path file) {
     while (true) {
       try {
         WallClock.set(Long.parseLong(Files.readString(file).strip()));
@@ -83,7 +83,7 @@ public final class ClockAgent implements ClassFileTransformer {
         // The file does not exist yet, so use no offset.
         WallClock.set(0);
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_INTERVAL_NANOS);
     }
   }
 
@@ -101,7 +101,10 @@ public final class ClockAgent implements ClassFileTransformer {
     return classFile.transformClass(
         classFile.parse(bytes),
         ClassTransform.transformingMethodBodies(
-            method -> method.methodName().equalsString(name.equals(CLOCK) ? BY_INSTANT : BY_MILLIS),
+            method ->
+                method
+                    .methodName()
+                    .equalsString(name.equals(CLOCK) ? INSTANT_METHOD : MILLIS_METHOD),
             shifting()));
   }
 

@@ -10,23 +10,23 @@ import java.time.Instant;
 public final class WallClock {
 
   @SuppressWarnings("NonFinalStaticField") // A JVM has only one wall clock.
-  private static volatile long offMillis;
+  private static volatile long offsetMillis;
 
   private WallClock() {}
 
   /** Sets the offset. Zero restores the real time. */
-  public static void set(long newOffMillis) {
-    offMillis = newOffMillis;
+  public static void set(long newOffsetMillis) {
+    offsetMillis = newOffsetMillis;
   }
 
   /** Returns the real time plus the offset. */
   public static Instant shifted(Instant instant) {
-    long off = offMillis;
-    return off == 0 ? instant : instant.plusMillis(off);
+    long offset = offsetMillis;
+    return offset == 0 ? instant : instant.plusMillis(offset);
   }
 
   /** Returns the real time plus the offset, in epoch milliseconds. */
   public static long shifted(long millis) {
-    return millis + offMillis;
+    return millis + offsetMillis;
   }
 }

@@ -1,10 +1,10 @@
 package io.kodama.verify.drill;
 
-import io.kodama.local.Backup;
 import io.kodama.local.LocalCluster;
-import io.kodama.local.LocalFailure;
+import io.kodama.local.LocalClusterException;
+import io.kodama.local.PostgresBackup;
 import io.kodama.local.ServerProgram;
-import io.kodama.verify.run.DataFolder;
+import io.kodama.verify.run.RunDataDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -43,34 +43,34 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    try (Interruption _ = new Interruption();
-        DataFolder data = DataFolder.create(out.resolve("servers"))) {
-      Report report = drill(data);
+    try (InterruptOnShutdown _ = new InterruptOnShutdown();
+        RunDataDirectory data = RunDataDirectory.create(out.resolve("servers"))) {
+      DrillReport report = drill(data);
       Files.createDirectories(out);
       Files.write(out.resolve("drill.md"), report.lines());
-      report.lines().forEach(this::say);
-      return report.held() ? 0 : 1;
-    } catch (LocalFailure e) {
-      say("BROKEN: the drill came to no end: " + e.getMessage());
+      report.lines().forEach(this::print);
+      return report.passed() ? 0 : 1;
+    } catch (LocalClusterException e) {
+      print("BROKEN: the drill came to no end: " + e.getMessage());
       return 1;
     }
   }
 
-  private Report drill(DataFolder data) {
+  private DrillReport drill(RunDataDirectory data) {
     try (LocalCluster cluster =
             LocalCluster.highlyAvailable(
                 data.path(), ServerProgram.jar(jar), Map.of("files.place", "folder"));
-        Backup backup = cluster.backup()) {
+        PostgresBackup backup = cluster.backup()) {
       try {
-        return new Drill(cluster, backup, this::say).run();
+        return new Drill(cluster, backup, this::print).run();
       } finally {
-        say("Stopping everything.");
+        print("Stopping everything.");
         Thread.interrupted(); // Clears the interrupt flag so that it does not abort the cleanup.
       }
     }
   }
 
-  private void say(String line) {
+  private void print(String line) {
     PrintWriter writer = Objects.requireNonNull(spec).commandLine().getOut();
     writer.println(line);
     writer.flush();

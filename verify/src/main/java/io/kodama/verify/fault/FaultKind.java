@@ -1,15 +1,15 @@
 package io.kodama.verify.fault;
 
-import static io.kodama.verify.fault.Parts.APIS;
-import static io.kodama.verify.fault.Parts.CASSANDRA;
-import static io.kodama.verify.fault.Parts.CLOCKED;
-import static io.kodama.verify.fault.Parts.GATEWAYS;
-import static io.kodama.verify.fault.Parts.RABBITS;
-import static io.kodama.verify.fault.Parts.SERVERS;
-import static io.kodama.verify.fault.Parts.WORKERS;
-import static io.kodama.verify.fault.Parts.any;
+import static io.kodama.verify.fault.NodeNames.APIS;
+import static io.kodama.verify.fault.NodeNames.CASSANDRA;
+import static io.kodama.verify.fault.NodeNames.CLOCK_SKEW_TARGETS;
+import static io.kodama.verify.fault.NodeNames.GATEWAYS;
+import static io.kodama.verify.fault.NodeNames.RABBITS;
+import static io.kodama.verify.fault.NodeNames.SERVERS;
+import static io.kodama.verify.fault.NodeNames.WORKERS;
+import static io.kodama.verify.fault.NodeNames.pick;
 
-import io.kodama.verify.net.Links.Service;
+import io.kodama.verify.net.ClusterProxies.Service;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -23,89 +23,102 @@ import java.util.function.Function;
  * random.
  */
 public enum FaultKind {
-  KILL_GATEWAY("kill -9 of a gateway", random -> new Kill(any(GATEWAYS, random))),
-  KILL_WORKER("kill -9 of a worker", random -> new Kill(any(WORKERS, random))),
-  KILL_API("kill -9 of an API server", random -> new Kill(any(APIS, random))),
-  KILL_REDIS("kill -9 of Redis", random -> new Kill("redis")),
-  KILL_POSTGRES("kill -9 of PostgreSQL", random -> new Kill("postgres")),
-  KILL_NGINX("kill -9 of Nginx", random -> new Kill("nginx")),
-  KILL_RABBIT("kill -9 of a RabbitMQ node", random -> new Kill(any(RABBITS, random))),
+  KILL_GATEWAY("kill -9 of a gateway", random -> new KillFault(pick(GATEWAYS, random))),
+  KILL_WORKER("kill -9 of a worker", random -> new KillFault(pick(WORKERS, random))),
+  KILL_API("kill -9 of an API server", random -> new KillFault(pick(APIS, random))),
+  KILL_REDIS("kill -9 of Redis", random -> new KillFault("redis")),
+  KILL_POSTGRES("kill -9 of PostgreSQL", random -> new KillFault("postgres")),
+  KILL_NGINX("kill -9 of Nginx", random -> new KillFault("nginx")),
+  KILL_RABBIT("kill -9 of a RabbitMQ node", random -> new KillFault(pick(RABBITS, random))),
   PAUSE_GATEWAY(
-      "SIGSTOP of a gateway for 5–30 s", random -> new Pause(any(GATEWAYS, random), pause(random))),
+      "SIGSTOP of a gateway for 5–30 s",
+      random -> new PauseFault(pick(GATEWAYS, random), pauseDuration(random))),
   PAUSE_WORKER(
-      "SIGSTOP of a worker for 5–30 s", random -> new Pause(any(WORKERS, random), pause(random))),
+      "SIGSTOP of a worker for 5–30 s",
+      random -> new PauseFault(pick(WORKERS, random), pauseDuration(random))),
   PAUSE_API(
-      "SIGSTOP of an API server for 5–30 s", random -> new Pause(any(APIS, random), pause(random))),
-  PAUSE_REDIS("SIGSTOP of Redis for 5–30 s", random -> new Pause("redis", pause(random))),
+      "SIGSTOP of an API server for 5–30 s",
+      random -> new PauseFault(pick(APIS, random), pauseDuration(random))),
+  PAUSE_REDIS(
+      "SIGSTOP of Redis for 5–30 s", random -> new PauseFault("redis", pauseDuration(random))),
   PAUSE_POSTGRES(
-      "SIGSTOP of PostgreSQL for 5–30 s", random -> new Pause("postgres", pause(random))),
-  PAUSE_NGINX("SIGSTOP of Nginx for 5–30 s", random -> new Pause("nginx", pause(random))),
+      "SIGSTOP of PostgreSQL for 5–30 s",
+      random -> new PauseFault("postgres", pauseDuration(random))),
+  PAUSE_NGINX(
+      "SIGSTOP of Nginx for 5–30 s", random -> new PauseFault("nginx", pauseDuration(random))),
   PAUSE_RABBIT(
       "SIGSTOP of a RabbitMQ node for 5–30 s",
-      random -> new Pause(any(RABBITS, random), pause(random))),
-  REDIS_FLUSH("Redis emptied (FLUSHALL)", random -> new RedisFlush()),
-  RABBIT_LEADER("kill -9 of the RabbitMQ node that leads", random -> new RabbitDown(false)),
-  RABBIT_ALL("kill -9 of all RabbitMQ nodes at once", random -> new RabbitDown(true)),
+      random -> new PauseFault(pick(RABBITS, random), pauseDuration(random))),
+  REDIS_FLUSH("Redis emptied (FLUSHALL)", random -> new RedisFlushFault()),
+  RABBIT_LEADER("kill -9 of the RabbitMQ node that leads", random -> new RabbitKillFault(false)),
+  RABBIT_ALL("kill -9 of all RabbitMQ nodes at once", random -> new RabbitKillFault(true)),
   RABBIT_MEMORY(
       "memory alarm of a RabbitMQ node",
-      random -> new RabbitAlarm(any(RABBITS, random), RabbitAlarm.Resource.MEMORY, brief(random))),
+      random ->
+          new RabbitAlarmFault(
+              pick(RABBITS, random), RabbitAlarmFault.Resource.MEMORY, shortDuration(random))),
   RABBIT_DISK(
       "disk alarm of a RabbitMQ node",
-      random -> new RabbitAlarm(any(RABBITS, random), RabbitAlarm.Resource.DISK, brief(random))),
-  DB_CUT("PostgreSQL ends all connections", random -> new DbCut()),
-  DB_SLOW("table of messages locked for 5 s", random -> new DbSlow()),
-  DB_FULL("PostgreSQL's disk full", random -> new DbFull(brief(random))),
-  NET_CUT("network cut between a server and a service", random -> net(random, NetTrouble.Kind.CUT)),
+      random ->
+          new RabbitAlarmFault(
+              pick(RABBITS, random), RabbitAlarmFault.Resource.DISK, shortDuration(random))),
+  DB_CUT("PostgreSQL ends all connections", random -> new DatabaseDisconnectFault()),
+  DB_SLOW("table of messages locked for 5 s", random -> new DatabaseLockFault()),
+  DB_FULL("PostgreSQL's disk full", random -> new DatabaseDiskFullFault(shortDuration(random))),
+  NET_CUT(
+      "network cut between a server and a service",
+      random -> networkFault(random, NetworkFault.Kind.CUT)),
   NET_SILENT(
       "network silent between a server and a service",
-      random -> net(random, NetTrouble.Kind.SILENT)),
+      random -> networkFault(random, NetworkFault.Kind.SILENT)),
   NET_SLOW(
       "network 100 ms slower between a server and a service",
-      random -> net(random, NetTrouble.Kind.SLOW)),
+      random -> networkFault(random, NetworkFault.Kind.SLOW)),
   CLOCK(
       "clock of a server off by an hour",
       random ->
-          new ClockJump(
-              any(CLOCKED, random),
-              any(List.of(Duration.ofHours(1), Duration.ofHours(-1)), random),
-              brief(random))),
-  NGINX_RELOAD("reload of Nginx", random -> new NginxReload()),
+          new ClockSkewFault(
+              pick(CLOCK_SKEW_TARGETS, random),
+              pick(List.of(Duration.ofHours(1), Duration.ofHours(-1)), random),
+              shortDuration(random))),
+  NGINX_RELOAD("reload of Nginx", random -> new NginxReloadFault()),
   CLIENT_STALL(
       "clients' network stalls",
-      random -> new ClientTrouble(ClientTrouble.Kind.STALL, pause(random))),
+      random -> new ClientNetworkFault(ClientNetworkFault.Kind.STALL, pauseDuration(random))),
   CLIENT_HALF_CLOSE(
       "clients' network half-closes",
-      random -> new ClientTrouble(ClientTrouble.Kind.HALF_CLOSE, Duration.ZERO)),
+      random -> new ClientNetworkFault(ClientNetworkFault.Kind.HALF_CLOSE, Duration.ZERO)),
   CLIENT_FLAP(
       "clients' network flaps",
-      random -> new ClientTrouble(ClientTrouble.Kind.FLAP, brief(random))),
-  ROLLING("rolling restart of all servers", random -> new RollingUpgrade()),
+      random -> new ClientNetworkFault(ClientNetworkFault.Kind.FLAP, shortDuration(random))),
+  ROLLING("rolling restart of all servers", random -> new RollingRestartFault()),
 
-  KILL_CASSANDRA("kill -9 of a Cassandra node", random -> new Kill(CASSANDRA)),
+  KILL_CASSANDRA("kill -9 of a Cassandra node", random -> new KillFault(CASSANDRA)),
   PAUSE_CASSANDRA(
-      "SIGSTOP of a Cassandra node for 5–30 s", random -> new Pause(CASSANDRA, pause(random))),
-  RESTART_CASSANDRA("orderly restart of a Cassandra node", random -> new Restart(CASSANDRA)),
+      "SIGSTOP of a Cassandra node for 5–30 s",
+      random -> new PauseFault(CASSANDRA, pauseDuration(random))),
+  RESTART_CASSANDRA("orderly restart of a Cassandra node", random -> new RestartFault(CASSANDRA)),
   CASSANDRA_CUT(
       "network cut between a server and Cassandra",
-      random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.CUT)),
+      random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.CUT)),
   CASSANDRA_SILENT(
       "network silent between a server and Cassandra",
-      random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.SILENT)),
+      random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.SILENT)),
   CASSANDRA_SLOW(
       "network 100 ms slower between a server and Cassandra",
-      random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.SLOW)),
+      random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.SLOW)),
 
   /** Applies only to an embedded server. */
-  KILL_EMBEDDED("kill -9 of the plain server", random -> new Kill("kodama"));
+  KILL_EMBEDDED("kill -9 of the plain server", random -> new KillFault("kodama"));
 
-  private final String words;
+  private final String description;
 
   @SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
-  private final Function<SplittableRandom, Fault> draw;
+  private final Function<SplittableRandom, Fault> factory;
 
-  FaultKind(String words, Function<SplittableRandom, Fault> draw) {
-    this.words = words;
-    this.draw = draw;
+  FaultKind(String description, Function<SplittableRandom, Fault> factory) {
+    this.description = description;
+    this.factory = factory;
   }
 
   /** Returns all fault types for a cluster that stores its messages in PostgreSQL. */
@@ -115,10 +128,10 @@ public enum FaultKind {
 
   /** Returns all fault types for a cluster with the given number of Cassandra nodes. */
   public static List<FaultKind> ofCluster(int cassandraNodes) {
-    return Arrays.stream(values()).filter(kind -> kind.fits(cassandraNodes)).toList();
+    return Arrays.stream(values()).filter(kind -> kind.appliesTo(cassandraNodes)).toList();
   }
 
-  private boolean fits(int cassandraNodes) {
+  private boolean appliesTo(int cassandraNodes) {
     return switch (this) {
       case KILL_EMBEDDED -> false;
       case KILL_CASSANDRA, PAUSE_CASSANDRA, RESTART_CASSANDRA -> cassandraNodes > 0;
@@ -129,8 +142,8 @@ public enum FaultKind {
   }
 
   /** Returns the servers whose clocks can be skewed. */
-  public static Set<String> clocked() {
-    return Set.copyOf(CLOCKED);
+  public static Set<String> clockSkewTargets() {
+    return Set.copyOf(CLOCK_SKEW_TARGETS);
   }
 
   /** Returns the name used on the command line. */
@@ -139,27 +152,29 @@ public enum FaultKind {
   }
 
   /** Returns a human-readable description. */
-  public String words() {
-    return words;
+  public String description() {
+    return description;
   }
 
-  Fault draw(SplittableRandom random) {
-    return draw.apply(random);
+  Fault createRandom(SplittableRandom random) {
+    return factory.apply(random);
   }
 
-  private static Duration pause(SplittableRandom random) {
+  private static Duration pauseDuration(SplittableRandom random) {
     return Duration.ofMillis(random.nextLong(5_000, 30_001));
   }
 
-  private static Duration brief(SplittableRandom random) {
+  private static Duration shortDuration(SplittableRandom random) {
     return Duration.ofMillis(random.nextLong(5_000, 15_001));
   }
 
-  private static Fault net(SplittableRandom random, NetTrouble.Kind kind) {
-    return net(random, List.of(Service.REDIS, Service.POSTGRES, Service.RABBIT), kind);
+  private static Fault networkFault(SplittableRandom random, NetworkFault.Kind kind) {
+    return networkFault(random, List.of(Service.REDIS, Service.POSTGRES, Service.RABBIT), kind);
   }
 
-  private static Fault net(SplittableRandom random, List<Service> services, NetTrouble.Kind kind) {
-    return new NetTrouble(any(SERVERS, random), any(services, random), kind, brief(random));
+  private static Fault networkFault(
+      SplittableRandom random, List<Service> services, NetworkFault.Kind kind) {
+    return new NetworkFault(
+        pick(SERVERS, random), pick(services, random), kind, shortDuration(random));
   }
 }

@@ -24,27 +24,27 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Event.Closed.class, name = "closed"),
   @JsonSubTypes.Type(value = Event.Send.class, name = "send"),
   @JsonSubTypes.Type(value = Event.Ack.class, name = "ack"),
-  @JsonSubTypes.Type(value = Event.Refused.class, name = "refused"),
+  @JsonSubTypes.Type(value = Event.SendRejected.class, name = "refused"),
   @JsonSubTypes.Type(value = Event.Received.class, name = "received"),
-  @JsonSubTypes.Type(value = Event.Asked.class, name = "asked"),
+  @JsonSubTypes.Type(value = Event.PageRequested.class, name = "asked"),
   @JsonSubTypes.Type(value = Event.Page.class, name = "page"),
-  @JsonSubTypes.Type(value = Event.PageRefused.class, name = "page_refused"),
+  @JsonSubTypes.Type(value = Event.PageRejected.class, name = "page_refused"),
   @JsonSubTypes.Type(value = Event.Signal.class, name = "signal"),
-  @JsonSubTypes.Type(value = Event.Told.class, name = "told"),
-  @JsonSubTypes.Type(value = Event.Change.class, name = "change"),
-  @JsonSubTypes.Type(value = Event.Changed.class, name = "changed"),
-  @JsonSubTypes.Type(value = Event.Wish.class, name = "wish"),
-  @JsonSubTypes.Type(value = Event.Granted.class, name = "granted"),
-  @JsonSubTypes.Type(value = Event.Copied.class, name = "copied"),
-  @JsonSubTypes.Type(value = Event.Found.class, name = "found"),
+  @JsonSubTypes.Type(value = Event.RoomChangeReceived.class, name = "told"),
+  @JsonSubTypes.Type(value = Event.MembershipRequest.class, name = "change"),
+  @JsonSubTypes.Type(value = Event.MembershipResult.class, name = "changed"),
+  @JsonSubTypes.Type(value = Event.OperationRequest.class, name = "wish"),
+  @JsonSubTypes.Type(value = Event.OperationResult.class, name = "granted"),
+  @JsonSubTypes.Type(value = Event.FinalState.class, name = "copied"),
+  @JsonSubTypes.Type(value = Event.StoredTexts.class, name = "found"),
   @JsonSubTypes.Type(value = Event.Upload.class, name = "upload"),
   @JsonSubTypes.Type(value = Event.Uploaded.class, name = "uploaded"),
-  @JsonSubTypes.Type(value = Event.Opened.class, name = "opened"),
-  @JsonSubTypes.Type(value = Event.Stands.class, name = "stands"),
-  @JsonSubTypes.Type(value = Event.Lying.class, name = "lying"),
+  @JsonSubTypes.Type(value = Event.Download.class, name = "opened"),
+  @JsonSubTypes.Type(value = Event.FinalAttachments.class, name = "stands"),
+  @JsonSubTypes.Type(value = Event.StoredFiles.class, name = "lying"),
   @JsonSubTypes.Type(value = Event.Watch.class, name = "watch"),
   @JsonSubTypes.Type(value = Event.Publish.class, name = "publish"),
-  @JsonSubTypes.Type(value = Event.Heard.class, name = "heard"),
+  @JsonSubTypes.Type(value = Event.LiveEventReceived.class, name = "heard"),
   @JsonSubTypes.Type(value = Event.Fault.class, name = "fault"),
   @JsonSubTypes.Type(value = Event.End.class, name = "end")
 })
@@ -104,22 +104,29 @@ public sealed interface Event {
    *
    * @param code the error code, or {@code lost} if an HTTP request received no response
    */
-  record Refused(long at, int conn, long n, String code) implements Event {}
+  record SendRejected(long at, int conn, long n, String code) implements Event {}
 
   /** A message was delivered live. */
-  record Received(long at, int conn, int room, Row row) implements Event {}
+  record Received(long at, int conn, int room, MessageRow row) implements Event {}
 
   /** A connection requests a page. */
-  record Asked(long at, int conn, int user, int room, long after) implements Event {}
+  record PageRequested(long at, int conn, int user, int room, long after) implements Event {}
 
   /**
    * @param asked when the page was requested
    */
   record Page(
-      long at, int conn, int user, int room, long asked, long after, List<Row> rows, boolean more)
+      long at,
+      int conn,
+      int user,
+      int room,
+      long asked,
+      long after,
+      List<MessageRow> rows,
+      boolean more)
       implements Event {}
 
-  record PageRefused(long at, int conn, int user, int room, long asked, String code)
+  record PageRejected(long at, int conn, int user, int room, long asked, String code)
       implements Event {}
 
   /**
@@ -131,21 +138,21 @@ public sealed interface Event {
   record Signal(long at, int conn, int room, String kind, long seq) implements Event {}
 
   /** The server notified a connection of a room change. */
-  record Told(long at, int conn, int room, String change) implements Event {}
+  record RoomChangeReceived(long at, int conn, int room, String change) implements Event {}
 
   /**
    * A membership change is requested.
    *
    * @param number the number of the request
    */
-  record Change(long at, int number, boolean add, int room, int user) implements Event {}
+  record MembershipRequest(long at, int number, boolean add, int room, int user) implements Event {}
 
   /**
    * The membership request has completed.
    *
    * @param done whether the server confirmed the change; otherwise the outcome is unknown
    */
-  record Changed(long at, int number, boolean done, String answer) implements Event {}
+  record MembershipResult(long at, int number, boolean done, String answer) implements Event {}
 
   /**
    * A user requests an operation on a message.
@@ -155,7 +162,8 @@ public sealed interface Event {
    * @param deed the type of the operation
    * @param what the number of the text, the reaction, or space-separated file numbers
    */
-  record Wish(long at, int number, int user, long n, Deed deed, String what) implements Event {}
+  record OperationRequest(long at, int number, int user, long n, OperationType deed, String what)
+      implements Event {}
 
   /**
    * An operation received a response.
@@ -163,21 +171,22 @@ public sealed interface Event {
    * @param done whether it succeeded
    * @param tries the number of attempts; if more than 1, an earlier attempt may be applied late
    */
-  record Granted(long at, int number, boolean done, int tries, String answer) implements Event {}
+  record OperationResult(long at, int number, boolean done, int tries, String answer)
+      implements Event {}
 
   /**
    * The final state of a message as a user has it.
    *
    * @param by the device that assembled it from the frames it received, or {@link #FRESH}
    */
-  record Copied(long at, int user, String by, State state) implements Event {}
+  record FinalState(long at, int user, String by, MessageState state) implements Event {}
 
   /**
    * The numbers of the texts found in the store at the end of the run.
    *
    * @param where the table
    */
-  record Found(long at, String where, List<Long> wordings) implements Event {}
+  record StoredTexts(long at, String where, List<Long> wordings) implements Event {}
 
   /**
    * A user starts an upload.
@@ -203,7 +212,7 @@ public sealed interface Event {
    * @param status the HTTP status, or 0 if no complete response arrived
    * @param sha256 the hash of the received content, or empty if there was none
    */
-  record Opened(
+  record Download(
       long at, int user, int room, int file, long asked, boolean shown, int status, String sha256)
       implements Event {}
 
@@ -212,14 +221,15 @@ public sealed interface Event {
    *
    * @param files the file numbers, with {@link #FOREIGN} for a file that no user uploaded
    */
-  record Stands(long at, int user, long n, boolean deleted, List<Integer> files) implements Event {}
+  record FinalAttachments(long at, int user, long n, boolean deleted, List<Integer> files)
+      implements Event {}
 
   /**
    * The blobs that the server still stores anywhere at the end of the run.
    *
    * @param files the numbers of their files, with {@link #FOREIGN} for a blob of no known file
    */
-  record Lying(long at, List<Integer> files) implements Event {}
+  record StoredFiles(long at, List<Integer> files) implements Event {}
 
   /** A connection watches the live events of exactly these rooms. */
   record Watch(long at, int conn, List<Integer> rooms) implements Event {}
@@ -240,7 +250,7 @@ public sealed interface Event {
    *     none
    * @param missed the number of events dropped before it
    */
-  record Heard(long at, int conn, int room, long n, String name, int owner, long missed)
+  record LiveEventReceived(long at, int conn, int room, long n, String name, int owner, long missed)
       implements Event {}
 
   /** A fault starts or ends. */

@@ -14,36 +14,37 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History {
 
-  private static final Row[] NOWHERE = new Row[0];
+  private static final MessageRow[] NO_ROWS = new MessageRow[0];
 
-  private final Map<Integer, List<Row>> rooms;
-  private final Row[] byMessage;
+  private final Map<Integer, List<MessageRow>> rooms;
+  private final MessageRow[] byMessage;
   private final int[] roomByMessage;
 
-  private History(Map<Integer, List<Row>> rooms) {
+  private History(Map<Integer, List<MessageRow>> rooms) {
     this.rooms = rooms;
-    long most = rooms.values().stream().flatMap(List::stream).mapToLong(Row::n).max().orElse(-1);
-    byMessage = most < 0 ? NOWHERE : new Row[Math.toIntExact(most + 1)];
+    long maxNumber =
+        rooms.values().stream().flatMap(List::stream).mapToLong(MessageRow::n).max().orElse(-1);
+    byMessage = maxNumber < 0 ? NO_ROWS : new MessageRow[Math.toIntExact(maxNumber + 1)];
     roomByMessage = new int[byMessage.length];
     Arrays.fill(roomByMessage, -1);
-    rooms.forEach((room, rows) -> rows.forEach(row -> place(room, row)));
+    rooms.forEach((room, rows) -> rows.forEach(row -> index(room, row)));
   }
 
-  private void place(int room, Row row) {
+  private void index(int room, MessageRow row) {
     if (row.n() >= 0 && byMessage[(int) row.n()] == null) {
       byMessage[(int) row.n()] = row;
       roomByMessage[(int) row.n()] = room;
     }
   }
 
-  public static History of(Map<Integer, List<Row>> rooms) {
+  public static History of(Map<Integer, List<MessageRow>> rooms) {
     return new History(new TreeMap<>(rooms));
   }
 
   /** Reads the history from a file of consecutive pages. */
   public static History read(Path file) {
-    Map<Integer, List<Row>> rooms = new TreeMap<>();
-    Lines.read(
+    Map<Integer, List<MessageRow>> rooms = new TreeMap<>();
+    EventCodec.read(
         file,
         (event, line) -> {
           if (event instanceof Event.Page page) {
@@ -53,32 +54,32 @@ public final class History {
     return new History(rooms);
   }
 
-  public Map<Integer, List<Row>> rooms() {
+  public Map<Integer, List<MessageRow>> rooms() {
     return rooms;
   }
 
-  public long messages() {
+  public long messageCount() {
     return rooms.values().stream().mapToLong(List::size).sum();
   }
 
   /** Returns the newest {@code seq} of a room, or 0 if it has no messages. */
   public long lastSeq(int room) {
-    List<Row> rows = rooms.getOrDefault(room, List.of());
+    List<MessageRow> rows = rooms.getOrDefault(room, List.of());
     return rows.isEmpty() ? 0 : rows.getLast().seq();
   }
 
   /**
    * Returns the row at a sequence number, or null if there is none or the room has a gap before it.
    */
-  public @Nullable Row at(int room, long seq) {
-    List<Row> rows = rooms.getOrDefault(room, List.of());
+  public @Nullable MessageRow at(int room, long seq) {
+    List<MessageRow> rows = rooms.getOrDefault(room, List.of());
     return seq >= 1 && seq <= rows.size() && rows.get((int) seq - 1).seq() == seq
         ? rows.get((int) seq - 1)
         : null;
   }
 
   /** Returns the first row of a message, or null if it is not in the history. */
-  public @Nullable Row of(long message) {
+  public @Nullable MessageRow of(long message) {
     return message >= 0 && message < byMessage.length ? byMessage[(int) message] : null;
   }
 

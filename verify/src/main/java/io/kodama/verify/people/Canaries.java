@@ -1,6 +1,6 @@
 package io.kodama.verify.people;
 
-import io.kodama.verify.history.Row;
+import io.kodama.verify.history.MessageRow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,30 +16,30 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Canaries {
 
-  private static final long BEAT_MILLIS = 100;
+  private static final long SEND_INTERVAL_MILLIS = 100;
   private static final long POLL_NANOS = 20_000_000;
 
-  private final World world;
+  private final RunContext world;
   private final int room;
-  private final List<Device> devices = new ArrayList<>();
-  private final List<Person> people;
-  private final Web web;
+  private final List<SimulatedDevice> devices = new ArrayList<>();
+  private final List<SimulatedUser> users;
+  private final HttpWorkload web;
 
-  private volatile boolean silent;
-  private final List<Flow> flows = new CopyOnWriteArrayList<>();
+  private volatile boolean stopped;
+  private final List<RecoveryProbe> probes = new CopyOnWriteArrayList<>();
 
   /**
    * Tracks whether every canary has received a new message from every canary since a point in time.
    */
-  private final class Flow {
+  private final class RecoveryProbe {
     final long since = world.journal().now();
-    final boolean[][] arrived = new boolean[people.size()][people.size()];
+    final boolean[][] arrived = new boolean[users.size()][users.size()];
 
-    synchronized void heard(int sender, int listener) {
-      arrived[sender][listener] = true;
+    synchronized void onReceived(int sender, int receiver) {
+      arrived[sender][receiver] = true;
     }
 
-    synchronized boolean everywhere() {
+    synchronized boolean isComplete() {
       for (boolean[] row : arrived) {
         for (boolean one : row) {
           if (!one) {
@@ -52,57 +52,62 @@ public final class Canaries {
   }
 
   /**
-   * @param people one user per entry
+   * @param users one user per entry
    */
-  public Canaries(World world, int room, List<Person> people, List<Entry> entries, Web web) {
+  public Canaries(
+      RunContext world,
+      int room,
+      List<SimulatedUser> users,
+      List<ServerEndpoint> entries,
+      HttpWorkload web) {
     this.world = world;
     this.room = room;
-    this.people = List.copyOf(people);
+    this.users = List.copyOf(users);
     this.web = web;
-    for (int i = 0; i < people.size(); i++) {
-      int listener = i;
+    for (int i = 0; i < users.size(); i++) {
+      int receiver = i;
       devices.add(
-          new Device(
+          new SimulatedDevice(
               world,
-              people.get(i),
+              users.get(i),
               "canary",
               Population.rotated(entries, i),
-              (where, row) -> heard(where, row, listener)));
+              (messageRoom, row) -> onReceived(messageRoom, row, receiver)));
     }
   }
 
-  public List<Device> devices() {
+  public List<SimulatedDevice> devices() {
     return devices;
   }
 
   public void start() {
-    devices.forEach(Device::start);
-    world.every(
-        BEAT_MILLIS,
+    devices.forEach(SimulatedDevice::start);
+    world.scheduleRepeating(
+        SEND_INTERVAL_MILLIS,
         () -> {
-          if (!silent) {
-            devices.forEach(device -> device.say(room));
+          if (!stopped) {
+            devices.forEach(device -> device.sendMessage(room));
           }
         });
   }
 
   /** Stops sending new messages. */
-  public void end() {
-    silent = true;
+  public void stop() {
+    stopped = true;
   }
 
-  private void heard(int where, Row row, int listener) {
-    if (where != room || flows.isEmpty() || row.n() < 0) {
+  private void onReceived(int messageRoom, MessageRow row, int receiver) {
+    if (messageRoom != room || probes.isEmpty() || row.n() < 0) {
       return;
     }
-    long at = world.numbers().madeAt(row.n());
-    int sender = row.user() - people.getFirst().number();
-    if (sender < 0 || sender >= people.size()) {
+    long at = world.numbers().createdAt(row.n());
+    int sender = row.user() - users.getFirst().number();
+    if (sender < 0 || sender >= users.size()) {
       return;
     }
-    for (Flow flow : flows) {
-      if (at >= flow.since) {
-        flow.heard(sender, listener);
+    for (RecoveryProbe probe : probes) {
+      if (at >= probe.since) {
+        probe.onReceived(sender, receiver);
       }
     }
   }
@@ -111,12 +116,12 @@ public final class Canaries {
    * Waits until a message sent from now on by each canary has reached every canary, and the API
    * responds again.
    *
-   * @return the time that this took, or empty if it exceeded {@code atMost}
+   * @return the time that this took, or empty if it exceeded {@code timeout}
    */
-  public Optional<Recovery> awaitFlow(Duration atMost) {
+  public Optional<RecoveryTime> awaitRecovery(Duration timeout) {
     long start = System.nanoTime();
-    Flow flow = new Flow();
-    flows.add(flow);
+    RecoveryProbe probe = new RecoveryProbe();
+    probes.add(probe);
     AtomicBoolean waiting = new AtomicBoolean(true);
     CompletableFuture<Duration> api = new CompletableFuture<>();
     Thread.ofVirtual()
@@ -124,7 +129,7 @@ public final class Canaries {
         .start(
             () -> {
               while (waiting.get()) {
-                if (web.read(people.getFirst(), room, 0)) {
+                if (web.read(users.getFirst(), room, 0)) {
                   api.complete(since(start));
                   return;
                 }
@@ -133,19 +138,19 @@ public final class Canaries {
             });
     try {
       Duration messages = null;
-      while (since(start).compareTo(atMost) < 0) {
-        if (messages == null && flow.everywhere()) {
+      while (since(start).compareTo(timeout) < 0) {
+        if (messages == null && probe.isComplete()) {
           messages = since(start);
         }
         if (messages != null && api.isDone()) {
-          return Optional.of(new Recovery(messages, api.join()));
+          return Optional.of(new RecoveryTime(messages, api.join()));
         }
         LockSupport.parkNanos(POLL_NANOS);
       }
       return Optional.empty();
     } finally {
       waiting.set(false);
-      flows.remove(flow);
+      probes.remove(probe);
     }
   }
 

@@ -1,10 +1,10 @@
 package io.kodama.verify.people;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.verify.history.Deed;
 import io.kodama.verify.history.Event;
-import io.kodama.verify.people.ChangeCalls.Answer;
-import io.kodama.verify.people.Parcels.Place;
+import io.kodama.verify.history.OperationType;
+import io.kodama.verify.people.MessageApiClient.Response;
+import io.kodama.verify.people.UploadedFileRegistry.FileState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,43 +25,43 @@ import java.util.stream.Collectors;
  */
 final class FileSender {
 
-  private static final int MOST_AT_ONCE = 3;
-  private static final Duration SLOWEST = Duration.ofSeconds(4);
+  private static final int MAX_FILES_PER_MESSAGE = 3;
+  private static final Duration MAX_UPLOAD_TIME = Duration.ofSeconds(4);
 
-  private final World world;
-  private final Wishing wishing;
-  private final Person person;
+  private final RunContext world;
+  private final OperationExecutor executor;
+  private final SimulatedUser person;
   private final String room;
-  private final Parcels parcels;
-  private final ChangeCalls messages;
-  private final FileCalls files;
+  private final UploadedFileRegistry registry;
+  private final MessageApiClient messages;
+  private final FileApiClient files;
   private final SplittableRandom random;
   private final Thread thread;
 
   /** All uploads that the server confirmed. */
-  private final Set<Parcel> own = new LinkedHashSet<>();
+  private final Set<UploadedFile> uploaded = new LinkedHashSet<>();
 
   /** The files of this sender's undeleted messages, by message number. */
-  private final Map<Long, List<Parcel>> sent = new HashMap<>();
+  private final Map<Long, List<UploadedFile>> sent = new HashMap<>();
 
   /** The numbers of all accepted messages. */
   private final Set<Long> accepted = new HashSet<>();
 
-  private volatile boolean ending;
+  private volatile boolean stopping;
 
   FileSender(
-      World world,
-      Person person,
+      RunContext world,
+      SimulatedUser person,
       String room,
-      Parcels parcels,
-      ChangeCalls messages,
-      FileCalls files,
+      UploadedFileRegistry registry,
+      MessageApiClient messages,
+      FileApiClient files,
       SplittableRandom random) {
     this.world = world;
-    this.wishing = new Wishing(world, person);
+    this.executor = new OperationExecutor(world, person);
     this.person = person;
     this.room = room;
-    this.parcels = parcels;
+    this.registry = registry;
     this.messages = messages;
     this.files = files;
     this.random = random;
@@ -73,25 +73,25 @@ final class FileSender {
   }
 
   /** Stops the sender. Returns false if its last request did not complete in time. */
-  boolean end(long millis) throws InterruptedException {
-    ending = true;
+  boolean stop(long millis) throws InterruptedException {
+    stopping = true;
     return thread.join(Duration.ofMillis(millis));
   }
 
   private void run() {
-    while (!ending) {
-      int dice = random.nextInt(100);
-      if (dice < 15 && !sent.isEmpty()) {
-        delete();
+    while (!stopping) {
+      int roll = random.nextInt(100);
+      if (roll < 15 && !sent.isEmpty()) {
+        deleteMessage();
       } else {
-        List<Parcel> some = upload();
-        if (!some.isEmpty()) {
-          if (dice < 70) {
-            send(some);
-          } else if (dice < 80) {
-            sendAndTakeBack(some);
-          } else if (dice < 90) {
-            takeBack(some.getFirst());
+        List<UploadedFile> batch = upload();
+        if (!batch.isEmpty()) {
+          if (roll < 70) {
+            send(batch);
+          } else if (roll < 80) {
+            raceSendAndDelete(batch);
+          } else if (roll < 90) {
+            deleteFile(batch.getFirst());
           }
         }
       }
@@ -99,22 +99,22 @@ final class FileSender {
     }
   }
 
-  private List<Parcel> upload() {
-    List<Parcel> some = new ArrayList<>();
-    int count = random.nextInt(4) == 0 ? random.nextInt(2, MOST_AT_ONCE + 1) : 1;
+  private List<UploadedFile> upload() {
+    List<UploadedFile> batch = new ArrayList<>();
+    int count = random.nextInt(4) == 0 ? random.nextInt(2, MAX_FILES_PER_MESSAGE + 1) : 1;
     for (int i = 0; i < count; i++) {
       Duration time =
           random.nextInt(5) == 0
-              ? Duration.ofMillis(random.nextLong(SLOWEST.toMillis()))
+              ? Duration.ofMillis(random.nextLong(MAX_UPLOAD_TIME.toMillis()))
               : Duration.ZERO;
-      Parcel parcel = files.send(person, parcels.nextNumber(), time);
-      if (parcel != null) {
-        some.add(parcel);
+      UploadedFile file = files.upload(person, registry.nextNumber(), time);
+      if (file != null) {
+        batch.add(file);
       }
     }
-    own.addAll(some);
-    parcels.put(some, Place.WAITING);
-    return some;
+    uploaded.addAll(batch);
+    registry.put(batch, FileState.WAITING);
+    return batch;
   }
 
   /**
@@ -123,15 +123,15 @@ final class FileSender {
    *
    * @param waiting the unattached files in the store
    */
-  void sendWaiting(List<Remains.Waiting> waiting) {
-    Set<Parcel> left = new LinkedHashSet<>(parcels.at(Place.WAITING));
-    left.retainAll(own);
-    for (Remains.Waiting one : waiting) {
+  void sendUnattached(List<FileStorageInspector.UnattachedFile> waiting) {
+    Set<UploadedFile> remaining = new LinkedHashSet<>(registry.inState(FileState.WAITING));
+    remaining.retainAll(uploaded);
+    for (FileStorageInspector.UnattachedFile one : waiting) {
       if (one.userId().equals(person.userId())) {
-        left.add(new Parcel(FileBytes.number(one.name()), one.fileId()));
+        remaining.add(new UploadedFile(TestFileGenerator.number(one.name()), one.fileId()));
       }
     }
-    left.forEach(one -> send(List.of(one)));
+    remaining.forEach(one -> send(List.of(one)));
   }
 
   /** Returns the numbers of all accepted messages. Call only after the sender has stopped. */
@@ -139,70 +139,73 @@ final class FileSender {
     return accepted;
   }
 
-  private void send(List<Parcel> some) {
+  private void send(List<UploadedFile> batch) {
     long n = world.numbers().next(world.journal().now());
     String clientId = world.numbers().text(n);
-    List<String> ids = some.stream().map(Parcel::id).toList();
+    List<String> ids = batch.stream().map(UploadedFile::id).toList();
     boolean done =
-        wishing.wish(
+        executor.execute(
             n,
-            Deed.SEND_FILES,
-            some.stream().map(one -> String.valueOf(one.number())).collect(Collectors.joining(" ")),
+            OperationType.SEND_FILES,
+            batch.stream()
+                .map(one -> String.valueOf(one.number()))
+                .collect(Collectors.joining(" ")),
             () -> messages.send(person, room, clientId, ids));
     if (done) {
-      parcels.put(some, Place.SENT);
-      sent.put(n, some);
+      registry.put(batch, FileState.SENT);
+      sent.put(n, batch);
       accepted.add(n);
     }
   }
 
   /** Races sending the message against deleting one of its files. */
-  private void sendAndTakeBack(List<Parcel> some) {
-    Parcel one = some.getLast();
-    boolean[] gone = new boolean[1];
-    Thread other = Thread.ofVirtual().start(() -> gone[0] = takeBack(one));
-    send(some);
+  private void raceSendAndDelete(List<UploadedFile> batch) {
+    UploadedFile one = batch.getLast();
+    boolean[] deleted = new boolean[1];
+    Thread other = Thread.ofVirtual().start(() -> deleted[0] = deleteFile(one));
+    send(batch);
     try {
       other.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    if (gone[0]) {
-      parcels.put(List.of(one), Place.GONE);
+    if (deleted[0]) {
+      registry.put(List.of(one), FileState.GONE);
     }
   }
 
-  private boolean takeBack(Parcel parcel) {
+  private boolean deleteFile(UploadedFile file) {
     int[] tries = new int[1];
-    boolean gone =
-        wishing.wish(
+    boolean deleted =
+        executor.execute(
             Event.FOREIGN,
-            Deed.TAKE_BACK_FILE,
-            String.valueOf(parcel.number()),
+            OperationType.TAKE_BACK_FILE,
+            String.valueOf(file.number()),
             () -> {
               tries[0]++;
-              Answer answer = files.takeBack(person, parcel);
+              Response answer = files.delete(person, file);
               // A 404 on a retry may mean that an earlier attempt succeeded.
               return answer.status() == 404 && tries[0] > 1
-                  ? new Answer(204, answer.body())
+                  ? new Response(204, answer.body())
                   : answer;
             });
-    if (gone) {
-      parcels.put(List.of(parcel), Place.GONE);
+    if (deleted) {
+      registry.put(List.of(file), FileState.GONE);
     }
-    return gone;
+    return deleted;
   }
 
   /** Deletes a recent message. Deletion needs the sequence number, which is read from a page. */
-  private void delete() {
+  private void deleteMessage() {
     try {
       for (JsonNode message : messages.newest(person, room).body().path("messages")) {
         long n = world.numbers().number(message.path("client_id").asText());
-        List<Parcel> some = sent.remove(n);
-        if (some != null) {
+        List<UploadedFile> batch = sent.remove(n);
+        if (batch != null) {
           long seq = message.path("seq").asLong();
-          if (wishing.wish(n, Deed.DELETE, "", () -> messages.delete(person, room, seq))) {
-            parcels.put(some, Place.GONE);
+          if (executor.execute(
+              n, OperationType.DELETE, "", () -> messages.delete(person, room, seq))) {
+            registry.put(batch, FileState.GONE);
           }
           return;
         }

@@ -27,13 +27,13 @@ import java.util.stream.IntStream;
  * @param canary the canaries' room
  */
 public record Population(
-    List<Person> people,
+    List<SimulatedUser> people,
     List<Room> rooms,
     List<Room> guestRooms,
-    List<Person> canaries,
+    List<SimulatedUser> canaries,
     Room canary) {
 
-  private static final Duration TOKENS_LAST = Duration.ofDays(1);
+  private static final Duration TOKEN_TTL = Duration.ofDays(1);
   private static final int GUESTS = 4;
 
   /**
@@ -46,7 +46,7 @@ public record Population(
   public record Room(int number, String id, List<Integer> members, boolean guest) {}
 
   /** A room to create. */
-  private record Wish(RoomType type, List<Integer> members, boolean guests) {}
+  private record RoomSpec(RoomType type, List<Integer> members, boolean guests) {}
 
   public Population {
     people = List.copyOf(people);
@@ -60,41 +60,48 @@ public record Population(
    *
    * @param users the number of users, including guests; at least 8
    */
-  public static Population make(
-      AdminApi api, World world, String name, int users, int canaries, SplittableRandom random) {
-    List<User> made =
+  public static Population create(
+      AdminApi api,
+      RunContext world,
+      String name,
+      int users,
+      int canaries,
+      SplittableRandom random) {
+    List<User> created =
         api.createUsers(
             IntStream.range(0, users + canaries)
                 .mapToObj(i -> new NewUser(name + "-" + i, null))
                 .toList());
     List<UserToken> tokens =
-        api.createTokens(made.stream().map(User::userId).toList(), TOKENS_LAST);
-    List<Person> people = new ArrayList<>();
+        api.createTokens(created.stream().map(User::userId).toList(), TOKEN_TTL);
+    List<SimulatedUser> people = new ArrayList<>();
     for (int i = 0; i < users + canaries; i++) {
-      Person person = new Person(i, tokens.get(i).userId(), tokens.get(i).accessToken());
+      SimulatedUser person =
+          new SimulatedUser(i, tokens.get(i).userId(), tokens.get(i).accessToken());
       people.add(person);
-      world.enter(person);
+      world.register(person);
     }
-    List<Wish> wishes = wishes(users, random);
-    wishes.add(
-        new Wish(RoomType.GROUP, IntStream.range(users, users + canaries).boxed().toList(), false));
+    List<RoomSpec> specs = planRooms(users, random);
+    specs.add(
+        new RoomSpec(
+            RoomType.GROUP, IntStream.range(users, users + canaries).boxed().toList(), false));
     List<String> ids =
         api.createRooms(
-            wishes.stream()
+            specs.stream()
                 .map(
-                    wish ->
+                    spec ->
                         new NewRoom(
-                            wish.type(),
-                            wish.type() == RoomType.DIRECT ? null : name,
-                            wish.members().stream().map(i -> people.get(i).userId()).toList()))
+                            spec.type(),
+                            spec.type() == RoomType.DIRECT ? null : name,
+                            spec.members().stream().map(i -> people.get(i).userId()).toList()))
                 .toList());
     List<Room> rooms = new ArrayList<>();
     List<Room> guestRooms = new ArrayList<>();
-    for (int i = 0; i < wishes.size(); i++) {
-      Room room = new Room(i, ids.get(i), wishes.get(i).members(), wishes.get(i).guests());
-      world.enter(room.number(), room.id(), room.members());
+    for (int i = 0; i < specs.size(); i++) {
+      Room room = new Room(i, ids.get(i), specs.get(i).members(), specs.get(i).guests());
+      world.register(room.number(), room.id(), room.members());
       rooms.add(room);
-      if (wishes.get(i).guests()) {
+      if (specs.get(i).guests()) {
         guestRooms.add(room);
       }
     }
@@ -107,40 +114,41 @@ public record Population(
         canary);
   }
 
-  private static List<Wish> wishes(int users, SplittableRandom random) {
+  private static List<RoomSpec> planRooms(int users, SplittableRandom random) {
     int guests = Math.min(GUESTS, users / 4);
-    int settled = users - guests;
-    List<Wish> wishes = new ArrayList<>();
-    for (int i = 0; i + 1 < settled; i += 2) {
-      wishes.add(new Wish(RoomType.DIRECT, List.of(i, i + 1), false));
+    int regularUsers = users - guests;
+    List<RoomSpec> specs = new ArrayList<>();
+    for (int i = 0; i + 1 < regularUsers; i += 2) {
+      specs.add(new RoomSpec(RoomType.DIRECT, List.of(i, i + 1), false));
     }
     for (int size : List.of(3, 3, 4, 5, 6, 8, 12)) {
-      wishes.add(new Wish(RoomType.GROUP, some(settled, size, random), false));
+      specs.add(new RoomSpec(RoomType.GROUP, sample(regularUsers, size, random), false));
     }
-    wishes.add(new Wish(RoomType.GROUP, IntStream.range(0, users).boxed().toList(), false));
-    for (int guest = settled; guest < users; guest++) {
-      List<Integer> members = new ArrayList<>(some(settled, 3, random));
+    specs.add(new RoomSpec(RoomType.GROUP, IntStream.range(0, users).boxed().toList(), false));
+    for (int guest = regularUsers; guest < users; guest++) {
+      List<Integer> members = new ArrayList<>(sample(regularUsers, 3, random));
       members.add(guest);
-      wishes.add(new Wish(RoomType.GROUP, members, true));
+      specs.add(new RoomSpec(RoomType.GROUP, members, true));
     }
-    return wishes;
+    return specs;
   }
 
-  private static List<Integer> some(int of, int size, SplittableRandom random) {
+  private static List<Integer> sample(int of, int size, SplittableRandom random) {
     List<Integer> all = new ArrayList<>(IntStream.range(0, of).boxed().toList());
     Collections.shuffle(all, new Random(random.nextLong()));
     return List.copyOf(all.subList(0, Math.min(size, of)));
   }
 
   /** Creates one to three devices per user, distributed over the endpoints. */
-  public Map<Integer, List<Device>> devices(World world, List<Entry> entries) {
-    Map<Integer, List<Device>> devices = new HashMap<>();
+  public Map<Integer, List<SimulatedDevice>> devices(
+      RunContext world, List<ServerEndpoint> entries) {
+    Map<Integer, List<SimulatedDevice>> devices = new HashMap<>();
     int count = 0;
-    for (Person person : people) {
+    for (SimulatedUser person : people) {
       for (int i = 0; i <= person.number() % 3; i++) {
         devices
             .computeIfAbsent(person.number(), any -> new ArrayList<>())
-            .add(new Device(world, person, "d" + i, rotated(entries, count++)));
+            .add(new SimulatedDevice(world, person, "d" + i, rotated(entries, count++)));
       }
     }
     return devices;
@@ -150,22 +158,24 @@ public record Population(
    * Returns the endpoints rotated by an offset. A device whose first endpoint is exclusive gets no
    * fallback.
    */
-  static List<Entry> rotated(List<Entry> entries, int by) {
-    List<Entry> ways = new ArrayList<>(entries);
-    Collections.rotate(ways, -by);
-    return ways.getFirst().only() ? List.of(ways.getFirst()) : without(ways);
+  static List<ServerEndpoint> rotated(List<ServerEndpoint> entries, int by) {
+    List<ServerEndpoint> endpoints = new ArrayList<>(entries);
+    Collections.rotate(endpoints, -by);
+    return endpoints.getFirst().only()
+        ? List.of(endpoints.getFirst())
+        : withoutExclusive(endpoints);
   }
 
-  private static List<Entry> without(List<Entry> ways) {
-    return ways.stream().filter(entry -> !entry.only()).toList();
+  private static List<ServerEndpoint> withoutExclusive(List<ServerEndpoint> endpoints) {
+    return endpoints.stream().filter(entry -> !entry.only()).toList();
   }
 
-  Person person(int number) {
+  SimulatedUser person(int number) {
     return number < people.size() ? people.get(number) : canaries.get(number - people.size());
   }
 
   /** Returns all rooms, including the canaries' room. */
-  List<Room> all() {
+  List<Room> allRooms() {
     List<Room> all = new ArrayList<>(rooms);
     all.add(canary);
     return all;

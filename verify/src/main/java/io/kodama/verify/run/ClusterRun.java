@@ -1,19 +1,19 @@
 package io.kodama.verify.run;
 
 import io.kodama.local.CassandraNode;
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.LocalCluster;
-import io.kodama.local.Part;
 import io.kodama.local.PostgresServer;
+import io.kodama.verify.fault.FaultEnvironment;
+import io.kodama.verify.fault.FaultInjector;
 import io.kodama.verify.fault.FaultKind;
-import io.kodama.verify.fault.Outcome;
-import io.kodama.verify.fault.Schedule;
-import io.kodama.verify.fault.Site;
-import io.kodama.verify.fault.SmallDisk;
-import io.kodama.verify.fault.Trouble;
-import io.kodama.verify.net.FakeClock;
-import io.kodama.verify.net.Links;
-import io.kodama.verify.net.Proxy;
-import io.kodama.verify.people.Entry;
+import io.kodama.verify.fault.FaultResult;
+import io.kodama.verify.fault.FaultSchedule;
+import io.kodama.verify.fault.LoopbackDisk;
+import io.kodama.verify.net.ClockSkewController;
+import io.kodama.verify.net.ClusterProxies;
+import io.kodama.verify.net.FaultProxy;
+import io.kodama.verify.people.ServerEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -37,10 +37,10 @@ public final class ClusterRun {
   private static final int GATEWAYS = 2;
   private static final int DISK_MEGABYTES = 6_000;
 
-  private final Plan plan;
+  private final RunConfig plan;
   private final Consumer<String> progress;
 
-  public ClusterRun(Plan plan, Consumer<String> progress) {
+  public ClusterRun(RunConfig plan, Consumer<String> progress) {
     this.plan = plan;
     this.progress = progress;
   }
@@ -48,18 +48,18 @@ public final class ClusterRun {
   /**
    * @param folder the data directory for all components
    */
-  public Result run(Path folder) throws IOException, InterruptedException {
-    Optional<FakeClock> clock =
+  public RunResult run(Path folder) throws IOException, InterruptedException {
+    Optional<ClockSkewController> clock =
         plan.faults().contains(FaultKind.CLOCK)
-            ? FakeClock.of(folder.resolve("clocks"), FaultKind.clocked())
+            ? ClockSkewController.of(folder.resolve("clocks"), FaultKind.clockSkewTargets())
             : Optional.empty();
-    Optional<SmallDisk> disk =
+    Optional<LoopbackDisk> disk =
         plan.faults().contains(FaultKind.DB_FULL)
-            ? SmallDisk.mount(
+            ? LoopbackDisk.mount(
                 folder.resolve("postgres"), folder.resolve("disk.img"), DISK_MEGABYTES)
             : Optional.empty();
-    String key = Settings.newKey();
-    try (Links links = new Links(clock);
+    String key = TestServerSettings.newApiKey();
+    try (ClusterProxies links = new ClusterProxies(clock);
         LocalCluster cluster =
             LocalCluster.temporary(
                 folder,
@@ -67,70 +67,79 @@ public final class ClusterRun {
                 RABBIT_NODES,
                 GATEWAYS,
                 plan.cassandraNodes(),
-                Settings.of(key),
+                TestServerSettings.of(key),
                 links)) {
-      Interrupted hook =
-          Interrupted.then(
+      CleanupHook hook =
+          CleanupHook.register(
               () -> {
                 cluster
-                    .parts()
-                    .forEach(Part::retire); // a fault's thread may still be acting on a component
+                    .components()
+                    .forEach(
+                        ClusterComponent
+                            ::disableStart); // a fault's thread may still be acting on a component
                 cluster.down();
-                disk.ifPresent(SmallDisk::close);
+                disk.ifPresent(LoopbackDisk::close);
               });
       cluster.up(progress);
-      Result result = run(new Site(cluster, links, List.of(), clock, disk), key);
+      RunResult result = run(new FaultEnvironment(cluster, links, List.of(), clock, disk), key);
       cluster.down();
-      hook.forget();
+      hook.unregister();
       return result;
     } finally {
-      disk.ifPresent(SmallDisk::close);
+      disk.ifPresent(LoopbackDisk::close);
     }
   }
 
-  private static StoreText store(PostgresServer postgres) {
-    return new StoreText(postgres.jdbcUrl(), postgres.user(), "");
+  private static PostgresTextScanner store(PostgresServer postgres) {
+    return new PostgresTextScanner(postgres.jdbcUrl(), postgres.user(), "");
   }
 
   /** Scans only one node, because all nodes hold the same data. */
-  private static List<CassandraText> elsewhere(LocalCluster cluster, StoreText store) {
-    return cluster.parts().stream()
+  private static List<CassandraTextScanner> cassandraScanners(
+      LocalCluster cluster, PostgresTextScanner store) {
+    return cluster.components().stream()
         .flatMap(part -> part instanceof CassandraNode node ? Stream.of(node) : Stream.empty())
         .limit(1)
-        .map(node -> new CassandraText(store, node.port()))
+        .map(node -> new CassandraTextScanner(store, node.port()))
         .toList();
   }
 
-  private Result run(Site bare, String key) throws IOException, InterruptedException {
+  private RunResult run(FaultEnvironment bare, String key)
+      throws IOException, InterruptedException {
     URI nginx = URI.create(bare.cluster().apiUrl());
-    try (Proxy phone = new Proxy(nginx.getPort())) {
-      Site site = new Site(bare.cluster(), bare.links(), List.of(phone), bare.clock(), bare.disk());
-      List<Entry> entries = new ArrayList<>();
+    try (FaultProxy phone = new FaultProxy(nginx.getPort())) {
+      FaultEnvironment site =
+          new FaultEnvironment(
+              bare.cluster(), bare.links(), List.of(phone), bare.clock(), bare.disk());
+      List<ServerEndpoint> entries = new ArrayList<>();
       List<String> gateways = bare.cluster().gatewayUrls();
       for (int i = 0; i < gateways.size(); i++) {
-        entries.add(new Entry("gateway-" + (i + 1), URI.create(gateways.get(i)), false));
+        entries.add(new ServerEndpoint("gateway-" + (i + 1), URI.create(gateways.get(i)), false));
       }
-      entries.add(new Entry("nginx", nginx, false));
-      entries.add(new Entry("phone network", URI.create("http://127.0.0.1:" + phone.port()), true));
-      try (Trial trial = new Trial(plan, nginx, key, entries)) {
-        trial.begin();
+      entries.add(new ServerEndpoint("nginx", nginx, false));
+      entries.add(
+          new ServerEndpoint(
+              "phone network", URI.create("http://127.0.0.1:" + phone.port()), true));
+      try (RunHarness harness = new RunHarness(plan, nginx, key, entries)) {
+        harness.start();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
-        Trouble trouble = new Trouble(site, trial.journal(), trial.canaries(), progress);
+        FaultInjector injector =
+            new FaultInjector(site, harness.journal(), harness.canaries(), progress);
         progress.accept("one fault after the other, for the time that each takes by itself");
-        trouble.oneByOne(
-            Schedule.round(plan.seed(), plan.faults()),
+        injector.runSequentially(
+            FaultSchedule.oneOfEach(plan.seed(), plan.faults()),
             Duration.ofSeconds(plan.seconds()).multipliedBy(3).dividedBy(4));
         progress.accept("faults that overlap");
         int left = (int) TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime());
-        trouble.together(Schedule.draw(plan.seed(), left, plan.faults()));
-        List<Outcome> outcomes = trouble.outcomes();
+        injector.runConcurrently(FaultSchedule.random(plan.seed(), left, plan.faults()));
+        List<FaultResult> outcomes = injector.results();
         LockSupport.parkNanos(Math.max(0, end - System.nanoTime()));
         progress.accept("no more trouble; everybody comes to rest");
-        StoreText store = store(bare.cluster().postgres());
-        return trial.end(
+        PostgresTextScanner store = store(bare.cluster().postgres());
+        return harness.finish(
             outcomes,
-            new StoredFiles(store, bare.cluster().filesFolder()),
-            elsewhere(bare.cluster(), store));
+            new LocalFileStorageInspector(store, bare.cluster().filesFolder()),
+            cassandraScanners(bare.cluster(), store));
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.kodama.verify.run;
 
-import io.kodama.local.HistoryStore;
+import io.kodama.local.MessageStoreType;
 import io.kodama.local.ServerProgram;
 import io.kodama.verify.fault.FaultKind;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class VerifyCommand implements Callable<Integer> {
       paramLabel = "postgres|cassandra",
       defaultValue = "postgres",
       description = "What keeps the messages: ${DEFAULT-VALUE}.")
-  private HistoryStore store = HistoryStore.POSTGRES;
+  private MessageStoreType store = MessageStoreType.POSTGRES;
 
   @Option(
       names = "--cassandra-nodes",
@@ -89,83 +89,85 @@ public final class VerifyCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     PrintWriter writer = Objects.requireNonNull(spec).commandLine().getOut();
     if (list) {
-      FaultKind.ofCluster(nodes())
-          .forEach(kind -> writer.printf("%-18s %s%n", kind.flag(), kind.words()));
+      FaultKind.ofCluster(cassandraNodeCount())
+          .forEach(kind -> writer.printf("%-18s %s%n", kind.flag(), kind.description()));
       writer.flush();
       return 0;
     }
-    Plan plan = plan();
-    try (DataFolder data = DataFolder.create(plan.out().resolve("servers"))) {
-      Result result =
+    RunConfig plan = plan();
+    try (RunDataDirectory data = RunDataDirectory.create(plan.out().resolve("servers"))) {
+      RunResult result =
           embedded
-              ? new EmbeddedRun(plan, VerifyCommand::say).run(data.path())
-              : new ClusterRun(plan, VerifyCommand::say).run(data.path());
-      new Report(plan, result)
+              ? new EmbeddedRun(plan, VerifyCommand::printProgress).run(data.path())
+              : new ClusterRun(plan, VerifyCommand::printProgress).run(data.path());
+      new RunReport(plan, result)
           .write(plan.out().resolve("log.jsonl"), command(plan), machine())
           .forEach(writer::println);
       writer.flush();
-      return result.held() ? 0 : 1;
+      return result.passed() ? 0 : 1;
     }
   }
 
-  private Plan plan() {
-    within("--seconds", seconds, 1, 1_000_000);
-    within("--users", users, 8, 2_000);
+  private RunConfig plan() {
+    requireInRange("--seconds", seconds, 1, 1_000_000);
+    requireInRange("--users", users, 8, 2_000);
     if (rate <= 0 || rate > 100_000) {
       throw usage("--rate must be above 0 and at most 100000, not " + rate);
     }
     Long given = seed;
-    return new Plan(
+    return new RunConfig(
         ServerProgram.jar(jar),
         seconds,
         rate,
         users,
         given == null ? System.nanoTime() & 0xFFFF_FFFFL : given,
-        nodes(),
-        kinds(),
+        cassandraNodeCount(),
+        faultKinds(),
         out);
   }
 
   /** Returns the number of Cassandra nodes. */
-  private int nodes() {
-    Integer asked = cassandraNodes;
-    if (asked == null) {
-      return store.cassandraNodes();
+  private int cassandraNodeCount() {
+    Integer requested = cassandraNodes;
+    if (requested == null) {
+      return store.defaultCassandraNodes();
     }
-    if (store != HistoryStore.CASSANDRA || (asked != 1 && asked != 3)) {
+    if (store != MessageStoreType.CASSANDRA || (requested != 1 && requested != 3)) {
       throw usage("--cassandra-nodes is 1 or 3, and for --store cassandra");
     }
-    return asked;
+    return requested;
   }
 
-  private List<FaultKind> kinds() {
+  private List<FaultKind> faultKinds() {
     if (embedded) {
-      if (store != HistoryStore.POSTGRES) {
+      if (store != MessageStoreType.POSTGRES) {
         throw usage("--store is of a cluster, not of --embedded");
       }
       return List.of(FaultKind.KILL_EMBEDDED);
     }
     if (faults.isEmpty()) {
-      return FaultKind.ofCluster(nodes());
+      return FaultKind.ofCluster(cassandraNodeCount());
     }
     return faults.stream()
         .map(
             name ->
-                FaultKind.ofCluster(nodes()).stream()
+                FaultKind.ofCluster(cassandraNodeCount()).stream()
                     .filter(kind -> kind.flag().equals(name))
                     .findFirst()
                     .orElseThrow(() -> usage("there is no fault " + name + "; see --list")))
         .toList();
   }
 
-  private String command(Plan plan) {
+  private String command(RunConfig plan) {
     return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s%s"
         .formatted(
             plan.seconds(),
             plan.rate(),
             plan.users(),
             plan.seed(),
-            nodes() > 0 ? " --store cassandra --cassandra-nodes " + nodes() : "",
+            cassandraNodeCount() > 0
+                ? " --store cassandra --cassandra-nodes " + cassandraNodeCount()
+                : "",
             faults.isEmpty() ? "" : " --faults " + String.join(",", faults),
             embedded ? " --embedded" : "");
   }
@@ -191,9 +193,9 @@ public final class VerifyCommand implements Callable<Integer> {
     }
   }
 
-  private void within(String flag, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw usage("%s must be %d to %d, not %d".formatted(flag, least, most, value));
+  private void requireInRange(String flag, int value, int min, int max) {
+    if (value < min || value > max) {
+      throw usage("%s must be %d to %d, not %d".formatted(flag, min, max, value));
     }
   }
 
@@ -201,7 +203,7 @@ public final class VerifyCommand implements Callable<Integer> {
     return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
   }
 
-  private static void say(String line) {
+  private static void printProgress(String line) {
     System.err.println(line);
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class ArchitectureTest {
 
-  private static final Map<String, Set<String>> MAY_USE =
+  private static final Map<String, Set<String>> ALLOWED_DEPENDENCIES =
       Map.of(
           "history", Set.of(),
           "check", Set.of("history"),
@@ -35,8 +35,8 @@ class ArchitectureTest {
       new ClassFileImporter().importPath(Path.of("target", "classes"));
 
   @Test
-  void shouldKeepToTheTable() {
-    MAY_USE.forEach(
+  void shouldUseOnlyAllowedPackages() {
+    ALLOWED_DEPENDENCIES.forEach(
         (name, used) ->
             classes()
                 .that(describe("are in " + name, type -> name(type).equals(name)))

@@ -3,7 +3,7 @@ package io.kodama.verify.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.verify.history.Event;
-import io.kodama.verify.history.Row;
+import io.kodama.verify.history.MessageRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class CheckerTest {
 
-  private static final int TRIES = 60;
+  private static final int SEEDS = 60;
 
   /** Tests a property against many generated histories. A failure reports the seed. */
-  private static void each(LongConsumer property) {
-    for (long seed = 0; seed < TRIES; seed++) {
+  private static void forEachSeed(LongConsumer property) {
+    for (long seed = 0; seed < SEEDS; seed++) {
       try {
         property.accept(seed);
       } catch (AssertionError | RuntimeException e) {
@@ -32,9 +32,9 @@ class CheckerTest {
     }
   }
 
-  private static int lastIndex(Story story, Predicate<Event> wanted) {
-    return IntStream.range(0, story.events.size())
-        .filter(i -> wanted.test(story.events.get(i)))
+  private static int lastIndex(HistoryScenario scenario, Predicate<Event> filter) {
+    return IntStream.range(0, scenario.events.size())
+        .filter(i -> filter.test(scenario.events.get(i)))
         .max()
         .orElseThrow();
   }
@@ -44,22 +44,23 @@ class CheckerTest {
   }
 
   /** Sends a new message, stores it, and delivers it to all members. */
-  private static Row say(Story story, int room, int user) {
-    long n = story.nextMessage();
-    story.events.add(new Event.Send(story.tick(), story.connOf(user), user, room, n, (int) n * 7));
-    Row row = story.store(room, user, n);
-    story.events.add(new Event.Ack(story.tick(), story.connOf(user), n));
-    story.deliverAll();
+  private static MessageRow send(HistoryScenario scenario, int room, int user) {
+    long n = scenario.nextMessage();
+    scenario.events.add(
+        new Event.Send(scenario.tick(), scenario.connOf(user), user, room, n, (int) n * 7));
+    MessageRow row = scenario.store(room, user, n);
+    scenario.events.add(new Event.Ack(scenario.tick(), scenario.connOf(user), n));
+    scenario.deliverAll();
     return row;
   }
 
   @Test
-  void shouldFindNothingWrongWithACleanHistory() {
-    each(
+  void shouldAcceptCleanHistory() {
+    forEachSeed(
         seed -> {
-          List<Verdict> verdicts = Story.of(seed).verdicts();
+          List<Verdict> verdicts = HistoryScenario.of(seed).verdicts();
 
-          assertThat(verdicts).allMatch(Verdict::held).hasSize(20);
+          assertThat(verdicts).allMatch(Verdict::passed).hasSize(20);
           assertThat(verdicts).allMatch(verdict -> verdict.checked() > 0);
         });
   }
@@ -67,405 +68,452 @@ class CheckerTest {
   // --- durability
 
   @Test
-  void shouldFindAnAckedMessageThatIsNotInTheHistory() {
-    each(
+  void shouldDetectAckedMessageMissingFromHistory() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          long n = story.nextMessage();
-          story.events.add(new Event.Send(story.tick(), story.connOf(0), 0, Story.PAIR, n, 1));
-          story.events.add(new Event.Ack(story.tick(), story.connOf(0), n));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          long n = scenario.nextMessage();
+          scenario.events.add(
+              new Event.Send(scenario.tick(), scenario.connOf(0), 0, HistoryScenario.PAIR, n, 1));
+          scenario.events.add(new Event.Ack(scenario.tick(), scenario.connOf(0), n));
 
-          assertThat(story.broken()).containsExactly("Acked is kept");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Acked is kept");
         });
   }
 
   @Test
-  void shouldFindAMessageThatWasStoredOtherwiseThanItWasSent() {
-    each(
+  void shouldDetectMessageStoredWithDifferentContent() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          int at = lastIndex(story, event -> event instanceof Event.Send);
-          Event.Send send = (Event.Send) story.events.get(at);
-          story.events.set(
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          int at = lastIndex(scenario, event -> event instanceof Event.Send);
+          Event.Send send = (Event.Send) scenario.events.get(at);
+          scenario.events.set(
               at,
               new Event.Send(
                   send.at(), send.conn(), send.user(), send.room(), send.n(), send.sum() + 1));
-          story.events.removeIf(
+          scenario.events.removeIf(
               event ->
                   event instanceof Event.Send other
                       && other.n() == send.n()
                       && other.at() < send.at());
 
-          assertThat(story.broken()).containsExactly("Acked is kept");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Acked is kept");
         });
   }
 
   // --- exactly once
 
   @Test
-  void shouldFindAMessageThatIsInTheHistoryTwice() {
-    each(
+  void shouldDetectDuplicateMessageInHistory() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          Row first = story.rows(Story.PAIR).getFirst();
-          story.store(Story.PAIR, first.user(), first.n());
-          story.deliverAll();
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          MessageRow first = scenario.rows(HistoryScenario.PAIR).getFirst();
+          scenario.store(HistoryScenario.PAIR, first.user(), first.n());
+          scenario.deliverAll();
 
-          assertThat(story.broken()).containsExactly("Once");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Once");
         });
   }
 
   @Test
-  void shouldFindAMessageThatNobodySent() {
-    each(
+  void shouldDetectMessageThatWasNeverSent() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          story.store(Story.ALL, -1, Event.FOREIGN);
-          story.deliverAll();
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          scenario.store(HistoryScenario.ALL, -1, Event.FOREIGN);
+          scenario.deliverAll();
 
-          assertThat(story.broken()).containsExactly("Once");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Once");
         });
   }
 
   @Test
-  void shouldFindTwoMessagesWithOneId() {
-    each(
+  void shouldDetectDuplicateMessageId() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          List<Row> rows = story.rows(Story.ALL);
-          Row old = rows.getLast();
-          story.replace(
-              Story.ALL,
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          List<MessageRow> rows = scenario.rows(HistoryScenario.ALL);
+          MessageRow old = rows.getLast();
+          scenario.replace(
+              HistoryScenario.ALL,
               old,
-              new Row(old.seq(), old.user(), old.n(), rows.getFirst().id(), old.sum()));
+              new MessageRow(old.seq(), old.user(), old.n(), rows.getFirst().id(), old.sum()));
 
-          assertThat(story.broken()).containsExactly("Once");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Once");
         });
   }
 
   // --- total order
 
   @Test
-  void shouldFindAPlaceThatIsEmpty() {
-    each(
+  void shouldDetectSequenceGap() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          List<Row> rows = story.rows(Story.BY_HTTP);
-          Row last = rows.removeLast();
-          rows.add(new Row(last.seq() + 1, last.user(), last.n(), last.id(), last.sum()));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          List<MessageRow> rows = scenario.rows(HistoryScenario.BY_HTTP);
+          MessageRow last = rows.removeLast();
+          rows.add(new MessageRow(last.seq() + 1, last.user(), last.n(), last.id(), last.sum()));
 
-          assertThat(story.broken()).containsExactly("One order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("One order");
         });
   }
 
   @Test
-  void shouldFindSomebodyWhoSawAnotherMessageAtThatPlace() {
-    each(
+  void shouldDetectDifferentMessagesAtSameSeq() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          int at = lastIndex(story, event -> event instanceof Event.Received);
-          Event.Received seen = received(story.events.get(at));
-          Row row = seen.row();
-          Row other = new Row(row.seq(), row.user(), row.n(), row.id() + 1, row.sum());
-          story.events.set(at, new Event.Received(seen.at(), seen.conn(), seen.room(), other));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          int at = lastIndex(scenario, event -> event instanceof Event.Received);
+          Event.Received seen = received(scenario.events.get(at));
+          MessageRow row = seen.row();
+          MessageRow other =
+              new MessageRow(row.seq(), row.user(), row.n(), row.id() + 1, row.sum());
+          scenario.events.set(at, new Event.Received(seen.at(), seen.conn(), seen.room(), other));
 
-          assertThat(story.broken()).containsExactly("One order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("One order");
         });
   }
 
   // --- delivery order
 
   @Test
-  void shouldFindAMessageThatCameAgain() {
-    each(
+  void shouldDetectDuplicateDelivery() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          int at = lastIndex(story, event -> event instanceof Event.Received);
-          story.events.add(at + 1, story.events.get(at));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          int at = lastIndex(scenario, event -> event instanceof Event.Received);
+          scenario.events.add(at + 1, scenario.events.get(at));
 
-          assertThat(story.broken()).containsExactly("Delivery order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Delivery order");
         });
   }
 
   @Test
-  void shouldFindAnOlderMessageThatCameAfterANewerOne() {
-    each(
+  void shouldDetectOutOfOrderDelivery() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          say(story, Story.PAIR, 0);
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          send(scenario, HistoryScenario.PAIR, 0);
           Event.Received first =
               received(
-                  story.events.get(lastIndex(story, event -> event instanceof Event.Received)));
-          say(story, Story.PAIR, 4);
-          story.events.add(
-              new Event.Received(story.tick(), first.conn(), first.room(), first.row()));
+                  scenario.events.get(
+                      lastIndex(scenario, event -> event instanceof Event.Received)));
+          send(scenario, HistoryScenario.PAIR, 4);
+          scenario.events.add(
+              new Event.Received(scenario.tick(), first.conn(), first.room(), first.row()));
 
-          assertThat(story.broken()).containsExactly("Delivery order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Delivery order");
         });
   }
 
   // --- no gaps in the live stream
 
   @Test
-  void shouldFindAHoleInTheLiveStreamThatAPageFilled() {
-    each(
+  void shouldDetectLiveStreamGapFilledByPage() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          say(story, Story.PAIR, 0);
-          int at = lastIndex(story, event -> event instanceof Event.Received);
-          Event.Received left = received(story.events.remove(at));
-          say(story, Story.PAIR, 4);
-          long asked = story.tick();
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          send(scenario, HistoryScenario.PAIR, 0);
+          int at = lastIndex(scenario, event -> event instanceof Event.Received);
+          Event.Received left = received(scenario.events.remove(at));
+          send(scenario, HistoryScenario.PAIR, 4);
+          long asked = scenario.tick();
           long after = left.row().seq() - 1;
           int user = 4;
-          story.events.add(new Event.Asked(asked, left.conn(), user, Story.PAIR, after));
-          story.events.add(
+          scenario.events.add(
+              new Event.PageRequested(asked, left.conn(), user, HistoryScenario.PAIR, after));
+          scenario.events.add(
               new Event.Page(
-                  story.tick(),
+                  scenario.tick(),
                   left.conn(),
                   user,
-                  Story.PAIR,
+                  HistoryScenario.PAIR,
                   asked,
                   after,
                   List.of(left.row()),
                   true));
 
-          assertThat(story.broken()).containsExactly("No hole in the live stream");
+          assertThat(scenario.violatedGuarantees()).containsExactly("No hole in the live stream");
         });
   }
 
   @Test
-  void shouldNotCallItAHoleWhereWhoHearsLateWasAwayMeanwhile() {
-    each(
+  void shouldAllowGapWhenSlowReceiverWasTemporarilyRemoved() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          Row late = say(story, Story.WITH_GUEST, 0);
-          int conn = story.connOf(Story.GUEST);
-          story.events.removeIf(
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          MessageRow late = send(scenario, HistoryScenario.WITH_GUEST, 0);
+          int conn = scenario.connOf(HistoryScenario.GUEST);
+          scenario.events.removeIf(
               event ->
-                  event instanceof Event.Received heard
-                      && heard.conn() == conn
-                      && heard.row().equals(late));
-          story.remove();
-          say(story, Story.WITH_GUEST, 0);
-          say(story, Story.WITH_GUEST, 1);
-          story.add();
-          story.events.add(new Event.Received(story.tick(), conn, Story.WITH_GUEST, late));
-          story.events.add(new Event.Told(story.tick(), conn, Story.WITH_GUEST, "removed"));
-          story.events.add(new Event.Told(story.tick(), conn, Story.WITH_GUEST, "added"));
-          say(story, Story.WITH_GUEST, 0);
+                  event instanceof Event.Received delivery
+                      && delivery.conn() == conn
+                      && delivery.row().equals(late));
+          scenario.removeGuest();
+          send(scenario, HistoryScenario.WITH_GUEST, 0);
+          send(scenario, HistoryScenario.WITH_GUEST, 1);
+          scenario.addGuest();
+          scenario.events.add(
+              new Event.Received(scenario.tick(), conn, HistoryScenario.WITH_GUEST, late));
+          scenario.events.add(
+              new Event.RoomChangeReceived(
+                  scenario.tick(), conn, HistoryScenario.WITH_GUEST, "removed"));
+          scenario.events.add(
+              new Event.RoomChangeReceived(
+                  scenario.tick(), conn, HistoryScenario.WITH_GUEST, "added"));
+          send(scenario, HistoryScenario.WITH_GUEST, 0);
 
-          assertThat(story.broken()).isEmpty();
+          assertThat(scenario.violatedGuarantees()).isEmpty();
         });
   }
 
   // --- no skipped cursor
 
   @Test
-  void shouldFindAPageWithAHole() {
-    each(
+  void shouldDetectGapInPage() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          say(story, Story.PAIR, 0);
-          List<Row> rows = new ArrayList<>(story.rows(Story.PAIR));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          send(scenario, HistoryScenario.PAIR, 0);
+          List<MessageRow> rows = new ArrayList<>(scenario.rows(HistoryScenario.PAIR));
           rows.remove(rows.size() - 2);
-          story.events.add(
+          scenario.events.add(
               new Event.Page(
-                  story.tick(), Event.HTTP, 0, Story.PAIR, story.tick(), 0, rows, false));
+                  scenario.tick(),
+                  Event.HTTP,
+                  0,
+                  HistoryScenario.PAIR,
+                  scenario.tick(),
+                  0,
+                  rows,
+                  false));
 
-          assertThat(story.broken()).containsExactly("No skipped cursor");
+          assertThat(scenario.violatedGuarantees()).containsExactly("No skipped cursor");
         });
   }
 
   // --- sender order
 
   @Test
-  void shouldFindMessagesThatPassedEachOther() {
-    each(
+  void shouldDetectReorderedMessagesOfOneSender() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          long first = story.nextMessage();
-          long second = story.nextMessage();
-          int conn = story.connOf(1);
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          long first = scenario.nextMessage();
+          long second = scenario.nextMessage();
+          int conn = scenario.connOf(1);
           for (long n : List.of(first, second)) {
-            story.events.add(new Event.Send(story.tick(), conn, 1, Story.ALL, n, (int) n * 7));
+            scenario.events.add(
+                new Event.Send(scenario.tick(), conn, 1, HistoryScenario.ALL, n, (int) n * 7));
           }
           for (long n : List.of(second, first)) {
-            story.store(Story.ALL, 1, n);
-            story.events.add(new Event.Ack(story.tick(), conn, n));
+            scenario.store(HistoryScenario.ALL, 1, n);
+            scenario.events.add(new Event.Ack(scenario.tick(), conn, n));
           }
-          story.deliverAll();
+          scenario.deliverAll();
 
-          assertThat(story.broken()).containsExactly("Sender order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Sender order");
         });
   }
 
   @Test
-  void shouldLetAMessageThatWasRefusedStandLater() {
-    each(
+  void shouldAllowReorderingAfterRejection() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          long first = story.nextMessage();
-          long second = story.nextMessage();
-          int conn = story.connOf(1);
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          long first = scenario.nextMessage();
+          long second = scenario.nextMessage();
+          int conn = scenario.connOf(1);
           for (long n : List.of(first, second)) {
-            story.events.add(new Event.Send(story.tick(), conn, 1, Story.ALL, n, (int) n * 7));
+            scenario.events.add(
+                new Event.Send(scenario.tick(), conn, 1, HistoryScenario.ALL, n, (int) n * 7));
           }
-          story.events.add(new Event.Refused(story.tick(), conn, first, "busy"));
-          story.events.add(
-              new Event.Send(story.tick(), conn, 1, Story.ALL, first, (int) first * 7));
+          scenario.events.add(new Event.SendRejected(scenario.tick(), conn, first, "busy"));
+          scenario.events.add(
+              new Event.Send(
+                  scenario.tick(), conn, 1, HistoryScenario.ALL, first, (int) first * 7));
           for (long n : List.of(second, first)) {
-            story.store(Story.ALL, 1, n);
-            story.events.add(new Event.Ack(story.tick(), conn, n));
+            scenario.store(HistoryScenario.ALL, 1, n);
+            scenario.events.add(new Event.Ack(scenario.tick(), conn, n));
           }
-          story.deliverAll();
+          scenario.deliverAll();
 
-          assertThat(story.broken()).isEmpty();
+          assertThat(scenario.violatedGuarantees()).isEmpty();
         });
   }
 
   // --- members only
 
-  private static Story withoutTheGuest(long seed) {
-    Story story = Story.of(seed);
-    story.remove();
-    return story;
+  private static HistoryScenario withGuestRemoved(long seed) {
+    HistoryScenario scenario = HistoryScenario.of(seed);
+    scenario.removeGuest();
+    return scenario;
   }
 
-  private static void guestHears(Story story, Row row) {
-    story.events.add(
-        new Event.Received(story.tick(), story.connOf(Story.GUEST), Story.WITH_GUEST, row));
+  private static void deliverToGuest(HistoryScenario scenario, MessageRow row) {
+    scenario.events.add(
+        new Event.Received(
+            scenario.tick(),
+            scenario.connOf(HistoryScenario.GUEST),
+            HistoryScenario.WITH_GUEST,
+            row));
   }
 
   @Test
-  void shouldFindLiveDeliveryToWhoWasRemoved() {
-    each(
+  void shouldDetectLiveDeliveryToRemovedMember() {
+    forEachSeed(
         seed -> {
-          Story story = withoutTheGuest(seed);
-          story.pause(3);
-          guestHears(story, say(story, Story.WITH_GUEST, 0));
+          HistoryScenario scenario = withGuestRemoved(seed);
+          scenario.pause(3);
+          deliverToGuest(scenario, send(scenario, HistoryScenario.WITH_GUEST, 0));
 
-          assertThat(story.broken()).containsExactly("Members only");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Members only");
         });
   }
 
   @Test
-  void shouldBearLiveDeliveryWithinItsBound() {
-    each(
+  void shouldAllowLiveDeliveryWithinGracePeriod() {
+    forEachSeed(
         seed -> {
-          Story story = withoutTheGuest(seed);
-          story.pause(1);
-          Row row = say(story, Story.WITH_GUEST, 0);
-          story.pause(30);
-          guestHears(story, row);
+          HistoryScenario scenario = withGuestRemoved(seed);
+          scenario.pause(1);
+          MessageRow row = send(scenario, HistoryScenario.WITH_GUEST, 0);
+          scenario.pause(30);
+          deliverToGuest(scenario, row);
 
-          assertThat(story.broken()).isEmpty();
+          assertThat(scenario.violatedGuarantees()).isEmpty();
         });
   }
 
   @Test
-  void shouldFindAReadMarkerShownToWhoWasRemoved() {
-    each(
+  void shouldDetectReadMarkerSentToRemovedMember() {
+    forEachSeed(
         seed -> {
-          Story story = withoutTheGuest(seed);
-          story.pause(3);
-          Row row = say(story, Story.WITH_GUEST, 0);
-          story.events.add(
+          HistoryScenario scenario = withGuestRemoved(seed);
+          scenario.pause(3);
+          MessageRow row = send(scenario, HistoryScenario.WITH_GUEST, 0);
+          scenario.events.add(
               new Event.Signal(
-                  story.tick(), story.connOf(Story.GUEST), Story.WITH_GUEST, "read", row.seq()));
+                  scenario.tick(),
+                  scenario.connOf(HistoryScenario.GUEST),
+                  HistoryScenario.WITH_GUEST,
+                  "read",
+                  row.seq()));
 
-          assertThat(story.broken()).containsExactly("Members only");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Members only");
         });
   }
 
   @Test
-  void shouldFindTypingShownToAStranger() {
-    each(
+  void shouldDetectTypingIndicatorSentToNonMember() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          story.events.add(
-              new Event.Signal(story.tick(), story.connOf(Story.LONER), Story.PAIR, "typing", 0));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          scenario.events.add(
+              new Event.Signal(
+                  scenario.tick(),
+                  scenario.connOf(HistoryScenario.SINGLE_ROOM_USER),
+                  HistoryScenario.PAIR,
+                  "typing",
+                  0));
 
-          assertThat(story.broken()).containsExactly("Members only");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Members only");
         });
   }
 
   @Test
-  void shouldFindAPageGivenToWhoWasRemoved() {
-    each(
+  void shouldDetectPageReturnedToRemovedMember() {
+    forEachSeed(
         seed -> {
-          Story story = withoutTheGuest(seed);
-          long asked = story.tick();
-          List<Row> rows = List.copyOf(story.rows(Story.WITH_GUEST));
-          story.events.add(
+          HistoryScenario scenario = withGuestRemoved(seed);
+          long asked = scenario.tick();
+          List<MessageRow> rows = List.copyOf(scenario.rows(HistoryScenario.WITH_GUEST));
+          scenario.events.add(
               new Event.Page(
-                  story.tick(), Event.HTTP, Story.GUEST, Story.WITH_GUEST, asked, 0, rows, false));
+                  scenario.tick(),
+                  Event.HTTP,
+                  HistoryScenario.GUEST,
+                  HistoryScenario.WITH_GUEST,
+                  asked,
+                  0,
+                  rows,
+                  false));
 
-          assertThat(story.broken()).containsExactly("Members only");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Members only");
         });
   }
 
   @Test
-  void shouldFindAMessageWrittenByWhoWasRemoved() {
-    each(
+  void shouldDetectMessageFromRemovedMember() {
+    forEachSeed(
         seed -> {
-          Story story = withoutTheGuest(seed);
-          say(story, Story.WITH_GUEST, Story.GUEST);
+          HistoryScenario scenario = withGuestRemoved(seed);
+          send(scenario, HistoryScenario.WITH_GUEST, HistoryScenario.GUEST);
 
-          assertThat(story.broken()).containsExactly("Members only");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Members only");
         });
   }
 
   // --- complete delivery
 
   @Test
-  void shouldFindAConnectedDeviceThatLacksAMessage() {
-    each(
+  void shouldDetectConnectedDeviceMissingMessage() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          say(story, Story.PAIR, 0);
-          story.events.remove(lastIndex(story, event -> event instanceof Event.Received));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          send(scenario, HistoryScenario.PAIR, 0);
+          scenario.events.remove(lastIndex(scenario, event -> event instanceof Event.Received));
 
-          assertThat(story.broken()).containsExactly("Everybody has everything");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Everybody has everything");
         });
   }
 
   @Test
-  void shouldNotAskADeviceThatIsAway() {
-    each(
+  void shouldIgnoreDisconnectedDevice() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          say(story, Story.PAIR, 0);
-          int at = lastIndex(story, event -> event instanceof Event.Received);
-          int conn = received(story.events.remove(at)).conn();
-          story.events.add(new Event.Closed(story.tick(), conn, 1006, "cut"));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          send(scenario, HistoryScenario.PAIR, 0);
+          int at = lastIndex(scenario, event -> event instanceof Event.Received);
+          int conn = received(scenario.events.remove(at)).conn();
+          scenario.events.add(new Event.Closed(scenario.tick(), conn, 1006, "cut"));
 
-          assertThat(story.broken()).isEmpty();
+          assertThat(scenario.violatedGuarantees()).isEmpty();
         });
   }
 
   // --- every request gets a response
 
   @Test
-  void shouldFindASendThatWasNeverAnswered() {
-    each(
+  void shouldDetectUnansweredSend() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          story.events.add(
-              new Event.Send(story.tick(), story.connOf(0), 0, Story.PAIR, story.nextMessage(), 1));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          scenario.events.add(
+              new Event.Send(
+                  scenario.tick(),
+                  scenario.connOf(0),
+                  0,
+                  HistoryScenario.PAIR,
+                  scenario.nextMessage(),
+                  1));
 
-          assertThat(story.broken()).containsExactly("Never silence");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Never silence");
         });
   }
 
   @Test
-  void shouldFindAQuestionThatWasNeverAnswered() {
-    each(
+  void shouldDetectUnansweredPageRequest() {
+    forEachSeed(
         seed -> {
-          Story story = Story.of(seed);
-          story.events.add(new Event.Asked(story.tick(), story.connOf(0), 0, Story.PAIR, 0));
+          HistoryScenario scenario = HistoryScenario.of(seed);
+          scenario.events.add(
+              new Event.PageRequested(
+                  scenario.tick(), scenario.connOf(0), 0, HistoryScenario.PAIR, 0));
 
-          assertThat(story.broken()).containsExactly("Never silence");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Never silence");
         });
   }
 }

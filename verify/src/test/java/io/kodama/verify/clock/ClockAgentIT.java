@@ -47,15 +47,15 @@ class ClockAgentIT {
     return jar;
   }
 
-  private static List<Long> ask(Process jvm, BufferedReader answers) throws IOException {
+  private static List<Long> readClocks(Process jvm, BufferedReader output) throws IOException {
     OutputStream out = jvm.getOutputStream();
     out.write('?');
     out.flush();
-    return Arrays.stream(answers.readLine().split(" ")).map(Long::valueOf).toList();
+    return Arrays.stream(output.readLine().split(" ")).map(Long::valueOf).toList();
   }
 
   @Test
-  void shouldSetEveryClockButTheOneThatOnlyGoesForward() throws Exception {
+  void shouldShiftWallClocksButNotMonotonicClock() throws Exception {
     Path file = folder.resolve("clock");
     Process jvm =
         new ProcessBuilder(
@@ -63,25 +63,26 @@ class ClockAgentIT {
                 "-javaagent:" + agent() + "=" + file,
                 "-cp",
                 Path.of("target/test-classes").toAbsolutePath().toString(),
-                TellTime.class.getName())
+                ClockPrinter.class.getName())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    try (BufferedReader answers = jvm.inputReader()) {
-      for (long off : new long[] {0, HOUR, -HOUR, 0}) {
-        Files.writeString(file, off + "\n");
+    try (BufferedReader output = jvm.inputReader()) {
+      for (long offset : new long[] {0, HOUR, -HOUR, 0}) {
+        Files.writeString(file, offset + "\n");
         await()
             .untilAsserted(
                 () -> {
-                  List<Long> times = ask(jvm, answers);
-                  long expected = System.currentTimeMillis() + off;
+                  List<Long> times = readClocks(jvm, output);
+                  long expected = System.currentTimeMillis() + offset;
                   assertThat(times.subList(0, 4))
                       .allSatisfy(time -> assertThat(time).isCloseTo(expected, within(5_000L)));
                 });
       }
-      long before = ask(jvm, answers).getLast();
+      long before = readClocks(jvm, output).getLast();
       Files.writeString(file, HOUR + "\n");
-      await().until(() -> ask(jvm, answers).getFirst() > System.currentTimeMillis() + HOUR / 2);
-      assertThat(ask(jvm, answers).getLast() - before).isBetween(0L, HOUR / 2);
+      await()
+          .until(() -> readClocks(jvm, output).getFirst() > System.currentTimeMillis() + HOUR / 2);
+      assertThat(readClocks(jvm, output).getLast() - before).isBetween(0L, HOUR / 2);
     } finally {
       jvm.destroyForcibly();
     }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class TranscriptTest {
 
-  private static Transcript of(Message... messages) {
-    Transcript transcript = new Transcript(List.of("room"));
-    transcript.readOn(
+  private static DrillHistory of(Message... messages) {
+    DrillHistory transcript = new DrillHistory(List.of("room"));
+    transcript.readNew(
         (room, seq) ->
             new MessagePage(
                 List.of(messages).stream().filter(message -> message.seq() > seq).limit(2).toList(),
@@ -28,19 +28,19 @@ class TranscriptTest {
   }
 
   @Test
-  void shouldFindNothingWrongWithAWholeHistory() {
-    Transcript whole = of(message(1, "a"), message(2, "b"), message(3, "c"));
+  void shouldAcceptCompleteHistory() {
+    DrillHistory complete = of(message(1, "a"), message(2, "b"), message(3, "c"));
 
-    assertThat(whole.messages()).isEqualTo(3);
-    assertThat(whole.misplaced()).isZero();
-    assertThat(whole.has(new Heard("room", 3, "c", 0))).isTrue();
+    assertThat(complete.messageCount()).isEqualTo(3);
+    assertThat(complete.countMisplaced()).isZero();
+    assertThat(complete.contains(new ReceivedDrillMessage("room", 3, "c", 0))).isTrue();
   }
 
   @Test
-  void shouldFindGapsDoublesAndOthersInTheirPlaces() {
-    assertThat(of(message(1, "a"), message(3, "b")).misplaced()).isEqualTo(1);
-    assertThat(of(message(1, "a"), message(2, "a")).misplaced()).isEqualTo(1);
-    assertThat(of(message(1, "a")).has(new Heard("room", 1, "b", 0))).isFalse();
-    assertThat(of(message(1, "a")).has(new Heard("room", 2, "a", 0))).isFalse();
+  void shouldDetectGapsDuplicatesAndMismatches() {
+    assertThat(of(message(1, "a"), message(3, "b")).countMisplaced()).isEqualTo(1);
+    assertThat(of(message(1, "a"), message(2, "a")).countMisplaced()).isEqualTo(1);
+    assertThat(of(message(1, "a")).contains(new ReceivedDrillMessage("room", 1, "b", 0))).isFalse();
+    assertThat(of(message(1, "a")).contains(new ReceivedDrillMessage("room", 2, "a", 0))).isFalse();
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class JournalTest {
 
-  private static final Row ROW = new Row(1, 2, 3, 4_000_000_000_000L, -5);
+  private static final MessageRow ROW = new MessageRow(1, 2, 3, 4_000_000_000_000L, -5);
 
   @TempDir Path folder;
 
@@ -27,18 +27,18 @@ class JournalTest {
         new Event.Welcome(at, 3, "gateway-1", Map.of(2, 7L)),
         new Event.Send(at, 3, 1, 2, 9, 77),
         new Event.Ack(at, 3, 9),
-        new Event.Refused(at, 3, 9, "busy"),
+        new Event.SendRejected(at, 3, 9, "busy"),
         new Event.Received(at, 3, 2, ROW),
-        new Event.Asked(at, 3, 1, 2, 0),
+        new Event.PageRequested(at, 3, 1, 2, 0),
         new Event.Page(at, 3, 1, 2, at, 0, List.of(ROW), true),
-        new Event.PageRefused(at, 3, 1, 2, at, "not_member"),
+        new Event.PageRejected(at, 3, 1, 2, at, "not_member"),
         new Event.Signal(at, 3, 2, "read", 1),
-        new Event.Told(at, 3, 2, "added"),
-        new Event.Change(at, 1, true, 2, 1),
-        new Event.Changed(at, 1, true, "204"),
+        new Event.RoomChangeReceived(at, 3, 2, "added"),
+        new Event.MembershipRequest(at, 1, true, 2, 1),
+        new Event.MembershipResult(at, 1, true, "204"),
         new Event.Watch(at, 3, List.of(2)),
         new Event.Publish(at, 3, 2, 9, "price", "last"),
-        new Event.Heard(at, 3, 2, 9, "price", Event.HTTP, 0),
+        new Event.LiveEventReceived(at, 3, 2, 9, "price", Event.HTTP, 0),
         new Event.Fault(at, "kill", "worker-1", true),
         new Event.Closed(at, 3, 1006, "gone"),
         new Event.End(at));
@@ -46,14 +46,14 @@ class JournalTest {
 
   private static List<Event> read(Path file) {
     List<Event> events = new ArrayList<>();
-    Lines.read(file, (event, line) -> events.add(event));
+    EventCodec.read(file, (event, line) -> events.add(event));
     return events;
   }
 
   @Test
-  void shouldReadWhatItWrote() {
+  void shouldRoundTripEveryEventType() {
     Path file = folder.resolve("log.jsonl");
-    try (Journal journal = Journal.create(file)) {
+    try (EventLog journal = EventLog.create(file)) {
       everyKind(8).forEach(event -> journal.write(at -> event));
     }
 
@@ -61,17 +61,18 @@ class JournalTest {
   }
 
   @Test
-  void shouldLeaveOutALastLineThatWasCutOff() throws Exception {
+  void shouldSkipTruncatedLastLine() throws Exception {
     Path file = folder.resolve("log.jsonl");
-    Files.writeString(file, Lines.text(new Event.End(1)) + "\n{\"event\":\"ack\",\"at\":2,\"co");
+    Files.writeString(
+        file, EventCodec.toJson(new Event.End(1)) + "\n{\"event\":\"ack\",\"at\":2,\"co");
 
     assertThat(read(file)).containsExactly(new Event.End(1));
   }
 
   @Test
-  void shouldNeverGoBackInTime() {
+  void shouldWriteMonotonicTimestamps() {
     Path file = folder.resolve("log.jsonl");
-    try (Journal journal = Journal.create(file)) {
+    try (EventLog journal = EventLog.create(file)) {
       for (int i = 0; i < 1000; i++) {
         journal.write(Event.End::new);
       }

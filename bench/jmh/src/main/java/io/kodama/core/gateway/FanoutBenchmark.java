@@ -49,18 +49,18 @@ import org.openjdk.jmh.annotations.Warmup;
 public class FanoutBenchmark {
 
   private static final RoomId ROOM = new RoomId(123_456_789_012_345_678L);
-  private static final Duration LONG = Duration.ofHours(1);
+  private static final Duration ONE_HOUR = Duration.ofHours(1);
   private static final GatewayConfig CONFIG =
       new GatewayConfig(
-          LONG,
-          LONG,
+          ONE_HOUR,
+          ONE_HOUR,
           64 * 1024,
           1024 * 1024,
           20,
           new Rate(100, Duration.ofSeconds(1), 500),
           new Rate(20, Duration.ofSeconds(1), 20),
           1000,
-          LONG,
+          ONE_HOUR,
           100_000,
           Duration.ofSeconds(1));
 
@@ -92,8 +92,8 @@ public class FanoutBenchmark {
   }
 
   @SuppressWarnings("NullAway") // the benchmark does not join, send or read history
-  private Handlers handlers(Connections connections) {
-    return new Handlers(
+  private FrameHandlers handlers(ConnectionRegistry connections) {
+    return new FrameHandlers(
         CONFIG,
         InstantSource.system(),
         metrics,
@@ -108,23 +108,24 @@ public class FanoutBenchmark {
   }
 
   @Setup
-  public void seat() {
-    Connections connections =
-        new Connections(100_000, Periods.DEFAULT.tick(), InstantSource.system(), metrics);
-    Handlers handlers = handlers(connections);
+  public void setUp() {
+    ConnectionRegistry connections =
+        new ConnectionRegistry(
+            100_000, GatewayIntervals.DEFAULT.tick(), InstantSource.system(), metrics);
+    FrameHandlers handlers = handlers(connections);
     LoopShard shard = connections.shard(loop.eventLoop());
-    RoomFeed feed = feeds.hold(List.of(ROOM)).getFirst();
-    feed.settle(0);
+    RoomFeed feed = feeds.retain(List.of(ROOM)).getFirst();
+    feed.initialize(0);
     for (int i = 0; i < members; i++) {
       EmbeddedChannel socket = new EmbeddedChannel(new Sink());
-      Connection connection = new Connection(i, socket, shard, handlers);
+      GatewayConnection connection = new GatewayConnection(i, socket, shard, handlers);
       shard.add(connection);
-      shard.seat(connection, feed, RoomHead.START);
+      shard.subscribe(connection, feed, RoomHead.START);
     }
   }
 
   @TearDown
-  public void end() {
+  public void tearDown() {
     metrics.close();
   }
 

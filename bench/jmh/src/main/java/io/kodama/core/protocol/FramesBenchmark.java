@@ -55,7 +55,7 @@ public class FramesBenchmark {
   }
 
   @Setup
-  public void make() {
+  public void setUp() {
     String content = "Kodama hört 木霊. ".repeat(chars / 14 + 1).substring(0, chars);
     message = message(content);
     String text =

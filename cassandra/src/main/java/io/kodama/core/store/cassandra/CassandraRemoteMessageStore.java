@@ -8,13 +8,13 @@ import static java.util.stream.Collectors.toMap;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
-import io.kodama.core.store.GivenReaction;
-import io.kodama.core.store.MessagePlace;
-import io.kodama.core.store.RemoteMessageService;
+import io.kodama.core.store.MemberReaction;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.cassandra.Partitions.Part;
-import io.kodama.core.store.cassandra.Partitions.Revs;
-import io.kodama.core.store.cassandra.Partitions.Span;
+import io.kodama.core.store.cassandra.Partitions.ChangePartition;
+import io.kodama.core.store.cassandra.Partitions.ClientIdPartition;
+import io.kodama.core.store.cassandra.Partitions.MessagePartition;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
@@ -32,114 +32,128 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Stores messages in three Cassandra tables, defined in {@code cql/messages.cql}. */
-final class CassandraRemoteMessageStore implements RemoteMessageService.Reached {
+final class CassandraRemoteMessageStore implements RemoteMessageStoreProvider.ConnectedStore {
 
   /** Maximum values in an IN clause. This is ScyllaDB's default limit. */
-  private static final int MOST_VALUES = 100;
+  private static final int MAX_IN_VALUES = 100;
 
   /**
    * Up to this many bytes of one room are written in one batch even though they span two
    * partitions, because a request costs more than its payload. Nodes warn about multi-partition
    * batches above 5 KiB.
    */
-  private static final int LITTLE = 4_000;
+  private static final int MAX_MULTI_PARTITION_BATCH_BYTES = 4_000;
 
-  private static final int SIZE_WITHOUT_TEXT = 250;
+  private static final int MESSAGE_OVERHEAD_BYTES = 250;
 
-  private final Sessions sessions;
-  private final Requests requests;
+  private final CassandraSessionManager sessions;
+  private final QueryExecutor requests;
 
-  CassandraRemoteMessageStore(Sessions sessions, Duration timeout) {
+  CassandraRemoteMessageStore(CassandraSessionManager sessions, Duration timeout) {
     this.sessions = sessions;
-    requests = new Requests(sessions::session, timeout);
+    requests = new QueryExecutor(sessions::session, timeout);
   }
 
-  private Statements statements() {
+  private CassandraStatements statements() {
     return sessions.statements();
   }
 
   @Override
   public void put(
-      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
-    Batches<Object> writes = new Batches<>();
+      long number, List<Message> messages, Map<MessagePosition, List<MemberReaction>> reactions) {
+    WriteBatcher<Object> writes = new WriteBatcher<>();
     Map<RoomId, Integer> sizes =
         messages.stream()
-            .collect(groupingBy(Message::roomId, summingInt(CassandraRemoteMessageStore::size)));
+            .collect(
+                groupingBy(Message::roomId, summingInt(CassandraRemoteMessageStore::estimateSize)));
     for (Message message : messages) {
-      MessagePlace place = MessagePlace.of(message);
+      MessagePosition position = MessagePosition.of(message);
       RoomId room = message.roomId();
-      boolean isLittle = Objects.requireNonNull(sizes.get(room)) <= LITTLE;
-      String details = Details.write(message, reactions.getOrDefault(place, List.of()));
+      boolean isSmall = Objects.requireNonNull(sizes.get(room)) <= MAX_MULTI_PARTITION_BATCH_BYTES;
+      String details =
+          MessageDetailsCodec.write(message, reactions.getOrDefault(position, List.of()));
       writes.add(
-          isLittle ? room : Part.of(place),
+          isSmall ? room : MessagePartition.of(position),
           statements().putMessage(number, message, details),
           message.content().length() + details.length());
-      writes.add(isLittle ? room : Span.of(place), statements().putClientId(number, message), 0);
+      writes.add(
+          isSmall ? room : ClientIdPartition.of(position),
+          statements().putClientId(number, message),
+          0);
       if (message.revision().rev() > 0) {
-        writes.add(Revs.of(message), statements().putChange(number, message), 0);
+        writes.add(ChangePartition.of(message), statements().putChange(number, message), 0);
       }
     }
-    requests.all(writes.statements());
+    requests.executeAll(writes.statements());
   }
 
   /** Estimates the bytes written for a message. A message with details counts as large. */
-  private static int size(Message message) {
-    return SIZE_WITHOUT_TEXT
-        + (message.isPlain() ? message.content().getBytes(StandardCharsets.UTF_8).length : LITTLE);
+  private static int estimateSize(Message message) {
+    return MESSAGE_OVERHEAD_BYTES
+        + (message.isPlain()
+            ? message.content().getBytes(StandardCharsets.UTF_8).length
+            : MAX_MULTI_PARTITION_BATCH_BYTES);
   }
 
   @Override
-  public List<Message> run(RoomId room, long fromSeq, long toSeq) {
+  public List<Message> readRange(RoomId room, long fromSeq, long toSeq) {
     return fromSeq > toSeq
         ? List.of()
-        : messages(
-            LongStream.rangeClosed(Partitions.partOf(fromSeq), Partitions.partOf(toSeq))
-                .mapToObj(part -> statements().run(new Part(room, part), fromSeq, toSeq))
+        : readMessages(
+            LongStream.rangeClosed(
+                    Partitions.messageBucket(fromSeq), Partitions.messageBucket(toSeq))
+                .mapToObj(
+                    part ->
+                        statements().readRange(new MessagePartition(room, part), fromSeq, toSeq))
                 .toList());
   }
 
   @Override
-  public List<Message> at(Collection<MessagePlace> places) {
-    return rows(places).map(Statements::message).toList();
+  public List<Message> readAt(Collection<MessagePosition> positions) {
+    return readRows(positions).map(CassandraStatements::toMessage).toList();
   }
 
   @Override
-  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
-    return rows(places)
-        .collect(toMap(Statements::place, row -> Details.reactions(Statements.details(row))));
+  public Map<MessagePosition, List<MemberReaction>> readReactions(
+      Collection<MessagePosition> positions) {
+    return readRows(positions)
+        .collect(
+            toMap(
+                CassandraStatements::toPosition,
+                row -> MessageDetailsCodec.reactions(CassandraStatements.details(row))));
   }
 
-  private Stream<Row> rows(Collection<MessagePlace> places) {
-    Map<Part, List<Long>> parts =
-        places.stream()
+  private Stream<Row> readRows(Collection<MessagePosition> positions) {
+    Map<MessagePartition, List<Long>> parts =
+        positions.stream()
             .distinct()
-            .collect(groupingBy(Part::of, mapping(MessagePlace::seq, toList())));
-    List<Statement<?>> questions = new ArrayList<>();
-    parts.forEach((part, seqs) -> questions.addAll(questions(part, seqs)));
-    return requests.all(questions).stream().filter(Statements::isMessage);
+            .collect(groupingBy(MessagePartition::of, mapping(MessagePosition::seq, toList())));
+    List<Statement<?>> queries = new ArrayList<>();
+    parts.forEach((part, seqs) -> queries.addAll(positionQueries(part, seqs)));
+    return requests.executeAll(queries).stream().filter(CassandraStatements::isMessage);
   }
 
   /**
    * Returns the queries for the given positions. Consecutive positions are cheaper to read as a
    * range.
    */
-  private List<? extends Statement<?>> questions(Part part, List<Long> seqs) {
+  private List<? extends Statement<?>> positionQueries(MessagePartition part, List<Long> seqs) {
     long first = Collections.min(seqs);
     long last = Collections.max(seqs);
     return seqs.size() > 1 && last - first + 1 == seqs.size()
-        ? List.of(statements().run(part, first, last))
-        : pieces(seqs).map(piece -> statements().at(part, piece)).toList();
+        ? List.of(statements().readRange(part, first, last))
+        : chunks(seqs).map(chunk -> statements().readAt(part, chunk)).toList();
   }
 
   @Override
-  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+  public List<ChangeEntry> readChanges(RoomId room, long afterRev, long toRev) {
     return requests
-        .all(
-            Revs.between(room, afterRev, toRev)
+        .executeAll(
+            ChangePartition.between(room, afterRev, toRev)
                 .map(revs -> statements().changes(revs, afterRev, toRev))
                 .toList())
         .stream()
-        .map(row -> new Changed(row.getLong("rev"), row.getLong("seq")))
+        .map(row -> new ChangeEntry(row.getLong("rev"), row.getLong("seq")))
         .toList();
   }
 
@@ -149,57 +163,68 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
         keys.stream()
             .distinct()
             .collect(groupingBy(MessageKey::roomId, mapping(ClientIdHash::of, toList())));
-    List<Statement<?>> questions = new ArrayList<>();
+    List<Statement<?>> queries = new ArrayList<>();
     ids.forEach(
-        (room, its) -> questions.addAll(whereabouts(room, its, ends.getOrDefault(room, 0L))));
-    List<MessagePlace> places =
-        requests.all(questions).stream()
-            .map(Statements::place)
-            .filter(place -> place.seq() <= ends.getOrDefault(place.roomId(), 0L))
+        (room, hashes) ->
+            queries.addAll(clientIdQueries(room, hashes, ends.getOrDefault(room, 0L))));
+    List<MessagePosition> positions =
+        requests.executeAll(queries).stream()
+            .map(CassandraStatements::toPosition)
+            .filter(position -> position.seq() <= ends.getOrDefault(position.roomId(), 0L))
             .toList();
-    Set<MessageKey> wanted = Set.copyOf(keys);
-    return at(places).stream().filter(message -> wanted.contains(MessageKey.of(message))).toList();
+    Set<MessageKey> requested = Set.copyOf(keys);
+    return readAt(positions).stream()
+        .filter(message -> requested.contains(MessageKey.of(message)))
+        .toList();
   }
 
   /** Returns the queries that find candidate positions for client ID hashes in a room. */
-  private List<Statement<?>> whereabouts(RoomId room, List<Long> ids, long end) {
-    return Partitions.spansUpTo(end)
-        .mapToObj(span -> new Span(room, span))
-        .flatMap(span -> pieces(ids).map(piece -> statements().find(span, piece)))
+  private List<Statement<?>> clientIdQueries(RoomId room, List<Long> ids, long end) {
+    return Partitions.clientIdBucketsUpTo(end)
+        .mapToObj(span -> new ClientIdPartition(room, span))
+        .flatMap(span -> chunks(ids).map(chunk -> statements().findClientIds(span, chunk)))
         .collect(toList());
   }
 
   @Override
-  public void erase(long number, Collection<MessagePlace> places) {
-    Batches<Part> writes = new Batches<>();
-    places.stream()
+  public void erase(long number, Collection<MessagePosition> positions) {
+    WriteBatcher<MessagePartition> writes = new WriteBatcher<>();
+    positions.stream()
         .distinct()
-        .forEach(place -> writes.add(Part.of(place), statements().erase(number, place), 0));
-    requests.all(writes.statements());
+        .forEach(
+            position ->
+                writes.add(MessagePartition.of(position), statements().erase(number, position), 0));
+    requests.executeAll(writes.statements());
   }
 
   @Override
-  public void forget(long number, RoomId room, RoomHead end) {
+  public void deleteRoom(long number, RoomId room, RoomHead end) {
     List<Statement<?>> deletions = new ArrayList<>();
-    Partitions.partsEverWritten(end.seq())
-        .forEach(part -> deletions.add(statements().forget(number, new Part(room, part))));
-    Partitions.spansEverWritten(end.seq())
-        .forEach(span -> deletions.add(statements().forget(number, new Span(room, span))));
-    Revs.between(room, 0, end.rev())
-        .forEach(revs -> deletions.add(statements().forget(number, revs)));
-    requests.all(deletions);
+    Partitions.allMessageBuckets(end.seq())
+        .forEach(
+            part ->
+                deletions.add(
+                    statements().deletePartition(number, new MessagePartition(room, part))));
+    Partitions.allClientIdBuckets(end.seq())
+        .forEach(
+            span ->
+                deletions.add(
+                    statements().deletePartition(number, new ClientIdPartition(room, span))));
+    ChangePartition.between(room, 0, end.rev())
+        .forEach(revs -> deletions.add(statements().deletePartition(number, revs)));
+    requests.executeAll(deletions);
   }
 
-  private List<Message> messages(List<? extends Statement<?>> questions) {
-    return requests.all(questions).stream()
-        .filter(Statements::isMessage)
-        .map(Statements::message)
+  private List<Message> readMessages(List<? extends Statement<?>> queries) {
+    return requests.executeAll(queries).stream()
+        .filter(CassandraStatements::isMessage)
+        .map(CassandraStatements::toMessage)
         .toList();
   }
 
-  private static Stream<List<Long>> pieces(List<Long> values) {
-    return IntStream.iterate(0, from -> from < values.size(), from -> from + MOST_VALUES)
-        .mapToObj(from -> values.subList(from, Math.min(from + MOST_VALUES, values.size())));
+  private static Stream<List<Long>> chunks(List<Long> values) {
+    return IntStream.iterate(0, from -> from < values.size(), from -> from + MAX_IN_VALUES)
+        .mapToObj(from -> values.subList(from, Math.min(from + MAX_IN_VALUES, values.size())));
   }
 
   @Override

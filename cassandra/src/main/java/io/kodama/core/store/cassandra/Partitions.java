@@ -1,6 +1,6 @@
 package io.kodama.core.store.cassandra;
 
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.util.stream.LongStream;
@@ -13,64 +13,64 @@ import java.util.stream.Stream;
 final class Partitions {
 
   /** A partition of {@code messages}. */
-  record Part(RoomId room, long part) {
+  record MessagePartition(RoomId room, long part) {
 
-    static Part of(MessagePlace place) {
-      return new Part(place.roomId(), partOf(place.seq()));
+    static MessagePartition of(MessagePosition position) {
+      return new MessagePartition(position.roomId(), messageBucket(position.seq()));
     }
   }
 
   /** A partition of {@code client_ids}. */
-  record Span(RoomId room, long span) {
+  record ClientIdPartition(RoomId room, long span) {
 
-    static Span of(MessagePlace place) {
-      return new Span(place.roomId(), spanOf(place.seq()));
+    static ClientIdPartition of(MessagePosition position) {
+      return new ClientIdPartition(position.roomId(), clientIdBucket(position.seq()));
     }
   }
 
   /** A partition of {@code changes}. */
-  record Revs(RoomId room, long part) {
+  record ChangePartition(RoomId room, long part) {
 
-    static Revs of(Message changed) {
-      return new Revs(changed.roomId(), partOf(changed.revision().rev()));
+    static ChangePartition of(Message changed) {
+      return new ChangePartition(changed.roomId(), messageBucket(changed.revision().rev()));
     }
 
     /** Returns the partitions that cover revisions after {@code afterRev} up to {@code toRev}. */
-    static Stream<Revs> between(RoomId room, long afterRev, long toRev) {
+    static Stream<ChangePartition> between(RoomId room, long afterRev, long toRev) {
       return afterRev >= toRev
           ? Stream.empty()
-          : LongStream.rangeClosed(partOf(afterRev + 1), partOf(toRev))
-              .mapToObj(part -> new Revs(room, part));
+          : LongStream.rangeClosed(messageBucket(afterRev + 1), messageBucket(toRev))
+              .mapToObj(part -> new ChangePartition(room, part));
     }
   }
 
-  private static final long SEQS_IN_PART = 10_000;
-  private static final long SEQS_IN_SPAN = 1_000_000;
+  private static final long MESSAGE_BUCKET_SIZE = 10_000;
+  private static final long CLIENT_ID_BUCKET_SIZE = 1_000_000;
 
   private Partitions() {}
 
-  static long partOf(long seq) {
-    return (seq - 1) / SEQS_IN_PART;
+  static long messageBucket(long seq) {
+    return (seq - 1) / MESSAGE_BUCKET_SIZE;
   }
 
-  private static long spanOf(long seq) {
-    return (seq - 1) / SEQS_IN_SPAN;
+  private static long clientIdBucket(long seq) {
+    return (seq - 1) / CLIENT_ID_BUCKET_SIZE;
   }
 
-  static LongStream spansUpTo(long end) {
-    return end < 1 ? LongStream.empty() : LongStream.rangeClosed(0, spanOf(end));
+  static LongStream clientIdBucketsUpTo(long end) {
+    return end < 1 ? LongStream.empty() : LongStream.rangeClosed(0, clientIdBucket(end));
   }
 
   /**
    * Returns all message partitions that may hold data, including the one after the end, which may
    * hold uncommitted writes. No write is larger than one partition.
    */
-  static LongStream partsEverWritten(long end) {
-    return LongStream.rangeClosed(0, partOf(Math.max(1, end)) + 1);
+  static LongStream allMessageBuckets(long end) {
+    return LongStream.rangeClosed(0, messageBucket(Math.max(1, end)) + 1);
   }
 
   /** Returns all client ID partitions that may hold data, including uncommitted writes. */
-  static LongStream spansEverWritten(long end) {
-    return LongStream.rangeClosed(0, spanOf(Math.max(1, end) + SEQS_IN_PART));
+  static LongStream allClientIdBuckets(long end) {
+    return LongStream.rangeClosed(0, clientIdBucket(Math.max(1, end) + MESSAGE_BUCKET_SIZE));
   }
 }

@@ -7,10 +7,10 @@ import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.TraceEvent;
-import io.kodama.core.store.MessagePlace;
-import io.kodama.core.store.RemoteMessageService;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RemoteMessageStoreContractTest;
+import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.MessageKey;
@@ -39,11 +39,11 @@ import org.junit.jupiter.api.Test;
 @Requires(Program.JAVA17)
 class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
 
-  private static RemoteMessageService.Reached store;
+  private static RemoteMessageStoreProvider.ConnectedStore store;
 
   @BeforeAll
-  static void reach() {
-    store = TestCassandra.reach(TestCassandra.shared("contract"));
+  static void connect() {
+    store = TestCassandra.connect(TestCassandra.shared("contract"));
   }
 
   @AfterAll
@@ -57,8 +57,8 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
   }
 
   @Test
-  void shouldBeFoundByTheServer() {
-    assertThat(ServiceLoader.load(RemoteMessageService.class))
+  void shouldBeDiscoverableByServiceLoader() {
+    assertThat(ServiceLoader.load(RemoteMessageStoreProvider.class))
         .singleElement()
         .isInstanceOf(CassandraService.class);
     assertThat(store.isReady()).isTrue();
@@ -66,7 +66,7 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
 
   /** Write conflicts must not be resolved by wall-clock time. */
   @Test
-  void shouldWriteNumbersWhereOthersWriteTheTime() {
+  void shouldUseWriteNumberAsWriteTimestamp() {
     RoomId room = new RoomId(7);
     store.put(12, List.of(message(room, 1)));
 
@@ -83,14 +83,14 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
   }
 
   @Test
-  void shouldReadATableThatWasMadeWithoutDetails() {
+  void shouldReadTableCreatedWithoutDetailsColumn() {
     RoomId room = new RoomId(10);
     Message message = message(room, 1);
     try (CqlSession session = session()) {
       session.execute(
           "CREATE KEYSPACE earlier WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
       session.execute(
-          new Cql("earlier").statement("create_messages").replace(" details text,", ""));
+          new CqlTemplates("earlier").statement("create_messages").replace(" details text,", ""));
       session.execute(
           "INSERT INTO earlier.messages (room, part, seq, message_id, user_id, client_id, sent_at, type, content)"
               + " VALUES (10, 0, 1, 1001, 1, ?, ?, 'text', 'm1') USING TIMESTAMP 1",
@@ -98,26 +98,27 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
           message.timestamp());
     }
 
-    try (RemoteMessageStore earlier = TestCassandra.reach(TestCassandra.shared("earlier"))) {
-      assertThat(earlier.run(room, 1, 9)).containsExactly(message);
+    try (RemoteMessageStore earlier = TestCassandra.connect(TestCassandra.shared("earlier"))) {
+      assertThat(earlier.readRange(room, 1, 9)).containsExactly(message);
     }
   }
 
   /** The servers of a new installation start concurrently. */
   @Test
-  void shouldMakeItsTablesOnceWhenManyBegin() throws Exception {
+  void shouldCreateSchemaOnceWhenServersStartConcurrently() throws Exception {
     try (ExecutorService servers = Executors.newFixedThreadPool(4)) {
-      List<Future<RemoteMessageService.Reached>> all =
+      List<Future<RemoteMessageStoreProvider.ConnectedStore>> all =
           IntStream.range(0, 4)
               .mapToObj(
-                  _ -> servers.submit(() -> TestCassandra.reach(TestCassandra.shared("together"))))
+                  _ ->
+                      servers.submit(() -> TestCassandra.connect(TestCassandra.shared("together"))))
               .toList();
       RoomId room = new RoomId(8);
       for (int i = 0; i < all.size(); i++) {
         all.get(i).get().put(i + 1, List.of(message(room, i + 1)));
       }
-      for (Future<RemoteMessageService.Reached> each : all) {
-        assertThat(each.get().run(room, 1, 9)).hasSize(4);
+      for (Future<RemoteMessageStoreProvider.ConnectedStore> each : all) {
+        assertThat(each.get().readRange(room, 1, 9)).hasSize(4);
         each.get().close();
       }
     }
@@ -128,12 +129,12 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
    * erased.
    */
   @Test
-  void shouldReadNoMoreThanAPageAndPassNoTombstones() {
+  void shouldReadOnlyOnePageAndNoTombstones() {
     RoomId room = new RoomId(9);
     List<Message> messages =
         LongStream.rangeClosed(1, 2_000).mapToObj(seq -> message(room, seq)).toList();
     store.put(1, messages);
-    store.erase(2, messages.stream().map(MessagePlace::of).toList());
+    store.erase(2, messages.stream().map(MessagePosition::of).toList());
     store.put(
         3,
         messages.stream()
@@ -142,7 +143,10 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
     store.put(4, messages.stream().map(m -> m.deleted().withRev(2_000 + m.seq())).toList());
     store.erase(
         5,
-        messages.stream().filter(message -> message.seq() % 2 == 0).map(MessagePlace::of).toList());
+        messages.stream()
+            .filter(message -> message.seq() % 2 == 0)
+            .map(MessagePosition::of)
+            .toList());
 
     assertThat(trace("run", 9L, 0L, 1_001L, 1_050L))
         .contains("Read 50 live rows and 0 tombstone cells");
@@ -160,7 +164,7 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
       return session
           .execute(
               session
-                  .prepare(new Cql("contract").statement(statement))
+                  .prepare(new CqlTemplates("contract").statement(statement))
                   .bind(values)
                   .setTracing(true))
           .getExecutionInfo()

@@ -3,7 +3,7 @@ package io.kodama.core.store.cassandra;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.LocalhostCertificate;
-import io.kodama.core.store.RemoteMessageService;
+import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.local.CassandraNode;
 import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.db.StoreUnavailableException;
@@ -35,7 +35,7 @@ final class TestCassandra {
         Path file = folder.resolve("node.p12");
         file.toFile()
             .deleteOnExit(); // deleted before its directory: deleteOnExit runs in reverse order
-        return LocalhostCertificate.make(file);
+        return LocalhostCertificate.create(file);
       } catch (Exception e) {
         throw new IllegalStateException(e);
       }
@@ -127,14 +127,15 @@ final class TestCassandra {
   }
 
   /** Connects, retrying until the nodes have discovered each other. */
-  static RemoteMessageService.Reached reach(CassandraConfig config) {
-    return reach(new CassandraService(), config);
+  static RemoteMessageStoreProvider.ConnectedStore connect(CassandraConfig config) {
+    return connect(new CassandraService(), config);
   }
 
-  static RemoteMessageService.Reached reach(CassandraService service, CassandraConfig config) {
+  static RemoteMessageStoreProvider.ConnectedStore connect(
+      CassandraService service, CassandraConfig config) {
     return await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
-        .until(() -> service.reach(config), store -> store != null);
+        .until(() -> service.connect(config), store -> store != null);
   }
 }

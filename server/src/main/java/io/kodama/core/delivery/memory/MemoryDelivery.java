@@ -1,9 +1,9 @@
 package io.kodama.core.delivery.memory;
 
-import io.kodama.core.delivery.Backlog;
+import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
-import io.kodama.core.delivery.Directive;
+import io.kodama.core.delivery.HintQueue;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Both sides of delivery for the single gateway of one process. Hints are queued in a {@link
- * Backlog}. Hints published before the gateway opens it are discarded, because no client can miss
+ * HintQueue}. Hints published before the gateway opens it are discarded, because no client can miss
  * them. The gateway receives the hints of all rooms, whether subscribed or not.
  */
 public final class MemoryDelivery implements Delivery, DeliveryInbox {
@@ -31,14 +31,14 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   private static final long MAX_BYTES = 32L << 20;
 
   /** The approximate size of a hint, excluding its text. */
-  private static final long HINT_BYTES = 200;
+  private static final long HINT_OVERHEAD_BYTES = 200;
 
-  private static final Duration CHANGE_BOUND = Duration.ofSeconds(2);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(2);
 
   private final String gatewayId;
   private final LongSupplier nanoTime;
   private final BiConsumer<CompletableFuture<Void>, Duration> completeAfter;
-  private volatile @Nullable Backlog backlog;
+  private volatile @Nullable HintQueue hintQueue;
   private volatile boolean closed;
 
   public MemoryDelivery(String gatewayId) {
@@ -60,11 +60,11 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     this.completeAfter = completeAfter;
   }
 
-  private record Call(Consumer<Receiver> action, CompletableFuture<Void> done)
-      implements Backlog.Hint {
+  private record ReceiverCall(Consumer<Receiver> action, CompletableFuture<Void> done)
+      implements HintQueue.Hint {
 
     @Override
-    public void tell(Receiver receiver) {
+    public void deliver(Receiver receiver) {
       try {
         action.accept(receiver);
         done.complete(null);
@@ -75,7 +75,7 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     }
 
     @Override
-    public void dropped() {
+    public void onDropped() {
       done.completeExceptionally(new IllegalStateException("delivery is closed"));
     }
   }
@@ -85,40 +85,42 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
    * which applies backpressure to writers.
    */
   @Override
-  public CompletionStage<Void> committed(List<Message> messages, Instant committedAt) {
+  public CompletionStage<Void> publishMessages(List<Message> messages, Instant committedAt) {
     if (messages.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    List<Message> told = List.copyOf(messages);
-    long bytes = told.stream().mapToLong(m -> HINT_BYTES + 2L * m.content().length()).sum();
-    CompletableFuture<Void> done = call(bytes, receiver -> receiver.onMessages(told, committedAt));
-    Backlog line = backlog;
-    return line == null || line.isLong() || done.isCompletedExceptionally()
+    List<Message> copy = List.copyOf(messages);
+    long bytes =
+        copy.stream().mapToLong(m -> HINT_OVERHEAD_BYTES + 2L * m.content().length()).sum();
+    CompletableFuture<Void> done =
+        enqueue(bytes, receiver -> receiver.onMessages(copy, committedAt));
+    HintQueue queue = hintQueue;
+    return queue == null || queue.isOverHalfFull() || done.isCompletedExceptionally()
         ? done
         : CompletableFuture.completedFuture(null);
   }
 
   @Override
-  public CompletionStage<Void> signal(RoomSignal signal) {
-    return call(HINT_BYTES, receiver -> receiver.onSignal(signal));
+  public CompletionStage<Void> publishSignal(RoomSignal signal) {
+    return enqueue(HINT_OVERHEAD_BYTES, receiver -> receiver.onSignal(signal));
   }
 
   @Override
-  public CompletionStage<Void> changed(RoomChange change) {
-    Backlog open = backlog;
-    if (open == null && !closed) {
+  public CompletionStage<Void> publishChange(RoomChange change) {
+    HintQueue queue = hintQueue;
+    if (queue == null && !closed) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> applied = new CompletableFuture<>();
-    call(
-            HINT_BYTES,
+    enqueue(
+            HINT_OVERHEAD_BYTES,
             receiver ->
                 receiver
                     .onChange(change)
                     .whenComplete(
                         (done, failure) -> {
-                          if (failure != null && open != null) {
-                            open.lost();
+                          if (failure != null && queue != null) {
+                            queue.recordLoss();
                           }
                           applied.complete(null);
                         }))
@@ -127,32 +129,32 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
               applied.completeExceptionally(failure);
               return null;
             });
-    completeAfter.accept(applied, CHANGE_BOUND);
+    completeAfter.accept(applied, CHANGE_TIMEOUT);
     return applied;
   }
 
   @Override
-  public CompletionStage<Void> stateChanged(StateChange change) {
-    return call(HINT_BYTES, receiver -> receiver.onStateChange(change));
+  public CompletionStage<Void> publishStateChange(StateChange change) {
+    return enqueue(HINT_OVERHEAD_BYTES, receiver -> receiver.onStateChange(change));
   }
 
   @Override
-  public CompletionStage<Void> direct(String toGatewayId, Directive directive) {
+  public CompletionStage<Void> sendDirective(String toGatewayId, ConnectionDirective directive) {
     return toGatewayId.equals(gatewayId)
-        ? call(HINT_BYTES, receiver -> receiver.onDirective(directive))
+        ? enqueue(HINT_OVERHEAD_BYTES, receiver -> receiver.onDirective(directive))
         : CompletableFuture.completedFuture(null);
   }
 
-  private CompletableFuture<Void> call(long bytes, Consumer<Receiver> action) {
-    Backlog open = backlog;
+  private CompletableFuture<Void> enqueue(long bytes, Consumer<Receiver> action) {
+    HintQueue queue = hintQueue;
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("delivery is closed"));
     }
-    if (open == null) {
+    if (queue == null) {
       return CompletableFuture.completedFuture(null);
     }
-    Call call = new Call(action, new CompletableFuture<>());
-    if (!open.offer(call, bytes)) {
+    ReceiverCall call = new ReceiverCall(action, new CompletableFuture<>());
+    if (!queue.offer(call, bytes)) {
       call.done()
           .completeExceptionally(
               new IllegalStateException(closed ? "delivery is closed" : "delivery is full"));
@@ -167,11 +169,11 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
 
   @Override
   public synchronized CompletionStage<Void> open(Receiver receiver) {
-    if (closed || backlog != null) {
+    if (closed || hintQueue != null) {
       return CompletableFuture.failedFuture(
           new IllegalStateException(closed ? "delivery is closed" : "delivery is open already"));
     }
-    backlog = Backlog.start(receiver, MAX_BYTES, nanoTime);
+    hintQueue = HintQueue.start(receiver, MAX_BYTES, nanoTime);
     return CompletableFuture.completedFuture(null);
   }
 
@@ -185,15 +187,15 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
 
   @Override
   public boolean isReady() {
-    return !closed && backlog != null;
+    return !closed && hintQueue != null;
   }
 
   @Override
   public synchronized void close() {
     closed = true;
-    Backlog open = backlog;
-    if (open != null) {
-      open.close();
+    HintQueue queue = hintQueue;
+    if (queue != null) {
+      queue.close();
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.kodama.core.delivery.redis;
 
+import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.Delivery;
-import io.kodama.core.delivery.Directive;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
@@ -22,13 +22,13 @@ import java.util.random.RandomGenerator;
  * <p>A stage completes when Redis has passed the hint to the connection of every affected gateway,
  * or for a change, when each has acknowledged it. It completes exceptionally if Redis did not
  * respond, if too much is queued, or if a gateway with a valid lease is not subscribed, as in the
- * seconds after its crash. In each case the gateway detects the loss itself; see {@link Publisher}
- * and {@link RedisDeliveryInbox}.
+ * seconds after its crash. In each case the gateway detects the loss itself; see {@link
+ * RedisHintPublisher} and {@link RedisDeliveryInbox}.
  *
  * <p>Keys and channels:
  *
  * <table>
- * <caption>All start with {@code kodama:delivery:}. An address is a {@link Address}, and times are
+ * <caption>All start with {@code kodama:delivery:}. An address is a {@link GatewayAddress}, and times are
  * milliseconds of the Redis clock.</caption>
  * <tr><th>key</th><th>content</th><th>lifetime</th><th>size</th></tr>
  * <tr><td>{@code gateways}</td><td>sorted set of addresses, scored by lease expiry</td> <td>5 s per
@@ -38,7 +38,7 @@ import java.util.random.RandomGenerator;
  * room</td> <td>30 min, extended every 10 min by each gateway that holds the room; an entry without
  * a lease is removed when a hint for the room is routed</td> <td>about 180 bytes per room, plus 8
  * per gateway</td></tr>
- * <tr><td>{@code to:<address>}</td><td>a gateway's channel: {@link Envelope}s of up to about 1
+ * <tr><td>{@code to:<address>}</td><td>a gateway's channel: {@link HintEnvelope}s of up to about 1
  * MiB</td> <td>not stored</td> <td>about 60 bytes per message, plus its content</td></tr>
  * <tr><td>{@code to:0}</td><td>the broadcast channel, used while there are few gateways</td>
  * <td>not stored</td> <td>the same</td></tr>
@@ -52,12 +52,12 @@ import java.util.random.RandomGenerator;
  */
 public final class RedisDelivery implements Delivery {
 
-  private static final Duration TICK = Duration.ofMillis(200);
+  private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
-  private final Publisher publisher;
-  private final Changes changes;
-  private final Subscription replies;
-  private final Future<?> ticks;
+  private final RedisHintPublisher publisher;
+  private final ChangeAckTracker ackTracker;
+  private final RedisChannelSubscription replies;
+  private final Future<?> tickTask;
 
   /**
    * Blocks until the connection for acknowledgements is established, like {@link
@@ -67,15 +67,15 @@ public final class RedisDelivery implements Delivery {
    */
   public RedisDelivery(RedisClients redis) {
     long id = RandomGenerator.getDefault().nextLong();
-    this.changes = new Changes(redis::nanoTime);
-    this.publisher = new Publisher(redis, id, changes::living);
+    this.ackTracker = new ChangeAckTracker(redis::nanoTime);
+    this.publisher = new RedisHintPublisher(redis, id, ackTracker::onLiveGateways);
     this.replies =
-        new Subscription(
+        new RedisChannelSubscription(
             redis,
-            new Subscription.Listener() {
+            new RedisChannelSubscription.Listener() {
               @Override
               public void onMessage(String channel, byte[] message) {
-                changes.replied(message);
+                ackTracker.onReply(message);
               }
 
               @Override
@@ -84,43 +84,47 @@ public final class RedisDelivery implements Delivery {
               @Override
               public void onBroken() {}
             },
-            Keys.replies(id));
-    this.ticks = redis.every(TICK, this::tick);
+            RedisDeliveryKeys.replyChannel(id));
+    this.tickTask = redis.every(TICK_INTERVAL, this::tick);
   }
 
   @Override
-  public CompletionStage<Void> committed(List<Message> messages, Instant committedAt) {
+  public CompletionStage<Void> publishMessages(List<Message> messages, Instant committedAt) {
     return messages.isEmpty()
         ? CompletableFuture.completedFuture(null)
         : send(
-            new Outgoing.Committed(
-                committedAt, Encoding.runs(messages), new CompletableFuture<>()));
+            new OutgoingHint.Committed(
+                committedAt, HintEncoder.runs(messages), new CompletableFuture<>()));
   }
 
   @Override
-  public CompletionStage<Void> signal(RoomSignal signal) {
+  public CompletionStage<Void> publishSignal(RoomSignal signal) {
     return send(
-        new Outgoing.ToRoom(signal.roomId(), Encoding.signal(signal), new CompletableFuture<>()));
+        new OutgoingHint.ToRoom(
+            signal.roomId(), HintEncoder.signal(signal), new CompletableFuture<>()));
   }
 
   @Override
-  public CompletionStage<Void> changed(RoomChange change) {
-    return send(changes.begin(change));
+  public CompletionStage<Void> publishChange(RoomChange change) {
+    return send(ackTracker.register(change));
   }
 
   @Override
-  public CompletionStage<Void> stateChanged(StateChange change) {
-    return send(new Outgoing.Broadcast(Encoding.stateChanged(change), new CompletableFuture<>()));
-  }
-
-  @Override
-  public CompletionStage<Void> direct(String gatewayId, Directive directive) {
+  public CompletionStage<Void> publishStateChange(StateChange change) {
     return send(
-        new Outgoing.ToOne(
-            Address.of(gatewayId), Encoding.direct(directive), new CompletableFuture<>()));
+        new OutgoingHint.Broadcast(HintEncoder.stateChanged(change), new CompletableFuture<>()));
   }
 
-  private CompletionStage<Void> send(Outgoing hint) {
+  @Override
+  public CompletionStage<Void> sendDirective(String gatewayId, ConnectionDirective directive) {
+    return send(
+        new OutgoingHint.ToOne(
+            GatewayAddress.of(gatewayId),
+            HintEncoder.direct(directive),
+            new CompletableFuture<>()));
+  }
+
+  private CompletionStage<Void> send(OutgoingHint hint) {
     publisher.send(hint);
     return hint.done().copy();
   }
@@ -132,16 +136,16 @@ public final class RedisDelivery implements Delivery {
 
   private void tick() {
     replies.repair();
-    publisher.tick(changes.areSlow());
-    changes.expire();
+    publisher.tick(ackTracker.hasLateReplies());
+    ackTracker.expire();
   }
 
   /** Completes pending stages exceptionally. Idempotent. */
   @Override
   public void close() {
-    ticks.cancel(false);
+    tickTask.cancel(false);
     publisher.close();
-    changes.close();
+    ackTracker.close();
     replies.close();
   }
 }

@@ -1,7 +1,7 @@
 package io.kodama.core.delivery.redis;
 
-import io.kodama.core.delivery.Backlog;
 import io.kodama.core.delivery.DeliveryInbox;
+import io.kodama.core.delivery.HintQueue;
 import io.kodama.model.RoomId;
 import io.kodama.platform.redis.LuaScript;
 import io.kodama.platform.redis.RedisClients;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The gateway's side of {@link RedisDelivery}, which documents the keys. The Redis I/O thread puts
- * envelopes into a {@link Backlog} of 32 MiB, whose thread decodes them. A small envelope is
+ * envelopes into a {@link HintQueue} of 32 MiB, whose thread decodes them. A small envelope is
  * decoded immediately if the queue is idle.
  *
  * <p>The receiver is notified of a possible loss in these cases:
@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  *       all rooms.
  *   <li>Redis lost the lease (it was flushed or restarted, or the lease expired during a pause of
  *       this process or Redis), or a command failed. It is notified after all rooms are registered
- *       again, which starts within {@link #BEAT} and takes about half a second for 100,000 rooms.
+ *       again, which starts within {@link #HEARTBEAT_INTERVAL} and takes about half a second for
+ *       100,000 rooms.
  *   <li>An envelope is missing from a publisher's sequence, contains an item that this version
  *       cannot decode, or did not fit into the queue.
  * </ul>
@@ -38,32 +39,32 @@ import org.slf4j.LoggerFactory;
 public final class RedisDeliveryInbox implements DeliveryInbox {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisDeliveryInbox.class);
-  private static final LuaScript BEATS = LuaScript.named("delivery_beat");
-  private static final Duration BEAT = Duration.ofMillis(500);
+  private static final LuaScript HEARTBEAT_SCRIPT = LuaScript.load("delivery_beat");
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
 
   /**
    * Ten heartbeats: how long a gateway or Redis may pause before the gateway is considered gone.
    */
-  private static final Duration LEASE = Duration.ofSeconds(5);
+  private static final Duration DEFAULT_LEASE = Duration.ofSeconds(5);
 
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(40);
   private static final long MAX_BYTES = 32L << 20;
 
   /** Decoding an envelope up to this size is cheaper than waking the queue's thread. */
-  private static final int SHORT_BYTES = 4 << 10;
+  private static final int MAX_INLINE_BYTES = 4 << 10;
 
   private final RedisClients redis;
   private final String gatewayId;
   private final Duration lease;
-  private final Address address;
-  private final Registration registration;
-  private final Continuity continuity = new Continuity();
+  private final GatewayAddress address;
+  private final RedisRoomRegistration registration;
+  private final EnvelopeGapDetector gapDetector = new EnvelopeGapDetector();
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private final AtomicBoolean opening = new AtomicBoolean();
-  private final AtomicBoolean beating = new AtomicBoolean();
-  private volatile @Nullable Backlog backlog;
-  private volatile @Nullable Subscription subscription;
-  private volatile @Nullable Future<?> beats;
+  private final AtomicBoolean heartbeatInFlight = new AtomicBoolean();
+  private volatile @Nullable HintQueue hintQueue;
+  private volatile @Nullable RedisChannelSubscription subscription;
+  private volatile @Nullable Future<?> heartbeatTask;
   private volatile boolean closed;
 
   /**
@@ -71,15 +72,15 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
    * @param gatewayId unique per process start
    */
   public RedisDeliveryInbox(RedisClients redis, String gatewayId) {
-    this(redis, gatewayId, LEASE);
+    this(redis, gatewayId, DEFAULT_LEASE);
   }
 
   RedisDeliveryInbox(RedisClients redis, String gatewayId, Duration lease) {
     this.redis = redis;
     this.lease = lease;
     this.gatewayId = gatewayId;
-    this.address = Address.of(gatewayId);
-    this.registration = new Registration(redis, address, this::lost);
+    this.address = GatewayAddress.of(gatewayId);
+    this.registration = new RedisRoomRegistration(redis, address, this::reportLoss);
   }
 
   @Override
@@ -94,56 +95,60 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       return CompletableFuture.failedFuture(
           new IllegalStateException(closed ? "the inbox is closed" : "the inbox is open already"));
     }
-    backlog = Backlog.start(receiver, MAX_BYTES, redis::nanoTime);
-    Thread.ofVirtual().name("delivery-open").start(this::listen);
+    hintQueue = HintQueue.start(receiver, MAX_BYTES, redis::nanoTime);
+    Thread.ofVirtual().name("delivery-open").start(this::connect);
     return opened.copy().orTimeout(OPEN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Runs on a virtual thread, because connecting blocks. */
-  private void listen() {
+  private void connect() {
     try {
-      Subscription listening =
-          new Subscription(redis, new Channel(), Keys.gateway(address), Keys.gateway(Address.ALL));
+      RedisChannelSubscription listening =
+          new RedisChannelSubscription(
+              redis,
+              new ChannelListener(),
+              RedisDeliveryKeys.gatewayChannel(address),
+              RedisDeliveryKeys.gatewayChannel(GatewayAddress.ALL));
       synchronized (this) {
         if (closed) {
           listening.close();
           return;
         }
         subscription = listening;
-        beats = redis.every(BEAT, this::tick);
+        heartbeatTask = redis.every(HEARTBEAT_INTERVAL, this::tick);
       }
       LOG.atInfo()
           .addKeyValue("gatewayId", gatewayId)
-          .addKeyValue("channel", Keys.gateway(address))
+          .addKeyValue("channel", RedisDeliveryKeys.gatewayChannel(address))
           .log("listening to deliveries");
-      beat();
+      sendHeartbeat();
     } catch (RuntimeException e) {
       opened.completeExceptionally(e);
     }
   }
 
-  private final class Channel implements Subscription.Listener {
+  private final class ChannelListener implements RedisChannelSubscription.Listener {
 
     @Override
     public void onMessage(String channel, byte[] message) {
-      Backlog into = backlog;
-      if (into != null) {
-        boolean isForAll = channel.equals(Keys.gateway(Address.ALL));
-        Backlog.Hint hint = receiver -> read(message, isForAll, receiver);
-        if (message.length > SHORT_BYTES || !into.tellIfIdle(hint)) {
-          into.offer(hint, message.length);
+      HintQueue queue = hintQueue;
+      if (queue != null) {
+        boolean isBroadcast = channel.equals(RedisDeliveryKeys.gatewayChannel(GatewayAddress.ALL));
+        HintQueue.Hint hint = receiver -> onEnvelope(message, isBroadcast, receiver);
+        if (message.length > MAX_INLINE_BYTES || !queue.deliverIfIdle(hint)) {
+          queue.offer(hint, message.length);
         }
       }
     }
 
     @Override
     public void onConfirmed() {
-      beat();
+      sendHeartbeat();
     }
 
     @Override
     public void onBroken() {
-      registration.doubt();
+      registration.invalidate();
     }
   }
 
@@ -159,20 +164,20 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
 
   @Override
   public boolean isReady() {
-    return !closed && listens() && registration.isCertain() && redis.isReady();
+    return !closed && isSubscribed() && registration.isInSync() && redis.isReady();
   }
 
-  private boolean listens() {
-    Subscription now = subscription;
-    return now != null && now.isConfirmed();
+  private boolean isSubscribed() {
+    RedisChannelSubscription current = subscription;
+    return current != null && current.isConfirmed();
   }
 
   private void tick() {
-    Subscription now = subscription;
-    if (now != null) {
-      now.repair();
+    RedisChannelSubscription current = subscription;
+    if (current != null) {
+      current.repair();
     }
-    beat();
+    sendHeartbeat();
     registration.refresh();
     registration.expire();
   }
@@ -181,27 +186,28 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
    * Renews the lease. Only one heartbeat is in flight at a time, so heartbeats are skipped while
    * Redis is slow.
    */
-  private void beat() {
-    if (closed || !beating.compareAndSet(false, true)) {
+  private void sendHeartbeat() {
+    if (closed || !heartbeatInFlight.compareAndSet(false, true)) {
       return;
     }
-    boolean listened = listens();
+    boolean wasSubscribed = isSubscribed();
     redis
         .run(
-            BEATS,
-            List.of(Keys.GATEWAYS),
-            List.of(address, lease.toMillis(), Keys.gateway(address)))
+            HEARTBEAT_SCRIPT,
+            List.of(RedisDeliveryKeys.GATEWAYS),
+            List.of(address, lease.toMillis(), RedisDeliveryKeys.gatewayChannel(address)))
         .whenComplete(
-            (answer, failure) -> {
+            (reply, failure) -> {
               try {
                 if (failure != null) {
-                  registration.doubt();
+                  registration.invalidate();
                 } else {
-                  beaten((Long) answer.get(0) == 1, (Long) answer.get(1) > 0, listened);
+                  onHeartbeatReply(
+                      (Long) reply.get(0) == 1, (Long) reply.get(1) > 0, wasSubscribed);
                 }
               } finally {
                 // Only now, so that the next reply cannot be handled before this one.
-                beating.set(false);
+                heartbeatInFlight.set(false);
               }
             });
   }
@@ -209,20 +215,21 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   /**
    * Handles the reply to a heartbeat.
    *
-   * @param stood whether the lease still existed
-   * @param heard whether Redis has a subscriber on the channel
-   * @param listened whether the subscription was confirmed when the heartbeat was sent
+   * @param leaseExisted whether the lease still existed
+   * @param hasSubscriber whether Redis has a subscriber on the channel
+   * @param wasSubscribed whether the subscription was confirmed when the heartbeat was sent
    */
-  private void beaten(boolean stood, boolean heard, boolean listened) {
-    Subscription now = subscription;
-    if (!stood) {
-      registration.doubt();
+  private void onHeartbeatReply(
+      boolean leaseExisted, boolean hasSubscriber, boolean wasSubscribed) {
+    RedisChannelSubscription current = subscription;
+    if (!leaseExisted) {
+      registration.invalidate();
     }
-    if (now != null && listened && !heard) {
-      now.broken();
+    if (current != null && wasSubscribed && !hasSubscriber) {
+      current.markBroken();
     }
-    if (heard && listens()) {
-      registration.registerIfInDoubt();
+    if (hasSubscriber && isSubscribed()) {
+      registration.registerIfInvalidated();
       opened.complete(null);
     }
   }
@@ -230,68 +237,69 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   /**
    * Called by one thread at a time.
    *
-   * @param isForAll whether the envelope was broadcast, regardless of the rooms held
+   * @param isBroadcast whether the envelope was broadcast, regardless of the rooms held
    */
-  private void read(byte[] message, boolean isForAll, Receiver receiver) {
-    Envelope envelope = Envelope.read(message).orElse(null);
+  private void onEnvelope(byte[] message, boolean isBroadcast, Receiver receiver) {
+    HintEnvelope envelope = HintEnvelope.decode(message).orElse(null);
     if (envelope == null) {
-      lost();
+      reportLoss();
       return;
     }
-    boolean follows = continuity.follows(envelope.publisher(), envelope.number(), isForAll);
-    if (!follows || !envelope.isComplete()) {
+    boolean isConsecutive =
+        gapDetector.recordAndCheck(envelope.publisher(), envelope.number(), isBroadcast);
+    if (!isConsecutive || !envelope.isComplete()) {
       LOG.atDebug().log(
           "envelope {} of publisher {}: {}",
           envelope.number(),
           Long.toHexString(envelope.publisher()),
-          follows ? "holds what this version cannot read" : "does not follow the last");
-      lost();
+          isConsecutive ? "holds what this version cannot read" : "does not follow the last");
+      reportLoss();
     }
-    for (Hint hint : envelope.hints()) {
+    for (ReceivedHint hint : envelope.hints()) {
       if (!closed) {
-        if (isForAll) {
-          hint.in(registration::holds)
-              .ifPresent(held -> tell(envelope.publisher(), held, receiver));
+        if (isBroadcast) {
+          hint.filter(registration::holds)
+              .ifPresent(held -> dispatch(envelope.publisher(), held, receiver));
         } else {
-          hint.rooms().forEach(this::requireHeld);
-          tell(envelope.publisher(), hint, receiver);
+          hint.rooms().forEach(this::removeIfStale);
+          dispatch(envelope.publisher(), hint, receiver);
         }
       }
     }
   }
 
-  private void tell(long publisher, Hint hint, Receiver receiver) {
+  private void dispatch(long publisher, ReceivedHint hint, Receiver receiver) {
     switch (hint) {
-      case Hint.Committed(var messages, var at) -> receiver.onMessages(messages, at);
-      case Hint.Signal(var signal) -> receiver.onSignal(signal);
-      case Hint.Changed(long id, var change) ->
-          applied(receiver.onChange(change))
-              .thenRun(() -> Changes.reply(redis, publisher, id, address));
-      case Hint.State(var change) -> receiver.onStateChange(change);
-      case Hint.Direct(var directive) -> receiver.onDirective(directive);
+      case ReceivedHint.Committed(var messages, var at) -> receiver.onMessages(messages, at);
+      case ReceivedHint.Signal(var signal) -> receiver.onSignal(signal);
+      case ReceivedHint.Changed(long id, var change) ->
+          treatFailureAsLoss(receiver.onChange(change))
+              .thenRun(() -> ChangeAckTracker.acknowledge(redis, publisher, id, address));
+      case ReceivedHint.State(var change) -> receiver.onStateChange(change);
+      case ReceivedHint.Direct(var directive) -> receiver.onDirective(directive);
     }
   }
 
-  private void requireHeld(RoomId room) {
+  private void removeIfStale(RoomId room) {
     if (!registration.holds(room)) {
-      registration.stray(room);
+      registration.removeStale(room);
     }
   }
 
   /** Always completes normally. A failed change counts as a loss. */
-  private CompletionStage<Void> applied(CompletionStage<Void> change) {
+  private CompletionStage<Void> treatFailureAsLoss(CompletionStage<Void> change) {
     return change.exceptionally(
         failure -> {
           LOG.atError().setCause(failure).log("a change could not be applied");
-          lost();
+          reportLoss();
           return null;
         });
   }
 
-  private void lost() {
-    Backlog told = backlog;
-    if (told != null) {
-      told.lost();
+  private void reportLoss() {
+    HintQueue queue = hintQueue;
+    if (queue != null) {
+      queue.recordLoss();
     }
   }
 
@@ -304,28 +312,30 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       closed = true;
     }
     opened.completeExceptionally(new IllegalStateException("the inbox is closed"));
-    Future<?> ticking = beats;
+    Future<?> ticking = heartbeatTask;
     if (ticking != null) {
       ticking.cancel(false);
     }
-    Backlog queue = backlog;
+    HintQueue queue = hintQueue;
     if (queue != null) {
       queue.close();
     }
     registration.close();
-    leave();
+    deregister();
   }
 
   /**
    * Best effort. Otherwise the lease expires, and its entries are removed when they are next
    * encountered.
    */
-  private void leave() {
-    Subscription listening = subscription;
+  private void deregister() {
+    RedisChannelSubscription listening = subscription;
     if (listening != null) {
       redis.send(
           commands ->
-              commands.zrem(Keys.GATEWAYS, address.toString().getBytes(StandardCharsets.US_ASCII)));
+              commands.zrem(
+                  RedisDeliveryKeys.GATEWAYS,
+                  address.toString().getBytes(StandardCharsets.US_ASCII)));
       listening.close();
     }
   }

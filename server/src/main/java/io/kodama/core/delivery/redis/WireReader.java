@@ -57,7 +57,7 @@ final class WireReader {
   }
 
   /** Reads a length prefix and returns a separate reader for that many bytes. */
-  WireReader part() {
+  WireReader slice() {
     int length = length();
     WireReader part = new WireReader(in.slice(in.position(), length));
     in.position(in.position() + length);

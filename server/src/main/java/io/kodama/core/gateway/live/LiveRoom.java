@@ -1,8 +1,8 @@
 package io.kodama.core.gateway.live;
 
-import io.kodama.core.live.KeptValues;
 import io.kodama.core.live.LiveEvent;
-import io.kodama.core.protocol.EventFrames;
+import io.kodama.core.live.RetainedValues;
+import io.kodama.core.protocol.LiveEventFrames;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.LiveConfig;
 import java.time.Instant;
@@ -22,66 +22,67 @@ import java.util.function.Supplier;
 public final class LiveRoom {
 
   private final RoomId roomId;
-  private final KeptValues kept;
-  private final Map<LiveLoop, Audience> audiences = new HashMap<>(4);
-  private final Supplier<Audience> newAudience;
+  private final RetainedValues retained;
+  private final Map<LiveEventScheduler, LiveFanout> fanouts = new HashMap<>(4);
+  private final Supplier<LiveFanout> fanoutFactory;
 
   /** Guarded by the lock of the map of all rooms. */
-  private int holders;
+  private int refCount;
 
   /** Whether the bus has delivered the room's initial state. */
-  private boolean known;
+  private boolean initialized;
 
-  private int elsewhere;
-  private volatile int here;
+  private int remoteSubscribers;
+  private volatile int localSubscribers;
 
   /** The subscriber count that was last sent to subscribers. */
-  private int told;
+  private int sentCount;
 
   LiveRoom(RoomId roomId, LiveConfig limits) {
     this.roomId = roomId;
-    this.kept = new KeptValues(limits.keptNames(), limits.keptBytes());
-    this.newAudience = () -> new Audience(this, limits.copies().permits(), limits.waitingBytes());
+    this.retained = new RetainedValues(limits.keptNames(), limits.keptBytes());
+    this.fanoutFactory =
+        () -> new LiveFanout(this, limits.copies().permits(), limits.waitingBytes());
   }
 
-  void hold() {
-    holders++;
+  void retain() {
+    refCount++;
   }
 
   /** Releases a reference and returns true if it was the last. */
   boolean release() {
-    return --holders == 0;
+    return --refCount == 0;
   }
 
   /** Returns the number of subscribers on this gateway. */
-  int watchersHere() {
-    return here;
+  int localSubscribers() {
+    return localSubscribers;
   }
 
   /** Adds a subscription and sends it the room's current state. */
-  synchronized void take(Place place, LiveLoop loop) {
-    here++;
-    Audience audience = audiences.computeIfAbsent(loop, l -> newAudience.get());
+  synchronized void subscribe(LiveSubscription subscription, LiveEventScheduler loop) {
+    localSubscribers++;
+    LiveFanout fanout = fanouts.computeIfAbsent(loop, l -> fanoutFactory.get());
     List<LiveEvent> state = state();
     loop.execute(
         () -> {
-          if (!place.isLeft()) {
-            catchUp(audience);
-            audience.take(place);
-            place.viewer().tell(state);
+          if (!subscription.isCancelled()) {
+            catchUp(fanout);
+            fanout.add(subscription);
+            subscription.writer().send(state);
           }
         });
   }
 
   /** Sends the current state again to an existing subscriber. */
-  synchronized void repeat(Place place, LiveLoop loop) {
-    Audience audience = audiences.get(loop);
+  synchronized void resendState(LiveSubscription subscription, LiveEventScheduler loop) {
+    LiveFanout fanout = fanouts.get(loop);
     List<LiveEvent> state = state();
     loop.execute(
         () -> {
-          if (audience != null && !place.isLeft()) {
-            catchUp(audience);
-            place.viewer().tell(state);
+          if (fanout != null && !subscription.isCancelled()) {
+            catchUp(fanout);
+            subscription.writer().send(state);
           }
         });
   }
@@ -90,86 +91,86 @@ public final class LiveRoom {
    * Delivers queued events, within the room's budget, because they are older than the snapshot that
    * follows.
    */
-  private static void catchUp(Audience audience) {
-    long told = 1;
-    while (audience.hasNews() && told > 0) {
-      told = audience.tell(System.nanoTime());
+  private static void catchUp(LiveFanout fanout) {
+    long sentCount = 1;
+    while (fanout.hasPending() && sentCount > 0) {
+      sentCount = fanout.deliver(System.nanoTime());
     }
   }
 
   /** Runs on the connection's event loop. */
-  synchronized void leave(Place place, LiveLoop loop) {
-    here--;
-    Audience audience = audiences.get(loop);
-    if (audience != null) {
-      audience.leave(place);
+  synchronized void unsubscribe(LiveSubscription subscription, LiveEventScheduler loop) {
+    localSubscribers--;
+    LiveFanout fanout = fanouts.get(loop);
+    if (fanout != null) {
+      fanout.remove(subscription);
     }
   }
 
-  synchronized void hear(LiveEvent event) {
-    if (!known) {
+  synchronized void onEvent(LiveEvent event) {
+    if (!initialized) {
       return; // the initial state includes this event or supersedes it
     }
-    kept.apply(event, System.nanoTime());
-    audiences.forEach(
-        (loop, audience) ->
+    retained.apply(event, System.nanoTime());
+    fanouts.forEach(
+        (loop, fanout) ->
             loop.execute(
                 () -> {
-                  audience.hear(event);
-                  loop.hasNews(audience);
+                  fanout.enqueue(event);
+                  loop.markPending(fanout);
                 }));
   }
 
   /** Replaces the room's state and sends the differences to local subscribers. */
-  synchronized void stand(List<LiveEvent> state, int watchersElsewhere, Instant now) {
-    elsewhere = watchersElsewhere;
-    boolean isFirst = !known;
-    known = true;
+  synchronized void replaceState(List<LiveEvent> state, int remoteCount, Instant now) {
+    remoteSubscribers = remoteCount;
+    boolean isFirst = !initialized;
+    initialized = true;
     Map<LiveEvent.Key, LiveEvent> before = new LinkedHashMap<>();
-    kept.list(System.nanoTime()).forEach(event -> before.put(event.key(), event));
-    List<LiveEvent> news = new ArrayList<>();
+    retained.list(System.nanoTime()).forEach(event -> before.put(event.key(), event));
+    List<LiveEvent> changed = new ArrayList<>();
     for (LiveEvent event : state) {
       LiveEvent old = before.remove(event.key());
       if (old == null || !Arrays.equals(old.frame(), event.frame())) {
-        news.add(event);
+        changed.add(event);
       }
     }
-    before.values().forEach(gone -> hear(EventFrames.gone(gone, null, now)));
-    news.forEach(this::hear);
+    before.values().forEach(gone -> onEvent(LiveEventFrames.removal(gone, null, now)));
+    changed.forEach(this::onEvent);
     if (isFirst) {
-      tellWatchers();
+      sendCount();
     }
   }
 
-  synchronized void elsewhere(int watchers) {
-    elsewhere = watchers;
+  synchronized void setRemoteSubscribers(int watchers) {
+    remoteSubscribers = watchers;
   }
 
   /** Sends the subscriber count to all subscribers if it has changed. */
-  synchronized void tellIfChanged() {
-    if (known && here + elsewhere != told) {
-      tellWatchers();
+  synchronized void sendCountIfChanged() {
+    if (initialized && localSubscribers + remoteSubscribers != sentCount) {
+      sendCount();
     }
   }
 
-  private void tellWatchers() {
-    told = here + elsewhere;
-    LiveEvent event = EventFrames.watchers(roomId, told);
-    audiences.forEach(
-        (loop, audience) ->
+  private void sendCount() {
+    sentCount = localSubscribers + remoteSubscribers;
+    LiveEvent event = LiveEventFrames.watchers(roomId, sentCount);
+    fanouts.forEach(
+        (loop, fanout) ->
             loop.execute(
                 () -> {
-                  audience.hear(event);
-                  loop.hasNews(audience);
+                  fanout.enqueue(event);
+                  loop.markPending(fanout);
                 }));
   }
 
   private List<LiveEvent> state() {
-    if (!known) {
+    if (!initialized) {
       return List.of(); // all subscribers receive the state as soon as it is known
     }
-    List<LiveEvent> state = new ArrayList<>(kept.list(System.nanoTime()));
-    state.add(EventFrames.watchers(roomId, here + elsewhere));
+    List<LiveEvent> state = new ArrayList<>(retained.list(System.nanoTime()));
+    state.add(LiveEventFrames.watchers(roomId, localSubscribers + remoteSubscribers));
     return state;
   }
 }

@@ -1,12 +1,12 @@
 package io.kodama.core.gateway.live;
 
-import io.kodama.core.gateway.live.Rights.Answer;
-import io.kodama.core.gateway.live.Rights.Right;
-import io.kodama.core.live.Keep;
+import io.kodama.core.gateway.live.LivePermissions.Access;
+import io.kodama.core.gateway.live.LivePermissions.PermissionResult;
 import io.kodama.core.live.LiveEvent;
+import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
-import io.kodama.core.protocol.EventFrames;
+import io.kodama.core.protocol.LiveEventFrames;
 import io.kodama.model.EventName;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -30,37 +30,37 @@ import org.jspecify.annotations.Nullable;
 public final class LiveSession {
 
   /** Maximum number of events waiting for a permission check. */
-  private static final int MAX_WAITING = 500;
+  private static final int MAX_PENDING = 500;
 
   /** Maximum number of cached publish permissions. */
-  private static final int MAX_RIGHTS = 1_000;
+  private static final int MAX_CACHED_PERMISSIONS = 1_000;
 
-  private final Outlet outlet;
-  private final LiveEvents events;
-  private final LiveLoop loop;
-  private final Viewer viewer;
+  private final LiveConnection connection;
+  private final LiveEventService events;
+  private final LiveEventScheduler loop;
+  private final LiveEventWriter writer;
   private final UserId userId;
   private final TokenBucket rate;
 
   /**
    * The rooms of the latest watch request, each with its subscription once permission is granted.
    */
-  private final Map<RoomId, Optional<Place>> watched = new LinkedHashMap<>();
+  private final Map<RoomId, Optional<LiveSubscription>> watched = new LinkedHashMap<>();
 
-  private final Map<RoomId, Answer> rights = new HashMap<>(2);
-  private final Deque<ClientFrame.Event> waiting = new ArrayDeque<>(2);
+  private final Map<RoomId, PermissionResult> permissions = new HashMap<>(2);
+  private final Deque<ClientFrame.Event> pending = new ArrayDeque<>(2);
 
   /** The values that rooms retain while this connection is open. */
-  private final Map<LiveEvent.Key, LiveEvent> here = new LinkedHashMap<>(2);
+  private final Map<LiveEvent.Key, LiveEvent> sessionValues = new LinkedHashMap<>(2);
 
-  private boolean ended;
+  private boolean closed;
 
-  LiveSession(Outlet outlet, LiveEvents events, LiveLoop loop) {
-    this.outlet = outlet;
+  LiveSession(LiveConnection connection, LiveEventService events, LiveEventScheduler loop) {
+    this.connection = connection;
     this.events = events;
     this.loop = loop;
-    this.userId = outlet.userId();
-    this.viewer = new Viewer(outlet, loop, events.limits().waitingBytes());
+    this.userId = connection.userId();
+    this.writer = new LiveEventWriter(connection, loop, events.limits().waitingBytes());
     this.rate =
         new TokenBucket(
             events.limits().events().permits(),
@@ -71,59 +71,61 @@ public final class LiveSession {
 
   /** Replaces the list of watched rooms. */
   public void watch(ClientFrame.Watch frame) {
-    int most = events.limits().rooms();
-    if (frame.roomIds().size() > most) {
-      refuse(frame, "", ErrorCode.BAD_REQUEST, "at most " + most + " rooms can be watched");
+    int maxRooms = events.limits().rooms();
+    if (frame.roomIds().size() > maxRooms) {
+      reject(frame, "", ErrorCode.BAD_REQUEST, "at most " + maxRooms + " rooms can be watched");
       return;
     }
-    Map<RoomId, String> wanted = new LinkedHashMap<>();
+    Map<RoomId, String> requested = new LinkedHashMap<>();
     for (String text : frame.roomIds()) {
       RoomId.parse(text)
           .ifPresentOrElse(
-              room -> wanted.put(room, text),
-              () -> refuse(frame, text, ErrorCode.NOT_FOUND, "no such room"));
+              room -> requested.put(room, text),
+              () -> reject(frame, text, ErrorCode.NOT_FOUND, "no such room"));
     }
     for (RoomId room : List.copyOf(watched.keySet())) {
-      if (!wanted.containsKey(room)) {
-        leave(room);
+      if (!requested.containsKey(room)) {
+        unsubscribe(room);
       }
     }
-    wanted.forEach((room, text) -> watch(frame, room, text));
+    requested.forEach((room, text) -> watch(frame, room, text));
   }
 
   private void watch(ClientFrame.Watch frame, RoomId room, String text) {
-    Optional<Place> place = watched.get(room);
-    if (place != null && place.isPresent()) {
-      place.get().room().repeat(place.get(), loop);
-    } else if (outlet.isMember(room)) {
-      watched.put(room, Optional.of(events.rooms().watch(room, viewer, loop)));
+    Optional<LiveSubscription> subscription = watched.get(room);
+    if (subscription != null && subscription.isPresent()) {
+      subscription.get().room().resendState(subscription.get(), loop);
+    } else if (connection.isMember(room)) {
+      watched.put(room, Optional.of(events.rooms().subscribe(room, writer, loop)));
     } else {
       watched.put(room, Optional.empty());
-      events.ask(
-          rights -> rights.toWatch(room, userId),
+      events.checkPermission(
+          permissions -> permissions.checkSubscribe(room, userId),
           loop,
-          answer -> admit(room, answer, () -> refuse(frame, text, answer)));
+          permission ->
+              completeSubscription(room, permission, () -> reject(frame, text, permission)));
     }
   }
 
-  private void admit(RoomId room, @Nullable Answer answer, Runnable refuse) {
-    Optional<Place> place = watched.get(room);
-    if (ended || place == null || place.isPresent()) {
+  private void completeSubscription(
+      RoomId room, @Nullable PermissionResult permission, Runnable onRejected) {
+    Optional<LiveSubscription> subscription = watched.get(room);
+    if (closed || subscription == null || subscription.isPresent()) {
       return; // a newer request dropped the room or already subscribed to it
     }
-    if (answer != null && answer.right() == Right.YES) {
-      watched.put(room, Optional.of(events.rooms().watch(room, viewer, loop)));
+    if (permission != null && permission.access() == Access.YES) {
+      watched.put(room, Optional.of(events.rooms().subscribe(room, writer, loop)));
     } else {
       watched.remove(room);
-      refuse.run();
+      onRejected.run();
     }
   }
 
-  private void leave(RoomId room) {
-    Optional<Place> place = watched.remove(room);
-    if (place != null && place.isPresent()) {
-      events.rooms().leave(room, place.get(), loop);
-      viewer.forget(room);
+  private void unsubscribe(RoomId room) {
+    Optional<LiveSubscription> subscription = watched.remove(room);
+    if (subscription != null && subscription.isPresent()) {
+      events.rooms().unsubscribe(room, subscription.get(), loop);
+      writer.removeRoom(room);
     }
   }
 
@@ -132,129 +134,135 @@ public final class LiveSession {
    * all users.
    */
   public void removedFrom(RoomId room) {
-    rights.remove(room);
+    permissions.remove(room);
     if (watched.containsKey(room)) {
-      leave(room);
+      unsubscribe(room);
       watched.put(room, Optional.empty());
-      events.ask(
-          rights -> rights.toWatch(room, userId), loop, answer -> admit(room, answer, () -> {}));
+      events.checkPermission(
+          permissions -> permissions.checkSubscribe(room, userId),
+          loop,
+          permission -> completeSubscription(room, permission, () -> {}));
     }
   }
 
   /** Publishes an event, preserving the order of this connection's events. */
   public void publish(ClientFrame.Event event) {
     long now = System.nanoTime();
-    Fault fault = fault(event);
+    ValidationError fault = validate(event);
     if (fault != null) {
-      refuse(event, event.roomText(), fault.code(), fault.text());
+      reject(event, event.roomText(), fault.code(), fault.text());
     } else if (!rate.tryAcquire(1, now)) {
-      refuse(event, "too many events from this connection", rate.until(1, now));
-    } else if (waiting.size() == MAX_WAITING) {
-      refuse(event, "too many events wait to be checked", Duration.ofSeconds(1));
+      reject(event, "too many events from this connection", rate.timeUntilAvailable(1, now));
+    } else if (pending.size() == MAX_PENDING) {
+      reject(event, "too many events wait to be checked", Duration.ofSeconds(1));
     } else {
-      waiting.add(event);
-      if (waiting.size() == 1) {
+      pending.add(event);
+      if (pending.size() == 1) {
         proceed(null);
       }
     }
   }
 
-  private record Fault(ErrorCode code, String text) {}
+  private record ValidationError(ErrorCode code, String text) {}
 
-  private @Nullable Fault fault(ClientFrame.Event event) {
+  private @Nullable ValidationError validate(ClientFrame.Event event) {
     if (!EventName.isValid(event.name())) {
-      return new Fault(ErrorCode.BAD_REQUEST, EventName.RULE);
+      return new ValidationError(ErrorCode.BAD_REQUEST, EventName.RULE);
     }
     if (event.data().bytes().length > events.limits().dataBytes()) {
-      return new Fault(
+      return new ValidationError(
           ErrorCode.TOO_LARGE, "data has at most " + events.limits().dataBytes() + " bytes");
     }
-    return EventFrames.isNull(event.data().bytes()) && event.keep() == Keep.NO
-        ? new Fault(ErrorCode.BAD_REQUEST, "data is null only to take away what is kept")
+    return LiveEventFrames.isNull(event.data().bytes()) && event.keep() == RetainMode.NO
+        ? new ValidationError(ErrorCode.BAD_REQUEST, "data is null only to take away what is kept")
         : null;
   }
 
   /**
    * Publishes pending events up to the first one that needs a permission query.
    *
-   * @param asked the permission for the first pending event, if it was just queried
+   * @param queried the permission for the first pending event, if it was just queried
    */
-  private void proceed(@Nullable Answer asked) {
-    Answer answer = asked;
-    List<LiveEvent> passed = new ArrayList<>();
-    while (!waiting.isEmpty() && !ended) {
-      ClientFrame.Event event = waiting.getFirst();
+  private void proceed(@Nullable PermissionResult queried) {
+    PermissionResult permission = queried;
+    List<LiveEvent> accepted = new ArrayList<>();
+    while (!pending.isEmpty() && !closed) {
+      ClientFrame.Event event = pending.getFirst();
       RoomId room = event.roomId().orElse(null);
       if (room == null) {
-        answer = new Answer(Right.NOT_FOUND, System.nanoTime());
-      } else if (answer == null) {
-        Answer known = rights.get(room);
-        if (known == null || !events.rights().isGood(room, known)) {
-          publish(passed);
-          events.ask(rights -> rights.toPublish(room, userId), loop, this::proceedWith);
+        permission = new PermissionResult(Access.NOT_FOUND, System.nanoTime());
+      } else if (permission == null) {
+        PermissionResult known = permissions.get(room);
+        if (known == null || !events.permissions().isValid(room, known)) {
+          publish(accepted);
+          events.checkPermission(
+              permissions -> permissions.checkPublish(room, userId),
+              loop,
+              this::onPublishPermission);
           return;
         }
-        answer = known;
+        permission = known;
       } else {
-        remember(room, answer);
+        cachePermission(room, permission);
       }
-      waiting.remove();
-      pass(event, room, answer).ifPresent(passed::add);
-      answer = null;
+      pending.remove();
+      authorize(event, room, permission).ifPresent(accepted::add);
+      permission = null;
     }
-    publish(passed);
+    publish(accepted);
   }
 
-  private void remember(RoomId room, Answer answer) {
-    if (rights.size() == MAX_RIGHTS) {
-      rights.clear(); // evicted permissions are queried again
+  private void cachePermission(RoomId room, PermissionResult permission) {
+    if (permissions.size() == MAX_CACHED_PERMISSIONS) {
+      permissions.clear(); // evicted permissions are queried again
     }
-    rights.put(room, answer);
+    permissions.put(room, permission);
   }
 
-  private void proceedWith(@Nullable Answer answer) {
-    if (answer == null) {
-      ClientFrame.Event event = waiting.poll();
-      if (event != null && !ended) {
-        outlet.refuse(
+  private void onPublishPermission(@Nullable PermissionResult permission) {
+    if (permission == null) {
+      ClientFrame.Event event = pending.poll();
+      if (event != null && !closed) {
+        connection.reject(
             event, event.roomText(), ErrorCode.BUSY, "the database is away", Duration.ofSeconds(1));
       }
     }
-    proceed(answer);
+    proceed(permission);
   }
 
-  private Optional<LiveEvent> pass(ClientFrame.Event event, @Nullable RoomId room, Answer answer) {
-    if (room == null || answer.right() != Right.YES) {
-      refuse(event, event.roomText(), answer);
+  private Optional<LiveEvent> authorize(
+      ClientFrame.Event event, @Nullable RoomId room, PermissionResult permission) {
+    if (room == null || permission.access() != Access.YES) {
+      reject(event, event.roomText(), permission);
       return Optional.empty();
     }
-    Duration wait = events.waitFor(room);
+    Duration wait = events.acquireRoomPermit(room);
     if (wait != null) {
-      refuse(event, "too many events into this room", wait);
+      reject(event, "too many events into this room", wait);
       return Optional.empty();
     }
-    LiveEvent passed =
-        EventFrames.event(
+    LiveEvent accepted =
+        LiveEventFrames.event(
             room,
             event.name(),
             event.data().bytes(),
             event.keep(),
             userId,
-            outlet.sessionId(),
+            connection.sessionId(),
             events.clock().instant());
-    if (event.keep() == Keep.HERE) {
-      if (passed.isGone()) {
-        here.remove(passed.key());
+    if (event.keep() == RetainMode.HERE) {
+      if (accepted.isRemoval()) {
+        sessionValues.remove(accepted.key());
       } else {
-        here.put(passed.key(), passed);
+        sessionValues.put(accepted.key(), accepted);
       }
     }
-    return Optional.of(passed);
+    return Optional.of(accepted);
   }
 
-  private void publish(List<LiveEvent> passed) {
-    if (!passed.isEmpty()) {
-      events.publish(passed);
+  private void publish(List<LiveEvent> accepted) {
+    if (!accepted.isEmpty()) {
+      events.publish(accepted);
     }
   }
 
@@ -263,36 +271,39 @@ public final class LiveSession {
    * written.
    */
   public void proceed() {
-    viewer.proceed();
+    writer.drainBacklog();
   }
 
   /** Ends the session and removes the values that rooms retained for this connection. */
-  public void end() {
-    if (!ended) {
-      ended = true;
-      List.copyOf(watched.keySet()).forEach(this::leave);
-      waiting.clear();
+  public void close() {
+    if (!closed) {
+      closed = true;
+      List.copyOf(watched.keySet()).forEach(this::unsubscribe);
+      pending.clear();
       Instant now = events.clock().instant();
-      publish(here.values().stream().map(kept -> EventFrames.gone(kept, userId, now)).toList());
-      here.clear();
+      publish(
+          sessionValues.values().stream()
+              .map(kept -> LiveEventFrames.removal(kept, userId, now))
+              .toList());
+      sessionValues.clear();
     }
   }
 
-  private void refuse(ClientFrame.Live frame, String room, @Nullable Answer answer) {
-    if (answer == null) {
-      outlet.refuse(frame, room, ErrorCode.BUSY, "the database is away", Duration.ofSeconds(1));
-    } else if (answer.right() == Right.NOT_ALLOWED) {
-      refuse(frame, room, ErrorCode.NOT_ALLOWED, "others publish events in this room");
+  private void reject(ClientFrame.Live frame, String room, @Nullable PermissionResult permission) {
+    if (permission == null) {
+      connection.reject(frame, room, ErrorCode.BUSY, "the database is away", Duration.ofSeconds(1));
+    } else if (permission.access() == Access.NOT_ALLOWED) {
+      reject(frame, room, ErrorCode.NOT_ALLOWED, "others publish events in this room");
     } else {
-      refuse(frame, room, ErrorCode.NOT_FOUND, "no such room");
+      reject(frame, room, ErrorCode.NOT_FOUND, "no such room");
     }
   }
 
-  private void refuse(ClientFrame.Live frame, String room, ErrorCode code, String message) {
-    outlet.refuse(frame, room, code, message, null);
+  private void reject(ClientFrame.Live frame, String room, ErrorCode code, String message) {
+    connection.reject(frame, room, code, message, null);
   }
 
-  private void refuse(ClientFrame.Event event, String message, Duration wait) {
-    outlet.refuse(event, event.roomText(), ErrorCode.RATE_LIMITED, message, wait);
+  private void reject(ClientFrame.Event event, String message, Duration wait) {
+    connection.reject(event, event.roomText(), ErrorCode.RATE_LIMITED, message, wait);
   }
 }

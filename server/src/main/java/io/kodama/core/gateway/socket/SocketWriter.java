@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SocketWriter {
 
   /** Held bytes do not count towards {@link #isWritable}. */
-  private static final int MOST_HELD_BYTES = 16 * 1024;
+  private static final int MAX_HELD_BYTES = 16 * 1024;
 
   private final Channel channel;
 
@@ -39,8 +39,8 @@ public final class SocketWriter {
     this.socket =
         channel.pipeline().get(SslHandler.class) == null
                 && channel instanceof UnixChannel unix
-                && unix.fd() instanceof Socket its
-            ? its
+                && unix.fd() instanceof Socket nativeSocket
+            ? nativeSocket
             : null;
   }
 
@@ -58,10 +58,10 @@ public final class SocketWriter {
     if (isDirect
         && held == null
         && frames.hasMemoryAddress()
-        && frames.readableBytes() <= MOST_HELD_BYTES) {
+        && frames.readableBytes() <= MAX_HELD_BYTES) {
       held = frames;
     } else {
-      leaveToNetty(0);
+      fallBackToNetty(0);
       channel.write(frames.duplicate(), channel.voidPromise());
     }
   }
@@ -74,8 +74,8 @@ public final class SocketWriter {
   /**
    * Writes and flushes the last frame. The future completes when the kernel has accepted all data.
    */
-  public ChannelFuture end(ByteBuf frame) {
-    leaveToNetty(0);
+  public ChannelFuture writeLast(ByteBuf frame) {
+    fallBackToNetty(0);
     return channel.writeAndFlush(frame);
   }
 
@@ -87,7 +87,7 @@ public final class SocketWriter {
         held = null;
         frames.release();
       } else {
-        leaveToNetty(sent);
+        fallBackToNetty(sent);
       }
     }
     if (!isDirect) {
@@ -108,7 +108,7 @@ public final class SocketWriter {
     }
   }
 
-  private void leaveToNetty(int sentBytes) {
+  private void fallBackToNetty(int sentBytes) {
     ByteBuf frames = held;
     held = null;
     isDirect = false;

@@ -12,10 +12,10 @@ import java.util.Deque;
 public final class WriteQueue {
 
   /** Size limit of one write, so that a large backlog is sent in pieces. */
-  private static final int WRITE_BYTES = 32 * 1024;
+  private static final int MAX_WRITE_BYTES = 32 * 1024;
 
   private final int maxBytes;
-  private final Deque<byte[]> waiting = new ArrayDeque<>(2);
+  private final Deque<byte[]> pending = new ArrayDeque<>(2);
   private int bytes;
   private boolean merging;
 
@@ -34,16 +34,16 @@ public final class WriteQueue {
    * @return false if the queue is full because the client reads too slowly
    */
   public boolean offer(byte[] text) {
-    if (!waiting.isEmpty() && bytes + text.length > maxBytes) {
+    if (!pending.isEmpty() && bytes + text.length > maxBytes) {
       return false;
     }
-    waiting.add(text);
+    pending.add(text);
     bytes += text.length;
     return true;
   }
 
   public boolean isEmpty() {
-    return waiting.isEmpty();
+    return pending.isEmpty();
   }
 
   /** Returns the number of pending text bytes. */
@@ -57,8 +57,8 @@ public final class WriteQueue {
   public ByteBuf next(ByteBufAllocator allocator) {
     int count = 0;
     int textBytes = 0;
-    for (byte[] text : waiting) {
-      if (count > 0 && textBytes + text.length > WRITE_BYTES) {
+    for (byte[] text : pending) {
+      if (count > 0 && textBytes + text.length > MAX_WRITE_BYTES) {
         break;
       }
       count++;
@@ -69,7 +69,7 @@ public final class WriteQueue {
   }
 
   public void clear() {
-    waiting.clear();
+    pending.clear();
     bytes = 0;
   }
 
@@ -81,7 +81,7 @@ public final class WriteQueue {
       if (i > 0) {
         frame.writeByte('\n');
       }
-      frame.writeBytes(waiting.remove());
+      frame.writeBytes(pending.remove());
     }
     return frame;
   }
@@ -89,7 +89,7 @@ public final class WriteQueue {
   private ByteBuf single(ByteBufAllocator allocator, int count, int textBytes) {
     ByteBuf frames = allocator.ioBuffer(count * WebSocketFrames.MAX_HEADER_BYTES + textBytes);
     for (int i = 0; i < count; i++) {
-      byte[] text = waiting.remove();
+      byte[] text = pending.remove();
       WebSocketFrames.writeTextHeader(frames, text.length);
       frames.writeBytes(text);
     }

@@ -3,8 +3,8 @@ package io.kodama.core.ingest.memory;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
-import io.kodama.core.ingest.Partitions;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.core.ingest.RoomPartitioner;
 import io.kodama.model.Draft;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.runtime.BackgroundJob;
@@ -44,11 +44,11 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
         period,
         period,
         TimeUnit.MILLISECONDS);
-    metrics.ingestWindow(
+    metrics.registerIngestWindow(
         partitions,
         all -> all.stream().mapToInt(MemoryPartition::depth).sum(),
         all -> all.stream().mapToDouble(MemoryPartition::ageSeconds).max().orElse(0));
-    metrics.ingestQueue(
+    metrics.registerIngestQueue(
         partitions,
         all -> all.stream().mapToInt(MemoryPartition::depth).sum(),
         all -> all.stream().mapToDouble(MemoryPartition::ageSeconds).max().orElse(0));
@@ -56,7 +56,9 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
 
   @Override
   public CompletionStage<Receipt> append(Draft draft) {
-    return partitions.get(Partitions.of(draft.roomId(), partitions.size())).append(draft);
+    return partitions
+        .get(RoomPartitioner.partitionOf(draft.roomId(), partitions.size()))
+        .append(draft);
   }
 
   @Override
@@ -82,7 +84,7 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
   @Override
   public void close() {
     closed = true;
-    partitions.forEach(MemoryPartition::refuse);
+    partitions.forEach(MemoryPartition::stopAccepting);
     long deadline = System.nanoTime() + receiptTimeoutNanos;
     partitions.forEach(partition -> partition.drain(deadline));
     timeouts.shutdown();

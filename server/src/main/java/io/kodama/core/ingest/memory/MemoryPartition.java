@@ -5,10 +5,10 @@ import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.model.Draft;
-import io.kodama.model.Refusal;
+import io.kodama.model.DraftRejection;
 import io.kodama.platform.config.IngestConfig;
+import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Traces;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -46,7 +46,7 @@ final class MemoryPartition {
   private final Semaphore active = new Semaphore(1, true);
 
   private final Deque<Entry> waiting = new ArrayDeque<>();
-  private final Deque<Entry> taken = new ArrayDeque<>();
+  private final Deque<Entry> unsettled = new ArrayDeque<>();
   private @Nullable Reader reader;
   private long bytes;
   private boolean closed;
@@ -109,7 +109,7 @@ final class MemoryPartition {
   }
 
   private long ageNanos() {
-    Entry oldest = taken.isEmpty() ? waiting.peekFirst() : taken.peekFirst();
+    Entry oldest = unsettled.isEmpty() ? waiting.peekFirst() : unsettled.peekFirst();
     return oldest == null ? 0 : System.nanoTime() - oldest.sinceNanos();
   }
 
@@ -119,24 +119,24 @@ final class MemoryPartition {
    * retry.
    */
   void expire() {
-    List<Entry> late = new ArrayList<>();
+    List<Entry> expired = new ArrayList<>();
     Receipt.Busy busy;
     lock.lock();
     try {
       busy = busy();
       long before = System.nanoTime() - config.receiptTimeout().toNanos();
-      for (Deque<Entry> queue : List.of(taken, waiting)) {
+      for (Deque<Entry> queue : List.of(unsettled, waiting)) {
         queue.stream()
             .filter(e -> e.sinceNanos() - before < 0 && !e.receipt().isDone())
-            .forEach(late::add);
+            .forEach(expired::add);
       }
     } finally {
       lock.unlock();
     }
-    late.forEach(entry -> entry.receipt().complete(busy));
+    expired.forEach(entry -> entry.receipt().complete(busy));
   }
 
-  void refuse() {
+  void stopAccepting() {
     lock.lock();
     try {
       closed = true;
@@ -163,7 +163,7 @@ final class MemoryPartition {
       Thread.currentThread().interrupt();
     } finally {
       busy = busy();
-      left.addAll(taken);
+      left.addAll(unsettled);
       left.addAll(waiting);
       waiting.forEach(entry -> bytes -= entry.size());
       waiting.clear();
@@ -173,11 +173,11 @@ final class MemoryPartition {
   }
 
   private int queued() {
-    return waiting.size() + taken.size();
+    return waiting.size() + unsettled.size();
   }
 
   private Receipt.Busy busy() {
-    return Receipt.Busy.at(
+    return Receipt.Busy.forFillLevel(
         Math.max(
             ageNanos() / (double) config.shedAfter().toNanos(),
             Math.max(
@@ -188,7 +188,7 @@ final class MemoryPartition {
   private final class Reader implements PartitionReader {
 
     @Override
-    public IngestBatch take(int maxDrafts, Duration wait) throws InterruptedException {
+    public IngestBatch poll(int maxDrafts, Duration wait) throws InterruptedException {
       long left = wait.toNanos();
       lock.lock();
       try {
@@ -201,7 +201,7 @@ final class MemoryPartition {
         while (batch.size() < maxDrafts && !waiting.isEmpty()) {
           Entry entry = waiting.removeFirst();
           batch.add(entry);
-          taken.addLast(entry);
+          unsettled.addLast(entry);
         }
         return new Batch(this, batch);
       } finally {
@@ -217,8 +217,8 @@ final class MemoryPartition {
           return;
         }
         reader = null;
-        while (!taken.isEmpty()) {
-          waiting.addFirst(taken.removeLast());
+        while (!unsettled.isEmpty()) {
+          waiting.addFirst(unsettled.removeLast());
         }
         settled.signalAll();
         arrived.signalAll();
@@ -254,34 +254,34 @@ final class MemoryPartition {
     }
 
     @Override
-    public void settle(List<Refused> refused) {
+    public void settle(List<RejectedDraft> rejected) {
       lock.lock();
       try {
         holder.requireActive();
         for (Entry entry : entries) {
-          if (!entry.equals(taken.peekFirst())) {
+          if (!entry.equals(unsettled.peekFirst())) {
             throw new IllegalStateException("batches are settled once, in the order taken");
           }
-          taken.removeFirst();
+          unsettled.removeFirst();
           bytes -= entry.size();
         }
         settled.signalAll();
       } finally {
         lock.unlock();
       }
-      answer(refused);
+      completeReceipts(rejected);
     }
 
-    private void answer(List<Refused> refused) {
-      Map<Draft, Refused> reasons = new HashMap<>();
-      refused.forEach(r -> reasons.put(r.draft(), r));
+    private void completeReceipts(List<RejectedDraft> rejected) {
+      Map<Draft, RejectedDraft> reasons = new HashMap<>();
+      rejected.forEach(r -> reasons.put(r.draft(), r));
       long now = System.nanoTime();
       for (Entry entry : entries) {
-        Refused reason = reasons.get(entry.draft());
+        RejectedDraft reason = reasons.get(entry.draft());
         if (reason != null) {
-          refuse(entry, reason);
+          reject(entry, reason);
         } else if (entry.receipt().complete(new Receipt.Durable())) {
-          metrics.accepted(Duration.ofNanos(now - entry.sinceNanos()));
+          metrics.recordAccepted(Duration.ofNanos(now - entry.sinceNanos()));
         }
       }
     }
@@ -290,17 +290,17 @@ final class MemoryPartition {
      * There is no dead-letter queue here. The sender receives an error instead of an ack, and the
      * reason is logged.
      */
-    private void refuse(Entry entry, Refused refused) {
-      if (refused.reason() == Refusal.UNSTORABLE) {
-        metrics.parked();
+    private void reject(Entry entry, RejectedDraft rejected) {
+      if (rejected.reason() == DraftRejection.UNSTORABLE) {
+        metrics.recordParked();
         LOG.atError()
             .addKeyValue("roomId", entry.draft().roomId())
             .addKeyValue("userId", entry.draft().userId())
             .addKeyValue("clientId", entry.draft().clientId())
-            .addKeyValue("traceId", Traces.id(entry.draft().clientId()))
-            .log("the database refuses a draft: {}", refused.detail());
+            .addKeyValue("traceId", MessageTracer.traceId(entry.draft().clientId()))
+            .log("the database refuses a draft: {}", rejected.detail());
       }
-      entry.receipt().complete(new Receipt.Refused(refused.reason()));
+      entry.receipt().complete(new Receipt.Refused(rejected.reason()));
     }
   }
 }

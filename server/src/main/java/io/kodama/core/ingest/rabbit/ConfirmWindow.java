@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The drafts of one partition that are not yet durable: one unconfirmed frame, followed by the
  * drafts that will form the next frame. A frame therefore holds the traffic since the previous one,
- * from a single draft when idle to hundreds under load. {@link PublishingSession#pause} decides how
- * long the next frame accumulates.
+ * from a single draft when idle to hundreds under load. {@link RabbitPublishingSession#lingerTime}
+ * decides how long the next frame accumulates.
  *
  * <p>Only one frame is in flight, so that order holds whatever the broker responds: if a second
  * frame were in flight when the first is rejected, it would overtake the first. A draft must wait
@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfirmWindow {
 
-  private static final Duration MIN_PAUSE = Duration.ofMillis(50);
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+  private static final Duration MIN_BACKOFF = Duration.ofMillis(50);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
   /** An encoded draft and its pending receipt. */
   private static final class Entry {
@@ -71,15 +71,16 @@ public final class ConfirmWindow {
 
     /** Encodes the message body. The result is not cached. */
     byte[] body() {
-      return FrameCodec.frame(entries.stream().map(entry -> entry.draft).toList());
+      return IngestFrameCodec.frame(entries.stream().map(entry -> entry.draft).toList());
     }
   }
 
   private final IngestConfig config;
   private final Metrics metrics;
-  private final Runnable ready;
+  private final Runnable onReady;
   private final LongSupplier nanoTime;
-  private final Backoff pauses = new Backoff(MIN_PAUSE, MAX_PAUSE, RandomGenerator.getDefault());
+  private final Backoff backoff =
+      new Backoff(MIN_BACKOFF, MAX_BACKOFF, RandomGenerator.getDefault());
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition emptied = lock.newCondition();
 
@@ -99,13 +100,13 @@ public final class ConfirmWindow {
   private boolean closed;
 
   /**
-   * @param ready called on the appending or confirming thread when {@link #next} may have a frame
+   * @param onReady called on the appending or confirming thread when {@link #next} may have a frame
    * @param nanoTime {@link System#nanoTime}
    */
-  ConfirmWindow(IngestConfig config, Metrics metrics, Runnable ready, LongSupplier nanoTime) {
+  ConfirmWindow(IngestConfig config, Metrics metrics, Runnable onReady, LongSupplier nanoTime) {
     this.config = config;
     this.metrics = metrics;
-    this.ready = ready;
+    this.onReady = onReady;
     this.nanoTime = nanoTime;
   }
 
@@ -127,7 +128,7 @@ public final class ConfirmWindow {
       lock.unlock();
     }
     if (first) {
-      ready.run();
+      onReady.run();
     }
     return entry.receipt;
   }
@@ -140,7 +141,7 @@ public final class ConfirmWindow {
       if (published || (frame != null && now - frameNanos < 0)) {
         return null;
       }
-      Frame next = frame == null ? fill() : frame;
+      Frame next = frame == null ? buildFrame() : frame;
       frame = next;
       published = next != null;
       frameNanos = now;
@@ -151,7 +152,7 @@ public final class ConfirmWindow {
   }
 
   /** Marks the frame as durable and completes its receipts. */
-  void confirmed(Frame confirmed) {
+  void onConfirmed(Frame confirmed) {
     boolean more;
     lock.lock();
     try {
@@ -160,7 +161,7 @@ public final class ConfirmWindow {
       }
       frame = null;
       published = false;
-      pauses.reset();
+      backoff.reset();
       drafts -= confirmed.entries.size();
       bytes -= confirmed.bytes;
       more = !waiting.isEmpty();
@@ -171,12 +172,12 @@ public final class ConfirmWindow {
       lock.unlock();
     }
     if (more) {
-      ready.run();
+      onReady.run();
     }
     long now = nanoTime.getAsLong();
     for (Entry entry : confirmed.entries) {
       if (entry.receipt.complete(new Receipt.Durable())) {
-        metrics.accepted(Duration.ofNanos(now - entry.sinceNanos));
+        metrics.recordAccepted(Duration.ofNanos(now - entry.sinceNanos));
       }
     }
   }
@@ -185,12 +186,12 @@ public final class ConfirmWindow {
    * Handles a rejection by the broker. {@link #next} returns the frame again after a backoff. No
    * callback signals the end of the backoff, so the caller must poll.
    */
-  void refused(Frame refused) {
+  void onRejected(Frame rejected) {
     lock.lock();
     try {
-      if (refused.equals(frame)) {
+      if (rejected.equals(frame)) {
         published = false;
-        frameNanos = nanoTime.getAsLong() + pauses.next().toNanos();
+        frameNanos = nanoTime.getAsLong() + backoff.next().toNanos();
       }
     } finally {
       lock.unlock();
@@ -201,7 +202,7 @@ public final class ConfirmWindow {
    * Handles a lost connection, and with it a lost confirm. The frame may be published again
    * immediately.
    */
-  void lost() {
+  void onConnectionLost() {
     lock.lock();
     try {
       published = false;
@@ -223,17 +224,17 @@ public final class ConfirmWindow {
 
   /** Completes timed-out receipts as busy. Their drafts stay in the window. */
   void expire() {
-    List<Entry> late;
+    List<Entry> expired;
     Receipt.Busy busy;
     lock.lock();
     try {
       long before = nanoTime.getAsLong() - config.receiptTimeout().toNanos();
       busy = busy();
-      late = entries().takeWhile(entry -> entry.sinceNanos - before <= 0).toList();
+      expired = entries().takeWhile(entry -> entry.sinceNanos - before <= 0).toList();
     } finally {
       lock.unlock();
     }
-    late.forEach(entry -> entry.receipt.complete(busy));
+    expired.forEach(entry -> entry.receipt.complete(busy));
   }
 
   /** Completes all further appends as busy. */
@@ -294,7 +295,7 @@ public final class ConfirmWindow {
   }
 
   /** Returns true if enough drafts are queued to fill the next frame. */
-  boolean fillsFrame() {
+  boolean hasFullFrame() {
     lock.lock();
     try {
       return waiting.size() >= config.frameDrafts();
@@ -319,7 +320,7 @@ public final class ConfirmWindow {
   }
 
   /** Builds a frame from queued drafts, within the frame limits but with at least one draft. */
-  private @Nullable Frame fill() {
+  private @Nullable Frame buildFrame() {
     List<Entry> entries = new ArrayList<>(Math.min(waiting.size(), config.frameDrafts()));
     int size = 0;
     while (entries.size() < config.frameDrafts()) {
@@ -333,7 +334,7 @@ public final class ConfirmWindow {
     if (entries.isEmpty()) {
       return null;
     }
-    metrics.frame(entries.size());
+    metrics.recordIngestFrame(entries.size());
     return new Frame(entries, size);
   }
 
@@ -344,7 +345,7 @@ public final class ConfirmWindow {
   }
 
   private Receipt.Busy busy() {
-    return Receipt.Busy.at(
+    return Receipt.Busy.forFillLevel(
         Math.max(
             ageNanos(nanoTime.getAsLong()) / (double) config.shedAfter().toNanos(),
             Math.max(

@@ -6,8 +6,8 @@ import io.kodama.core.ingest.IngestBatch;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
-import io.kodama.core.ingest.Partitions;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.core.ingest.RoomPartitioner;
 import io.kodama.model.Draft;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.runtime.Backoff;
@@ -35,16 +35,19 @@ import org.slf4j.LoggerFactory;
 public final class RabbitIngestLog implements IngestLog, IngestSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(RabbitIngestLog.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Topology topology;
-  private final Publisher publisher;
-  private final Readers readers;
-  private final QueueDepth depth;
+  private final RabbitTopology topology;
+  private final RabbitPublisher publisher;
+  private final RabbitReaders readers;
+  private final RabbitQueueDepthMonitor depth;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private RabbitIngestLog(
-      Topology topology, Publisher publisher, Readers readers, QueueDepth depth) {
+      RabbitTopology topology,
+      RabbitPublisher publisher,
+      RabbitReaders readers,
+      RabbitQueueDepthMonitor depth) {
     this.topology = topology;
     this.publisher = publisher;
     this.readers = readers;
@@ -60,7 +63,7 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
    * @param prefetchFrames the number of frames that RabbitMQ prefetches to a reader; must be the
    *     same in every process
    * @param connectionName the client name that RabbitMQ shows for this process
-   * @param onRefused called for each rejected draft so that its sender can be notified; called at
+   * @param onRejected called for each rejected draft so that its sender can be notified; called at
    *     least once, on the reader's thread, after dead-lettering
    * @throws UnusableBrokerException if no broker is reachable in time, authentication fails, or the
    *     log has a different partition count
@@ -70,10 +73,10 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
       IngestConfig config,
       int prefetchFrames,
       String connectionName,
-      Consumer<IngestBatch.Refused> onRefused,
+      Consumer<IngestBatch.RejectedDraft> onRejected,
       Metrics metrics) {
     return connect(
-        urls, config, prefetchFrames, connectionName, onRefused, metrics, System::nanoTime);
+        urls, config, prefetchFrames, connectionName, onRejected, metrics, System::nanoTime);
   }
 
   /** Connects with the given clock for receipt and confirm timeouts. */
@@ -82,29 +85,38 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
       IngestConfig config,
       int prefetchFrames,
       String connectionName,
-      Consumer<IngestBatch.Refused> onRefused,
+      Consumer<IngestBatch.RejectedDraft> onRejected,
       Metrics metrics,
       LongSupplier nanoTime) {
-    Topology topology = new Topology(config.partitions());
-    Broker broker = new Broker(urls, connectionName);
-    Publisher publisher = patiently(broker, topology, config, metrics, nanoTime);
+    RabbitTopology topology = new RabbitTopology(config.partitions());
+    RabbitConnector connector = new RabbitConnector(urls, connectionName);
+    RabbitPublisher publisher = connectWithRetry(connector, topology, config, metrics, nanoTime);
     InstantSource clock = InstantSource.system();
-    DeadLetters dead = new DeadLetters(new Link(broker, "parking"), topology, clock, metrics);
-    Readers readers =
-        new Readers(new Link(broker, "reading"), topology, dead, prefetchFrames, onRefused, clock);
-    QueueDepth depth = new QueueDepth(topology, () -> readers.line().or(publisher::line));
+    RabbitDeadLetterQueue deadLetters =
+        new RabbitDeadLetterQueue(
+            new RabbitLazyConnection(connector, "parking"), topology, clock, metrics);
+    RabbitReaders readers =
+        new RabbitReaders(
+            new RabbitLazyConnection(connector, "reading"),
+            topology,
+            deadLetters,
+            prefetchFrames,
+            onRejected,
+            clock);
+    RabbitQueueDepthMonitor depth =
+        new RabbitQueueDepthMonitor(topology, () -> readers.connection().or(publisher::connection));
     publisher.start();
     depth.start();
-    metrics.ingestWindow(publisher, Publisher::depth, Publisher::ageSeconds);
-    metrics.ingestQueue(readers, Readers::heldDrafts, Readers::ageSeconds);
-    metrics.ingestFrames(depth, QueueDepth::frames);
+    metrics.registerIngestWindow(publisher, RabbitPublisher::depth, RabbitPublisher::ageSeconds);
+    metrics.registerIngestQueue(readers, RabbitReaders::unsettledDrafts, RabbitReaders::ageSeconds);
+    metrics.registerIngestFrames(depth, RabbitQueueDepthMonitor::frames);
     return new RabbitIngestLog(topology, publisher, readers, depth);
   }
 
   @Override
   public CompletionStage<Receipt> append(Draft draft) {
-    int partition = Partitions.of(draft.roomId(), topology.partitions());
-    return publisher.append(partition, FrameCodec.encode(draft));
+    int partition = RoomPartitioner.partitionOf(draft.roomId(), topology.partitions());
+    return publisher.append(partition, IngestFrameCodec.encode(draft));
   }
 
   /** Returns false without a connection, and while the broker is low on memory or disk. */
@@ -137,26 +149,26 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
     }
   }
 
-  private static Publisher patiently(
-      Broker broker,
-      Topology topology,
+  private static RabbitPublisher connectWithRetry(
+      RabbitConnector connector,
+      RabbitTopology topology,
       IngestConfig config,
       Metrics metrics,
       LongSupplier nanoTime) {
     Backoff backoff =
         new Backoff(Duration.ofMillis(250), Duration.ofSeconds(1), RandomGenerator.getDefault());
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
     while (true) {
       try {
-        return new Publisher(broker, topology, config, metrics, nanoTime);
+        return new RabbitPublisher(connector, topology, config, metrics, nanoTime);
       } catch (AuthenticationFailureException e) {
         throw new UnusableBrokerException("RabbitMQ refuses the user named in rabbit.urls", e);
       } catch (IOException | ShutdownSignalException e) {
-        if (System.nanoTime() > end) {
+        if (System.nanoTime() > deadline) {
           throw new UnusableBrokerException(
-              "no RabbitMQ of rabbit.urls can be used: " + Line.why(e), e);
+              "no RabbitMQ of rabbit.urls can be used: " + RabbitConnection.rootMessage(e), e);
         }
-        LOG.info("RabbitMQ does not answer yet: {}", Line.why(e));
+        LOG.info("RabbitMQ does not answer yet: {}", RabbitConnection.rootMessage(e));
         pause(backoff.next());
       }
     }

@@ -9,8 +9,8 @@ import io.kodama.core.ingest.IngestBatch;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.model.Draft;
-import io.kodama.model.Refusal;
-import io.kodama.platform.telemetry.Traces;
+import io.kodama.model.DraftRejection;
+import io.kodama.platform.telemetry.MessageTracer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class RabbitPartitionReader implements PartitionReader {
    * Maximum delay before settled frames are acknowledged. RabbitMQ writes each acknowledgement to
    * disk, so they are batched. The store deduplicates frames that a crash causes to be redelivered.
    */
-  private static final Duration ACK_PAUSE = Duration.ofMillis(100);
+  private static final Duration MAX_ACK_DELAY = Duration.ofMillis(100);
 
   /** A frame and its delivery tag on this channel. */
   private static final class Delivery {
@@ -61,14 +61,14 @@ public final class RabbitPartitionReader implements PartitionReader {
   private static final Delivery END = new Delivery(0, new byte[0]);
 
   private final int partition;
-  private final Line line;
+  private final RabbitConnection connection;
   private final Channel channel;
-  private final DeadLetters dead;
-  private final Consumer<IngestBatch.Refused> onRefused;
+  private final RabbitDeadLetterQueue deadLetters;
+  private final Consumer<IngestBatch.RejectedDraft> onRejected;
   private final Consumer<RabbitPartitionReader> onClosed;
-  private final BlockingQueue<Delivery> arrived = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Delivery> deliveries = new LinkedBlockingQueue<>();
   private final Deque<Batch> unsettled = new ConcurrentLinkedDeque<>();
-  private final int mostUnacknowledged;
+  private final int maxUnacknowledged;
 
   /**
    * The tag of the last settled frame, and the number of unacknowledged settled frames. Confined to
@@ -80,46 +80,47 @@ public final class RabbitPartitionReader implements PartitionReader {
   private long settledSinceNanos;
 
   private final AtomicBoolean closed = new AtomicBoolean();
-  private volatile @Nullable ReaderClosedException lost;
+  private volatile @Nullable ReaderClosedException failure;
 
   private RabbitPartitionReader(
       int partition,
-      Line line,
+      RabbitConnection connection,
       int prefetchFrames,
-      DeadLetters dead,
-      Consumer<IngestBatch.Refused> onRefused,
+      RabbitDeadLetterQueue deadLetters,
+      Consumer<IngestBatch.RejectedDraft> onRejected,
       Consumer<RabbitPartitionReader> onClosed)
       throws IOException {
     this.partition = partition;
-    this.mostUnacknowledged = Math.max(1, prefetchFrames / 2);
-    this.line = line;
-    this.channel = line.channel();
-    this.dead = dead;
-    this.onRefused = onRefused;
+    this.maxUnacknowledged = Math.max(1, prefetchFrames / 2);
+    this.connection = connection;
+    this.channel = connection.openChannel();
+    this.deadLetters = deadLetters;
+    this.onRejected = onRejected;
     this.onClosed = onClosed;
   }
 
   /**
    * Starts consuming.
    *
-   * @param dead receives drafts that cannot be stored and frames that cannot be read
-   * @param onRefused called for each rejected draft, on the reader's thread
+   * @param deadLetters receives drafts that cannot be stored and frames that cannot be read
+   * @param onRejected called for each rejected draft, on the reader's thread
    * @param onClosed called once when this reader closes
    */
   static RabbitPartitionReader open(
       int partition,
-      Line line,
+      RabbitConnection connection,
       String queue,
       int prefetchFrames,
-      DeadLetters dead,
-      Consumer<IngestBatch.Refused> onRefused,
+      RabbitDeadLetterQueue deadLetters,
+      Consumer<IngestBatch.RejectedDraft> onRejected,
       Consumer<RabbitPartitionReader> onClosed)
       throws IOException {
     RabbitPartitionReader reader =
-        new RabbitPartitionReader(partition, line, prefetchFrames, dead, onRefused, onClosed);
+        new RabbitPartitionReader(
+            partition, connection, prefetchFrames, deadLetters, onRejected, onClosed);
     try {
       reader.channel.basicQos(prefetchFrames);
-      reader.channel.basicConsume(queue, false, reader.new Arrivals());
+      reader.channel.basicConsume(queue, false, reader.new DeliveryConsumer());
     } catch (IOException | ShutdownSignalException e) {
       reader.channel.abort();
       throw e;
@@ -128,25 +129,25 @@ public final class RabbitPartitionReader implements PartitionReader {
   }
 
   @Override
-  public IngestBatch take(int maxDrafts, Duration wait) throws InterruptedException {
+  public IngestBatch poll(int maxDrafts, Duration wait) throws InterruptedException {
     long deadline = System.nanoTime() + wait.toNanos();
     List<Draft> drafts = new ArrayList<>();
     int frames = 0;
     long lastTag = 0;
     while (drafts.size() < maxDrafts) {
       requireOpen();
-      Delivery next = drafts.isEmpty() ? await(deadline) : arrived.poll();
+      Delivery next = drafts.isEmpty() ? await(deadline) : deliveries.poll();
       requireOpen();
       if (next == null) {
         break;
       }
-      switch (FrameCodec.decode(next.frame)) {
-        case FrameCodec.Decoded.Drafts(List<Draft> some) -> {
-          drafts.addAll(some);
+      switch (IngestFrameCodec.decode(next.frame)) {
+        case IngestFrameCodec.Decoded.Drafts(List<Draft> decoded) -> {
+          drafts.addAll(decoded);
           frames++;
           lastTag = next.tag;
         }
-        case FrameCodec.Decoded.Unreadable(String reason) -> setAside(next, reason);
+        case IngestFrameCodec.Decoded.Unreadable(String reason) -> deadLetter(next, reason);
       }
     }
     Batch batch = new Batch(List.copyOf(drafts), frames, lastTag);
@@ -160,23 +161,25 @@ public final class RabbitPartitionReader implements PartitionReader {
   private @Nullable Delivery await(long deadline) throws InterruptedException {
     Delivery next = null;
     if (settledFrames > 0) {
-      long due = settledSinceNanos + ACK_PAUSE.toNanos();
-      next = arrived.poll(Math.min(deadline, due) - System.nanoTime(), TimeUnit.NANOSECONDS);
+      long due = settledSinceNanos + MAX_ACK_DELAY.toNanos();
+      next = deliveries.poll(Math.min(deadline, due) - System.nanoTime(), TimeUnit.NANOSECONDS);
       if (System.nanoTime() - due >= 0) {
         acknowledge();
       }
     }
-    return next == null ? arrived.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS) : next;
+    return next == null
+        ? deliveries.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+        : next;
   }
 
-  private void settled(Batch batch) {
+  private void onSettled(Batch batch) {
     if (settledFrames == 0) {
       settledSinceNanos = System.nanoTime();
     }
     settledFrames += batch.frames;
     settledTag = batch.lastTag;
-    if (settledFrames >= mostUnacknowledged
-        || System.nanoTime() - settledSinceNanos > ACK_PAUSE.toNanos()) {
+    if (settledFrames >= maxUnacknowledged
+        || System.nanoTime() - settledSinceNanos > MAX_ACK_DELAY.toNanos()) {
       acknowledge();
     }
   }
@@ -189,7 +192,7 @@ public final class RabbitPartitionReader implements PartitionReader {
       channel.basicAck(settledTag, true);
       settledFrames = 0;
     } catch (IOException | ShutdownSignalException e) {
-      throw end("what partition " + partition + " has settled could not be acknowledged", e);
+      throw fail("what partition " + partition + " has settled could not be acknowledged", e);
     }
   }
 
@@ -203,23 +206,29 @@ public final class RabbitPartitionReader implements PartitionReader {
       return;
     }
     try {
-      if (lost == null && settledFrames > 0) {
+      if (failure == null && settledFrames > 0) {
         channel.basicAck(settledTag, true);
       }
       channel.close();
     } catch (ShutdownSignalException e) {
-      LOG.debug("the channel of partition {} was closed already: {}", partition, Line.why(e));
+      LOG.debug(
+          "the channel of partition {} was closed already: {}",
+          partition,
+          RabbitConnection.rootMessage(e));
     } catch (IOException | TimeoutException e) {
       // While the connection is open, the broker may still consider this reader active.
-      LOG.warn("partition {} is given back by cutting the connection: {}", partition, Line.why(e));
-      line.cut();
+      LOG.warn(
+          "partition {} is given back by cutting the connection: {}",
+          partition,
+          RabbitConnection.rootMessage(e));
+      connection.forceClose();
     }
-    end("this reader was closed", null);
+    fail("this reader was closed", null);
     onClosed.accept(this);
   }
 
   /** Returns the number of polled but unsettled drafts. Callable from any thread. */
-  int heldDrafts() {
+  int unsettledDrafts() {
     return unsettled.stream().mapToInt(batch -> batch.drafts().size()).sum();
   }
 
@@ -236,56 +245,61 @@ public final class RabbitPartitionReader implements PartitionReader {
    * Dead-letters an unreadable frame and acknowledges it individually, so that it does not block
    * the others.
    */
-  private void setAside(Delivery delivery, String reason) throws InterruptedException {
+  private void deadLetter(Delivery delivery, String reason) throws InterruptedException {
     try {
-      dead.park(delivery.frame, reason, partition);
+      deadLetters.add(delivery.frame, reason, partition);
       channel.basicAck(delivery.tag, false);
     } catch (IOException | ShutdownSignalException e) {
-      throw end("an unreadable frame could not be set aside", e);
+      throw fail("an unreadable frame could not be set aside", e);
     } catch (InterruptedException e) {
-      end("interrupted while setting an unreadable frame aside", e);
+      fail("interrupted while setting an unreadable frame aside", e);
       throw e;
     }
   }
 
   private void requireOpen() {
-    ReaderClosedException reason = lost;
+    ReaderClosedException reason = failure;
     if (reason != null) {
       throw new ReaderClosedException(String.valueOf(reason.getMessage()), reason);
     }
   }
 
-  private ReaderClosedException end(String why, @Nullable Throwable cause) {
-    ReaderClosedException reason = new ReaderClosedException(why, cause);
-    if (lost == null) {
-      lost = reason;
+  private ReaderClosedException fail(String message, @Nullable Throwable cause) {
+    ReaderClosedException reason = new ReaderClosedException(message, cause);
+    if (failure == null) {
+      failure = reason;
     }
-    arrived.clear();
-    arrived.add(END);
+    deliveries.clear();
+    deliveries.add(END);
     return reason;
   }
 
   /** Receives deliveries on the connection's thread. */
-  private final class Arrivals extends DefaultConsumer {
+  private final class DeliveryConsumer extends DefaultConsumer {
 
-    Arrivals() {
+    DeliveryConsumer() {
       super(channel);
     }
 
     @Override
     public void handleDelivery(
         String consumerTag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-      arrived.add(new Delivery(envelope.getDeliveryTag(), body));
+      deliveries.add(new Delivery(envelope.getDeliveryTag(), body));
     }
 
     @Override
     public void handleCancel(String consumerTag) {
-      end("RabbitMQ cancelled the consumer of partition " + partition, null);
+      fail("RabbitMQ cancelled the consumer of partition " + partition, null);
     }
 
     @Override
     public void handleShutdownSignal(String consumerTag, ShutdownSignalException signal) {
-      end("the channel of partition " + partition + " ended: " + Line.why(signal), signal);
+      fail(
+          "the channel of partition "
+              + partition
+              + " ended: "
+              + RabbitConnection.rootMessage(signal),
+          signal);
     }
   }
 
@@ -308,7 +322,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     }
 
     @Override
-    public void settle(List<Refused> refused) {
+    public void settle(List<RejectedDraft> rejected) {
       if (drafts.isEmpty()) {
         return;
       }
@@ -317,31 +331,31 @@ public final class RabbitPartitionReader implements PartitionReader {
         throw new IllegalStateException("batches are settled once, in the order taken");
       }
       try {
-        for (Refused each : refused) {
-          if (each.reason() == Refusal.UNSTORABLE) {
-            dead.park(each, partition);
+        for (RejectedDraft each : rejected) {
+          if (each.reason() == DraftRejection.UNSTORABLE) {
+            deadLetters.add(each, partition);
           }
         }
-        refused.forEach(this::report);
+        rejected.forEach(this::report);
       } catch (IOException | ShutdownSignalException e) {
-        throw end("a batch of partition " + partition + " could not be settled", e);
+        throw fail("a batch of partition " + partition + " could not be settled", e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw end("interrupted while settling a batch of partition " + partition, e);
+        throw fail("interrupted while settling a batch of partition " + partition, e);
       }
       unsettled.pollFirst();
-      settled(this);
+      onSettled(this);
     }
 
     /** A failure to notify the sender must not block the partition. */
-    private void report(Refused refused) {
+    private void report(RejectedDraft rejected) {
       try {
-        onRefused.accept(refused);
+        onRejected.accept(rejected);
       } catch (RuntimeException e) {
         LOG.atError()
             .setCause(e)
-            .addKeyValue("clientId", refused.draft().clientId())
-            .addKeyValue("traceId", Traces.id(refused.draft().clientId()))
+            .addKeyValue("clientId", rejected.draft().clientId())
+            .addKeyValue("traceId", MessageTracer.traceId(rejected.draft().clientId()))
             .log("the sender of a refused draft could not be told");
       }
     }

@@ -4,7 +4,7 @@ import io.kodama.core.presence.Presence;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.PresenceConfig;
-import io.kodama.platform.runtime.HandOver;
+import io.kodama.platform.runtime.SerialExecutor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,16 +34,16 @@ public final class MemoryPresence implements Presence {
   /**
    * The maximum number of offline users whose last-seen time is kept. The oldest are evicted first.
    */
-  private static final int MAX_REMEMBERED = 100_000;
+  private static final int MAX_LAST_SEEN_ENTRIES = 100_000;
 
-  private static final Duration COALESCED = Duration.ofMillis(200);
+  private static final Duration COALESCE_DELAY = Duration.ofMillis(200);
 
   private final PresenceConfig config;
   private final int maxDevices;
   private final InstantSource clock;
   private final ScheduledExecutorService timer;
-  private final HandOver handOver = new HandOver("presence");
-  private final Map<UserId, User> users = new HashMap<>();
+  private final SerialExecutor callbackExecutor = new SerialExecutor("presence");
+  private final Map<UserId, UserState> users = new HashMap<>();
   private final Map<UserId, Instant> lastSeen = new LinkedHashMap<>();
   private final Set<UserId> watched = new HashSet<>();
 
@@ -53,13 +53,13 @@ public final class MemoryPresence implements Presence {
   private @Nullable Consumer<Status> listener;
   private boolean closed;
 
-  private static final class User {
+  private static final class UserState {
     final Map<DeviceId, Session> devices = new HashMap<>();
 
     /**
      * Incremented on each connect and last disconnect, so that a stale grace timer can be ignored.
      */
-    int turns;
+    int generation;
   }
 
   /**
@@ -84,73 +84,77 @@ public final class MemoryPresence implements Presence {
   }
 
   @Override
-  public CompletionStage<Connected> connect(Session session) {
+  public CompletionStage<ConnectResult> connect(Session session) {
     return unlessClosed(() -> start(session));
   }
 
-  private Connected start(Session session) {
-    User user = users.get(session.userId());
+  private ConnectResult start(Session session) {
+    UserState user = users.get(session.userId());
     if (user != null
         && !user.devices.containsKey(session.deviceId())
         && user.devices.size() >= maxDevices) {
-      return new Connected.TooManyDevices(maxDevices);
+      return new ConnectResult.TooManyDevices(maxDevices);
     }
     if (user == null) {
-      user = new User();
+      user = new UserState();
       users.put(session.userId(), user);
-      noteChange(session.userId());
+      scheduleNotification(session.userId());
     }
-    user.turns++;
-    return new Connected.Live(user.devices.put(session.deviceId(), session));
+    user.generation++;
+    return new ConnectResult.Live(user.devices.put(session.deviceId(), session));
   }
 
   @Override
   public synchronized void disconnect(Session session) {
-    User user = users.get(session.userId());
+    UserState user = users.get(session.userId());
     if (closed
         || user == null
         || !user.devices.remove(session.deviceId(), session)
         || !user.devices.isEmpty()) {
       return;
     }
-    int turn = ++user.turns;
-    remember(session.userId());
+    int expectedGeneration = ++user.generation;
+    recordLastSeen(session.userId());
     timer.schedule(
-        () -> depart(session.userId(), turn), config.grace().toMillis(), TimeUnit.MILLISECONDS);
+        () -> endGracePeriod(session.userId(), expectedGeneration),
+        config.grace().toMillis(),
+        TimeUnit.MILLISECONDS);
   }
 
-  private synchronized void depart(UserId id, int turn) {
-    User user = users.get(id);
-    if (user != null && user.turns == turn) {
+  private synchronized void endGracePeriod(UserId id, int expectedGeneration) {
+    UserState user = users.get(id);
+    if (user != null && user.generation == expectedGeneration) {
       users.remove(id);
-      noteChange(id);
+      scheduleNotification(id);
     }
   }
 
-  private void remember(UserId id) {
+  private void recordLastSeen(UserId id) {
     lastSeen.remove(id);
     lastSeen.put(id, clock.instant());
-    if (lastSeen.size() > MAX_REMEMBERED) {
+    if (lastSeen.size() > MAX_LAST_SEEN_ENTRIES) {
       lastSeen.remove(lastSeen.keySet().iterator().next());
     }
   }
 
-  private void noteChange(UserId id) {
+  private void scheduleNotification(UserId id) {
     if (!closed && watched.contains(id) && changed.add(id)) {
       timer.schedule(
-          () -> handOver.run(() -> tell(id)), COALESCED.toMillis(), TimeUnit.MILLISECONDS);
+          () -> callbackExecutor.execute(() -> notifyListener(id)),
+          COALESCE_DELAY.toMillis(),
+          TimeUnit.MILLISECONDS);
     }
   }
 
-  private void tell(UserId id) {
-    Consumer<Status> told;
+  private void notifyListener(UserId id) {
+    Consumer<Status> currentListener;
     Status latest;
     synchronized (this) {
-      told = changed.remove(id) && watched.contains(id) ? listener : null;
+      currentListener = changed.remove(id) && watched.contains(id) ? listener : null;
       latest = status(id);
     }
-    if (told != null) {
-      told.accept(latest);
+    if (currentListener != null) {
+      currentListener.accept(latest);
     }
   }
 
@@ -161,8 +165,8 @@ public final class MemoryPresence implements Presence {
 
   @Override
   public CompletionStage<List<Status>> statuses(Collection<UserId> ids) {
-    List<UserId> asked = List.copyOf(ids);
-    return handOver.call(() -> asked.stream().map(this::status).toList());
+    List<UserId> requested = List.copyOf(ids);
+    return callbackExecutor.supply(() -> requested.stream().map(this::status).toList());
   }
 
   @Override
@@ -198,13 +202,13 @@ public final class MemoryPresence implements Presence {
   public synchronized void close() {
     closed = true;
     timer.shutdownNow();
-    handOver.close();
+    callbackExecutor.close();
   }
 
   private synchronized <T extends @Nullable Object> CompletionStage<T> unlessClosed(
-      Supplier<T> answer) {
+      Supplier<T> action) {
     return closed
         ? CompletableFuture.failedFuture(new IllegalStateException("presence is closed"))
-        : CompletableFuture.completedFuture(answer.get());
+        : CompletableFuture.completedFuture(action.get());
   }
 }

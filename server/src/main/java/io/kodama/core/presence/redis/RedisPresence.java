@@ -4,7 +4,7 @@ import io.kodama.core.presence.Presence;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.PresenceConfig;
 import io.kodama.platform.redis.RedisClients;
-import io.kodama.platform.runtime.HandOver;
+import io.kodama.platform.runtime.SerialExecutor;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -64,16 +64,16 @@ import java.util.function.Supplier;
  */
 public final class RedisPresence implements Presence {
 
-  private static final Duration BEAT = Duration.ofMillis(200);
-  private static final Duration LOOK = Duration.ofMillis(50);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final RedisClients redis;
-  private final HandOver handOver = new HandOver("presence");
-  private final States states;
-  private final Watches watches;
-  private final Sessions sessions;
-  private final Future<?> beat;
-  private final Future<?> look;
+  private final SerialExecutor callbackExecutor = new SerialExecutor("presence");
+  private final PresenceStatusReader statusReader;
+  private final PresenceWatcher watcher;
+  private final PresenceSessions sessions;
+  private final Future<?> heartbeatTask;
+  private final Future<?> pollTask;
   private volatile boolean closed;
 
   /**
@@ -88,28 +88,28 @@ public final class RedisPresence implements Presence {
   public RedisPresence(
       RedisClients redis, PresenceConfig config, int maxDevices, InstantSource clock) {
     this.redis = redis;
-    this.states = new States(redis, clock);
-    this.watches = new Watches(redis, states, handOver, config.lease());
+    this.statusReader = new PresenceStatusReader(redis, clock);
+    this.watcher = new PresenceWatcher(redis, statusReader, callbackExecutor, config.lease());
     this.sessions =
-        new Sessions(
-            new RedisRegistry(redis, config, maxDevices),
+        new PresenceSessions(
+            new RedisPresenceRegistry(redis, config, maxDevices),
             clock,
             redis::nanoTime,
-            watches::compareLater);
-    this.beat = redis.every(BEAT, this::beat);
-    this.look = redis.every(LOOK, watches::look);
+            watcher::scheduleFullRefresh);
+    this.heartbeatTask = redis.every(HEARTBEAT_INTERVAL, this::heartbeat);
+    this.pollTask = redis.every(POLL_INTERVAL, watcher::poll);
   }
 
-  private void beat() {
-    if (watches.wasReconnected()) {
-      sessions.doubt();
+  private void heartbeat() {
+    if (watcher.wasReconnected()) {
+      sessions.markOutOfSync();
     }
-    sessions.beat();
+    sessions.heartbeat();
   }
 
   @Override
-  public CompletionStage<Connected> connect(Session session) {
-    return unlessClosed(() -> handOver.after(sessions.connect(session), connected -> {}));
+  public CompletionStage<ConnectResult> connect(Session session) {
+    return unlessClosed(() -> callbackExecutor.relay(sessions.connect(session), connected -> {}));
   }
 
   @Override
@@ -121,29 +121,30 @@ public final class RedisPresence implements Presence {
 
   @Override
   public CompletionStage<List<Status>> statuses(Collection<UserId> users) {
-    List<UserId> asked = List.copyOf(users);
-    return unlessClosed(() -> handOver.after(states.read(asked), watches::answered));
+    List<UserId> requested = List.copyOf(users);
+    return unlessClosed(
+        () -> callbackExecutor.relay(statusReader.read(requested), watcher::recordReturned));
   }
 
   @Override
   public CompletionStage<Void> watch(Collection<UserId> users) {
-    List<UserId> asked = List.copyOf(users);
-    return unlessClosed(() -> watches.watch(asked));
+    List<UserId> requested = List.copyOf(users);
+    return unlessClosed(() -> watcher.watch(requested));
   }
 
   @Override
   public void unwatch(Collection<UserId> users) {
-    watches.unwatch(users);
+    watcher.unwatch(users);
   }
 
   @Override
   public void onChange(Consumer<Status> listener) {
-    watches.onChange(listener);
+    watcher.onChange(listener);
   }
 
   @Override
   public CompletionStage<Long> onlineUsers() {
-    return unlessClosed(() -> handOver.after(states.online(), count -> {}));
+    return unlessClosed(() -> callbackExecutor.relay(statusReader.countOnline(), count -> {}));
   }
 
   @Override
@@ -154,11 +155,11 @@ public final class RedisPresence implements Presence {
   @Override
   public void close() {
     closed = true;
-    beat.cancel(false);
-    look.cancel(false);
+    heartbeatTask.cancel(false);
+    pollTask.cancel(false);
     sessions.close(redis.commandTimeout());
-    watches.close();
-    handOver.close();
+    watcher.close();
+    callbackExecutor.close();
   }
 
   private <T> CompletionStage<T> unlessClosed(Supplier<CompletableFuture<T>> call) {

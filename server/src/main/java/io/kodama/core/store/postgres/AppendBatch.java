@@ -26,47 +26,49 @@ import java.util.stream.Collectors;
  * Stores a batch of drafts as messages in one transaction. Single use, on one connection.
  *
  * <p>Takes one round trip to the database, a second if a message has more than text ({@link
- * DetailBatch}), and another if there are duplicates. The statements of a round trip are sent
- * together, and each takes its own snapshot. The first statement locks all rooms in ID order. Later
- * statements therefore see everything that earlier lock holders committed: a read finds all
+ * MessageDetailBatch}), and another if there are duplicates. The statements of a round trip are
+ * sent together, and each takes its own snapshot. The first statement locks all rooms in ID order.
+ * Later statements therefore see everything that earlier lock holders committed: a read finds all
  * duplicates, and no other transaction can change {@code last_seq} before the commit.
  */
 final class AppendBatch {
 
-  private static final Sql WAIT_HARDLY = Sql.of("messages", "wait_hardly");
+  private static final Sql SET_SHORT_LOCK_TIMEOUT = Sql.of("messages", "wait_hardly");
   private static final Sql APPEND = Sql.of("messages", "append_messages");
 
-  private static final Sql TEXTS =
-      Sql.together(Sql.of("messages", "lock_rooms"), APPEND, Sql.of("messages", "commit"));
+  private static final Sql APPEND_PLAIN =
+      Sql.combine(Sql.of("messages", "lock_rooms"), APPEND, Sql.of("messages", "commit"));
 
   /** Fails entirely if a room stays locked beyond the short lock timeout. */
-  private static final Sql TEXTS_UNLESS_HELD = Sql.together(WAIT_HARDLY, TEXTS);
+  private static final Sql APPEND_PLAIN_UNLESS_LOCKED =
+      Sql.combine(SET_SHORT_LOCK_TIMEOUT, APPEND_PLAIN);
 
-  private static final Sql MORE = Sql.together(DetailBatch.QUESTIONS, APPEND);
-  private static final Sql MORE_UNLESS_HELD = Sql.together(WAIT_HARDLY, MORE);
+  private static final Sql APPEND_WITH_DETAILS = Sql.combine(MessageDetailBatch.READ, APPEND);
+  private static final Sql APPEND_WITH_DETAILS_UNLESS_LOCKED =
+      Sql.combine(SET_SHORT_LOCK_TIMEOUT, APPEND_WITH_DETAILS);
 
-  private static final Sql AT = Sql.of("messages", "messages_at");
+  private static final Sql FIND_MESSAGES_AT = Sql.of("messages", "messages_at");
 
   private final Connection connection;
   private final LongSupplier ids;
-  private final boolean waits;
-  private final Map<MessageKey, AppendOutcome> decided = new HashMap<>();
+  private final boolean waitForLocks;
+  private final Map<MessageKey, AppendOutcome> outcomesByKey = new HashMap<>();
 
   /**
    * Creates a batch.
    *
-   * @param waits whether to wait for a room that another transaction has locked
+   * @param waitForLocks whether to wait for a room that another transaction has locked
    */
-  AppendBatch(Connection connection, LongSupplier ids, boolean waits) {
+  AppendBatch(Connection connection, LongSupplier ids, boolean waitForLocks) {
     this.connection = connection;
     this.ids = ids;
-    this.waits = waits;
+    this.waitForLocks = waitForLocks;
   }
 
   /** Returns one outcome per draft, in order. */
   List<AppendOutcome> append(List<Draft> drafts) throws SQLException {
-    decide(distinct(drafts));
-    return outcomes(drafts, decided);
+    store(distinct(drafts));
+    return toOutcomes(drafts, outcomesByKey);
   }
 
   /** Returns the first draft for each message key. */
@@ -79,15 +81,17 @@ final class AppendBatch {
   /**
    * Returns one outcome per draft, in order.
    *
-   * @param decided the outcomes of the distinct drafts; has no entry if the sender was not a member
+   * @param outcomesByKey the outcomes of the distinct drafts; has no entry if the sender was not a
+   *     member
    */
-  static List<AppendOutcome> outcomes(List<Draft> drafts, Map<MessageKey, AppendOutcome> decided) {
+  static List<AppendOutcome> toOutcomes(
+      List<Draft> drafts, Map<MessageKey, AppendOutcome> outcomesByKey) {
     List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
     for (Draft draft : drafts) {
       MessageKey key = MessageKey.of(draft);
-      AppendOutcome outcome = decided.get(key);
+      AppendOutcome outcome = outcomesByKey.get(key);
       if (outcome instanceof AppendOutcome.Stored(Message message, _)) {
-        decided.put(key, new AppendOutcome.Duplicate(message));
+        outcomesByKey.put(key, new AppendOutcome.Duplicate(message));
       }
       outcomes.add(outcome == null ? new AppendOutcome.NotMember(draft) : outcome);
     }
@@ -95,20 +99,20 @@ final class AppendBatch {
   }
 
   /** A draft that was stored as a new message. */
-  private record Fresh(Draft draft, Message message) {}
+  private record Inserted(Draft draft, Message message) {}
 
   /**
    * Stores distinct drafts and records their outcomes. Records none if the sender was not a member.
    */
-  private void decide(List<Draft> drafts) throws SQLException {
-    DetailBatch details = new DetailBatch(drafts);
+  private void store(List<Draft> drafts) throws SQLException {
+    MessageDetailBatch details = new MessageDetailBatch(drafts);
     List<MessageId> newIds = drafts.stream().map(_ -> new MessageId(ids.getAsLong())).toList();
-    List<Fresh> fresh = new ArrayList<>(drafts.size());
-    List<Place> known = new ArrayList<>(0);
+    List<Inserted> inserted = new ArrayList<>(drafts.size());
+    List<MessageRowKey> duplicates = new ArrayList<>(0);
     try (Query statement = statements(details.isEmpty()).on(connection)) {
-      set(statement, drafts, newIds);
+      bind(statement, drafts, newIds);
       if (!details.isEmpty()) {
-        details.ask(statement);
+        details.bind(statement);
       }
       Query.Results results = statement.results();
       if (details.isEmpty()) {
@@ -121,32 +125,35 @@ final class AppendBatch {
             int index = row.getInt(1) - 1;
             Draft draft = drafts.get(index);
             return row.getBoolean(3)
-                ? known.add(new Place(draft.roomId(), row.getLong(2)))
-                : fresh.add(new Fresh(draft, message(draft, newIds.get(index), row.getLong(2))));
+                ? duplicates.add(new MessageRowKey(draft.roomId(), row.getLong(2)))
+                : inserted.add(
+                    new Inserted(draft, toMessage(draft, newIds.get(index), row.getLong(2))));
           });
     }
     if (details.isEmpty()) {
-      fresh.forEach(
-          f -> decided.put(MessageKey.of(f.draft()), new AppendOutcome.Stored(f.message())));
+      inserted.forEach(
+          f -> outcomesByKey.put(MessageKey.of(f.draft()), new AppendOutcome.Stored(f.message())));
     } else {
-      fresh.sort(Comparator.comparingLong(f -> f.message().seq()));
-      fresh.forEach(
-          f -> decided.put(MessageKey.of(f.draft()), details.complete(f.message(), f.draft())));
+      inserted.sort(Comparator.comparingLong(f -> f.message().seq()));
+      inserted.forEach(
+          f ->
+              outcomesByKey.put(
+                  MessageKey.of(f.draft()), details.complete(f.message(), f.draft())));
       details.write(connection);
     }
-    for (Message message : known.isEmpty() ? List.<Message>of() : at(known)) {
-      decided.put(MessageKey.of(message), new AppendOutcome.Duplicate(message));
+    for (Message message : duplicates.isEmpty() ? List.<Message>of() : readAt(duplicates)) {
+      outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message));
     }
   }
 
   private Sql statements(boolean textsOnly) {
     if (textsOnly) {
-      return waits ? TEXTS : TEXTS_UNLESS_HELD;
+      return waitForLocks ? APPEND_PLAIN : APPEND_PLAIN_UNLESS_LOCKED;
     }
-    return waits ? MORE : MORE_UNLESS_HELD;
+    return waitForLocks ? APPEND_WITH_DETAILS : APPEND_WITH_DETAILS_UNLESS_LOCKED;
   }
 
-  private static void set(Query statement, List<Draft> drafts, List<MessageId> newIds)
+  private static void bind(Query statement, List<Draft> drafts, List<MessageId> newIds)
       throws SQLException {
     Set<RoomId> rooms = drafts.stream().map(Draft::roomId).collect(Collectors.toSet());
     statement.setLongs("locked_rooms", rooms, RoomId::value);
@@ -159,7 +166,7 @@ final class AppendBatch {
     statement.setTexts("contents", drafts, Draft::content);
   }
 
-  static Message message(Draft draft, MessageId id, long seq) {
+  static Message toMessage(Draft draft, MessageId id, long seq) {
     return new Message(
         draft.roomId(),
         seq,
@@ -175,10 +182,10 @@ final class AppendBatch {
     return draft.acceptedAt().truncatedTo(ChronoUnit.MILLIS);
   }
 
-  private List<Message> at(List<Place> places) throws SQLException {
-    try (Query statement = AT.on(connection)) {
-      Place.set(statement, "room_ids", "seqs", places);
-      return statement.all(Rows::changedMessage);
+  private List<Message> readAt(List<MessageRowKey> positions) throws SQLException {
+    try (Query statement = FIND_MESSAGES_AT.on(connection)) {
+      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
+      return statement.all(Rows::messageWithDetails);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.model.Button;
 import io.kodama.model.Button.Style;
-import io.kodama.platform.db.TextRows;
+import io.kodama.platform.db.StringRowsJson;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -19,21 +19,22 @@ final class ButtonsJson {
   static @Nullable String write(List<Button> buttons) {
     return buttons.isEmpty()
         ? null
-        : TextRows.write(
-            buttons, button -> List.of(button.id(), button.label(), word(button.style())));
+        : StringRowsJson.write(
+            buttons, button -> List.of(button.id(), button.label(), formatStyle(button.style())));
   }
 
   static List<Button> read(@Nullable String text) {
     return text == null
         ? List.of()
-        : TextRows.read(text, row -> new Button(row.get(0), row.get(1), style(row.get(2))));
+        : StringRowsJson.read(
+            text, row -> new Button(row.get(0), row.get(1), parseStyle(row.get(2))));
   }
 
-  private static String word(@Nullable Style style) {
+  private static String formatStyle(@Nullable Style style) {
     return style == null ? "" : style.name().toLowerCase(Locale.ROOT);
   }
 
-  private static @Nullable Style style(String word) {
+  private static @Nullable Style parseStyle(String word) {
     return word.isEmpty() ? null : Style.valueOf(word.toUpperCase(Locale.ROOT));
   }
 }

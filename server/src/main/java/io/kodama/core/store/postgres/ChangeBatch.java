@@ -1,16 +1,16 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.ChangeRules;
-import io.kodama.core.store.ChangeRules.Verdict;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Outcome;
-import io.kodama.core.store.ChangeStore.Refusal;
-import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.MessageChangeRules.Verdict;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
-import io.kodama.model.Replies;
 import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -37,18 +37,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeBatch {
 
-  private static final Sql AT = Sql.of("messages", "messages_at");
+  private static final Sql FIND_MESSAGES_AT = Sql.of("messages", "messages_at");
 
   private static final Sql READ =
-      Sql.together(
+      Sql.combine(
           Sql.of("changes", "lock_rooms"),
-          AT,
+          FIND_MESSAGES_AT,
           Sql.of("changes", "reactions_to_change"),
           Sql.of("changes", "count_pins"),
-          Names.QUESTION);
+          MentionResolver.RESOLVE_MENTIONS);
 
   private static final Sql WRITE =
-      Sql.together(
+      Sql.combine(
           Sql.of("changes", "write_revs"),
           Sql.of("changes", "write_changes"),
           Sql.of("changes", "write_texts"),
@@ -56,59 +56,59 @@ public final class ChangeBatch {
           Sql.of("changes", "forget_reactions"),
           Sql.of("messages", "commit"));
 
-  private static final Sql NEWEST_ANSWERS = Sql.of("details", "newest_answers");
+  private static final Sql LIST_NEWEST_REPLIES = Sql.of("details", "newest_answers");
 
   /** The number of newest replies that are scanned for recent authors. */
-  private static final int ANSWERS = 200;
+  private static final int MAX_SCANNED_REPLIES = 200;
 
-  private record Answer(long seq, UserId user, Instant at) {}
+  private record Reply(long seq, UserId user, Instant at) {}
 
-  private static final Sql NEWEST_REACTORS = Sql.of("changes", "newest_reactors");
+  private static final Sql LIST_NEWEST_REACTORS = Sql.of("changes", "newest_reactors");
 
-  private record Own(Place place, UserId user, String reaction) {}
+  private record ReactionKey(MessageRowKey position, UserId user, String reaction) {}
 
   /** A reaction that was added or removed. */
-  private record Turned(long rev, boolean on) {}
+  private record ReactionToggle(long rev, boolean on) {}
 
   private final Connection connection;
-  private final @Nullable Remote remote;
+  private final @Nullable RemoteTier remote;
   private final Map<RoomId, Long> revs = new HashMap<>();
-  private final Map<Place, Message> messages = new HashMap<>();
+  private final Map<MessageRowKey, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
-  private Names names = new Names();
-  private final Set<Own> standing = new HashSet<>();
+  private MentionResolver mentionResolver = new MentionResolver();
+  private final Set<ReactionKey> activeReactions = new HashSet<>();
 
   private final Set<RoomId> changedRooms = new HashSet<>();
-  private final Map<Place, Message> changed = new LinkedHashMap<>();
-  private final Set<Place> rewritten = new HashSet<>();
-  private final Map<Own, Turned> turned = new LinkedHashMap<>();
+  private final Map<MessageRowKey, Message> changed = new LinkedHashMap<>();
+  private final Set<MessageRowKey> rewritten = new HashSet<>();
+  private final Map<ReactionKey, ReactionToggle> toggles = new LinkedHashMap<>();
 
   /** The deleted replies of each thread. */
-  private final Map<Place, Set<Long>> shrunk = new HashMap<>();
+  private final Map<MessageRowKey, Set<Long>> deletedReplies = new HashMap<>();
 
   /**
    * Creates a batch.
    *
    * @param remote null if all messages are in the database
    */
-  public ChangeBatch(Connection connection, @Nullable Remote remote) {
+  public ChangeBatch(Connection connection, @Nullable RemoteTier remote) {
     this.connection = connection;
     this.remote = remote;
   }
 
-  public List<Outcome> apply(List<Wanted> all) throws SQLException {
-    Set<Place> missing = read(all);
-    if (remote != null && remote.arrivals().bringIn(connection, missing)) {
-      read(all);
+  public List<Outcome> apply(List<ChangeRequest> requests) throws SQLException {
+    Set<MessageRowKey> missing = read(requests);
+    if (remote != null && remote.loader().loadMissing(connection, missing)) {
+      read(requests);
     }
-    readThreads(all);
-    List<Outcome> outcomes = new ArrayList<>(all.size());
-    for (Wanted wanted : all) {
-      outcomes.add(apply(wanted));
+    readThreads(requests);
+    List<Outcome> outcomes = new ArrayList<>(requests.size());
+    for (ChangeRequest request : requests) {
+      outcomes.add(apply(request));
     }
     if (!changed.isEmpty()) {
-      nameReactors();
-      nameAnswerers();
+      refillReactorLists();
+      refreshThreadSummaries();
       write();
     }
     return outcomes.stream().map(this::asStored).toList();
@@ -120,7 +120,7 @@ public final class ChangeBatch {
    */
   private Outcome asStored(Outcome outcome) {
     if (outcome instanceof Outcome.Done(Message message)) {
-      Message stored = changed.get(Place.of(message));
+      Message stored = changed.get(MessageRowKey.of(message));
       if (stored != null && stored.revision().rev() == message.revision().rev()) {
         return new Outcome.Done(stored);
       }
@@ -128,35 +128,37 @@ public final class ChangeBatch {
     return outcome;
   }
 
-  private Outcome apply(Wanted wanted) {
-    Place place = new Place(wanted.roomId(), wanted.seq());
-    Message message = messages.get(place);
+  private Outcome apply(ChangeRequest request) {
+    MessageRowKey position = new MessageRowKey(request.roomId(), request.seq());
+    Message message = messages.get(position);
     if (message == null) {
-      return new Outcome.Refused(Refusal.NO_MESSAGE);
+      return new Outcome.Rejected(RejectionReason.NO_MESSAGE);
     }
-    Own own = own(wanted);
-    boolean reacted = own != null && standing.contains(own);
-    int pinned = pins.getOrDefault(wanted.roomId(), 0);
-    String content = wanted.change().content();
+    ReactionKey key = reactionKey(request);
+    boolean reacted = key != null && activeReactions.contains(key);
+    int pinned = pins.getOrDefault(request.roomId(), 0);
+    String content = request.change().content();
     List<Mention> mentions =
-        content == null ? List.of() : names.in(wanted.roomId(), wanted.userId(), content);
-    return switch (ChangeRules.judge(message, wanted, mentions, reacted, pinned)) {
-      case Verdict.Stays() -> new Outcome.Done(message);
-      case Verdict.Refused(Refusal refusal) -> new Outcome.Refused(refusal);
-      case Verdict.ChangedSince() -> new Outcome.ChangedSince(message);
-      case Verdict.Becomes _ when namesTooMany(wanted) ->
-          new Outcome.Refused(Refusal.NAMES_TOO_MANY);
-      case Verdict.Becomes(Message next) -> {
+        content == null
+            ? List.of()
+            : mentionResolver.resolve(request.roomId(), request.userId(), content);
+    return switch (MessageChangeRules.evaluate(message, request, mentions, reacted, pinned)) {
+      case Verdict.Unchanged() -> new Outcome.Done(message);
+      case Verdict.Rejected(RejectionReason reason) -> new Outcome.Rejected(reason);
+      case Verdict.Conflict() -> new Outcome.Conflict(message);
+      case Verdict.Changed _ when exceedsMentionLimit(request) ->
+          new Outcome.Rejected(RejectionReason.NAMES_TOO_MANY);
+      case Verdict.Changed(Message next) -> {
         if (next.isDeleted()) {
-          takeFromThread(next);
+          removeFromThread(next);
         }
-        long rev = revs.merge(wanted.roomId(), 1L, Long::sum);
+        long rev = revs.merge(request.roomId(), 1L, Long::sum);
         Message state = next.withRev(rev);
-        note(message, state);
-        if (own != null) {
-          turned.put(own, new Turned(rev, !reacted));
-          if (!standing.remove(own)) {
-            standing.add(own);
+        recordChange(message, state);
+        if (key != null) {
+          toggles.put(key, new ReactionToggle(rev, !reacted));
+          if (!activeReactions.remove(key)) {
+            activeReactions.add(key);
           }
         }
         yield new Outcome.Done(state);
@@ -164,158 +166,166 @@ public final class ChangeBatch {
     };
   }
 
-  private boolean namesTooMany(Wanted wanted) {
-    String content = wanted.change().content();
-    return content != null && names.exceed(wanted.roomId(), wanted.userId(), content);
+  private boolean exceedsMentionLimit(ChangeRequest request) {
+    String content = request.change().content();
+    return content != null
+        && mentionResolver.exceedsMentionLimit(request.roomId(), request.userId(), content);
   }
 
   /**
    * Deleting a reply also changes the thread's root message. The root gets the earlier {@code rev},
    * so a client that has reached the deletion has seen both changes.
    */
-  private void takeFromThread(Message answer) {
-    Long threadSeq = answer.placement().threadSeq();
-    Message thread = threadSeq == null ? null : messages.get(new Place(answer.roomId(), threadSeq));
+  private void removeFromThread(Message reply) {
+    Long threadSeq = reply.placement().threadSeq();
+    Message thread =
+        threadSeq == null ? null : messages.get(new MessageRowKey(reply.roomId(), threadSeq));
     if (thread == null) {
       return;
     }
-    Replies replies = thread.revision().replies();
+    ThreadSummary replies = thread.revision().replies();
     if (replies != null) {
-      long rev = revs.merge(answer.roomId(), 1L, Long::sum);
-      note(thread, thread.withReplies(replies.less()).withRev(rev));
-      shrunk.computeIfAbsent(Place.of(thread), _ -> new HashSet<>()).add(answer.seq());
+      long rev = revs.merge(reply.roomId(), 1L, Long::sum);
+      recordChange(thread, thread.withReplies(replies.withOneFewer()).withRev(rev));
+      deletedReplies
+          .computeIfAbsent(MessageRowKey.of(thread), _ -> new HashSet<>())
+          .add(reply.seq());
     }
   }
 
-  private static @Nullable Own own(Wanted wanted) {
-    return wanted.change() instanceof Change.React react
-        ? new Own(new Place(wanted.roomId(), wanted.seq()), wanted.userId(), react.reaction())
+  private static @Nullable ReactionKey reactionKey(ChangeRequest request) {
+    return request.change() instanceof Change.React react
+        ? new ReactionKey(
+            new MessageRowKey(request.roomId(), request.seq()), request.userId(), react.reaction())
         : null;
   }
 
-  private void note(Message before, Message after) {
-    Place place = new Place(after.roomId(), after.seq());
-    messages.put(place, after);
-    changed.put(place, after);
+  private void recordChange(Message before, Message after) {
+    MessageRowKey position = new MessageRowKey(after.roomId(), after.seq());
+    messages.put(position, after);
+    changed.put(position, after);
     changedRooms.add(after.roomId());
     if (!before.content().equals(after.content())
         || !before.messageType().equals(after.messageType())) {
-      rewritten.add(place);
+      rewritten.add(position);
     }
-    boolean was = before.revision().pinnedAt() != null;
-    boolean is = after.revision().pinnedAt() != null;
-    if (was != is) {
-      pins.merge(after.roomId(), is ? 1 : -1, Integer::sum);
+    boolean wasPinned = before.revision().pinnedAt() != null;
+    boolean isPinned = after.revision().pinnedAt() != null;
+    if (wasPinned != isPinned) {
+      pins.merge(after.roomId(), isPinned ? 1 : -1, Integer::sum);
     }
   }
 
   /** Locks and reads the messages. Returns the positions that have no message in the database. */
-  private Set<Place> read(List<Wanted> all) throws SQLException {
-    names = new Names();
+  private Set<MessageRowKey> read(List<ChangeRequest> requests) throws SQLException {
+    mentionResolver = new MentionResolver();
     Set<RoomId> rooms = new HashSet<>();
     Set<RoomId> pinnedRooms = new HashSet<>();
-    Set<Place> places = new HashSet<>();
-    Set<Own> own = new HashSet<>();
-    for (Wanted wanted : all) {
-      rooms.add(wanted.roomId());
-      places.add(new Place(wanted.roomId(), wanted.seq()));
-      if (wanted.change() instanceof Change.Pin) {
-        pinnedRooms.add(wanted.roomId());
+    Set<MessageRowKey> positions = new HashSet<>();
+    Set<ReactionKey> key = new HashSet<>();
+    for (ChangeRequest request : requests) {
+      rooms.add(request.roomId());
+      positions.add(new MessageRowKey(request.roomId(), request.seq()));
+      if (request.change() instanceof Change.Pin) {
+        pinnedRooms.add(request.roomId());
       }
-      Own reaction = own(wanted);
+      ReactionKey reaction = reactionKey(request);
       if (reaction != null) {
-        own.add(reaction);
+        key.add(reaction);
       }
-      String content = wanted.change().content();
+      String content = request.change().content();
       if (content != null) {
-        names.add(wanted.roomId(), wanted.userId(), content);
+        mentionResolver.add(request.roomId(), request.userId(), content);
       }
     }
     try (Query statement = READ.on(connection)) {
       statement.setLongs("locked_rooms", rooms, RoomId::value);
       statement.setLongs("pinned_rooms", pinnedRooms, RoomId::value);
-      Place.set(statement, "room_ids", "seqs", places);
-      setOwn(statement, own);
-      names.ask(statement);
+      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
+      bindReactionKeys(statement, key);
+      mentionResolver.bind(statement);
       Query.Results results = statement.results();
       results.next(row -> revs.put(new RoomId(row.getLong(1)), row.getLong(2)));
-      results.next(Rows::changedMessage).forEach(m -> messages.put(Place.of(m), m));
+      results.next(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
       results.next(
           row ->
-              standing.add(
-                  new Own(
-                      new Place(new RoomId(row.getLong(1)), row.getLong(2)),
+              activeReactions.add(
+                  new ReactionKey(
+                      new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
                       new UserId(row.getLong(3)),
                       row.getString(4))));
       results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
-      names.read(results);
+      mentionResolver.read(results);
     }
-    places.removeAll(messages.keySet());
-    return places;
+    positions.removeAll(messages.keySet());
+    return positions;
   }
 
   /** Reads the root messages of the threads that may lose a reply. */
-  private void readThreads(List<Wanted> all) throws SQLException {
-    Set<Place> threads = new HashSet<>();
-    for (Wanted wanted : all) {
-      Message message = messages.get(new Place(wanted.roomId(), wanted.seq()));
+  private void readThreads(List<ChangeRequest> requests) throws SQLException {
+    Set<MessageRowKey> threads = new HashSet<>();
+    for (ChangeRequest request : requests) {
+      Message message = messages.get(new MessageRowKey(request.roomId(), request.seq()));
       Long thread = message == null ? null : message.placement().threadSeq();
-      if (thread != null && wanted.change() instanceof Change.Delete) {
-        threads.add(new Place(wanted.roomId(), thread));
+      if (thread != null && request.change() instanceof Change.Delete) {
+        threads.add(new MessageRowKey(request.roomId(), thread));
       }
     }
     threads.removeAll(messages.keySet());
     if (!threads.isEmpty()) {
       if (remote != null) {
-        remote.arrivals().bringIn(connection, threads);
+        remote.loader().loadMissing(connection, threads);
       }
-      try (Query statement = AT.on(connection)) {
-        Place.set(statement, "room_ids", "seqs", threads);
-        statement.all(Rows::changedMessage).forEach(m -> messages.put(Place.of(m), m));
+      try (Query statement = FIND_MESSAGES_AT.on(connection)) {
+        MessageRowKey.bind(statement, "room_ids", "seqs", threads);
+        statement.all(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
       }
     }
   }
 
   /** Recomputes the latest reply and recent authors of the threads that lost replies. */
-  private void nameAnswerers() throws SQLException {
-    for (Map.Entry<Place, Set<Long>> entry : shrunk.entrySet()) {
+  private void refreshThreadSummaries() throws SQLException {
+    for (Map.Entry<MessageRowKey, Set<Long>> entry : deletedReplies.entrySet()) {
       Message thread = Objects.requireNonNull(changed.get(entry.getKey()));
-      Replies replies = thread.revision().replies();
+      ThreadSummary replies = thread.revision().replies();
       if (replies != null) {
         changed.put(
             entry.getKey(),
-            thread.withReplies(newestAnswers(entry.getKey(), entry.getValue(), replies.count())));
+            thread.withReplies(
+                summarizeReplies(entry.getKey(), entry.getValue(), replies.count())));
       }
     }
   }
 
   /** Refills a reaction's list of three users after one of them removed the reaction. */
-  private void nameReactors() throws SQLException {
-    for (Map.Entry<Place, Message> entry : changed.entrySet()) {
+  private void refillReactorLists() throws SQLException {
+    for (Map.Entry<MessageRowKey, Message> entry : changed.entrySet()) {
       List<Reaction> reactions = new ArrayList<>(entry.getValue().revision().reactions());
       for (int i = 0; i < reactions.size(); i++) {
         Reaction reaction = reactions.get(i);
-        if (reaction.userIds().size() < Math.min(reaction.count(), Reaction.NAMED)) {
-          reactions.set(i, named(entry.getKey(), reaction));
+        if (reaction.userIds().size() < Math.min(reaction.count(), Reaction.MAX_LISTED_USERS)) {
+          reactions.set(i, withRefilledReactors(entry.getKey(), reaction));
         }
       }
       entry.setValue(entry.getValue().withReactions(List.copyOf(reactions)));
     }
   }
 
-  private Reaction named(Place place, Reaction reaction) throws SQLException {
-    Set<UserId> moved = new HashSet<>();
-    turned.keySet().stream()
-        .filter(own -> own.place().equals(place) && own.reaction().equals(reaction.reaction()))
-        .forEach(own -> moved.add(own.user()));
+  private Reaction withRefilledReactors(MessageRowKey position, Reaction reaction)
+      throws SQLException {
+    Set<UserId> toggledUsers = new HashSet<>();
+    toggles.keySet().stream()
+        .filter(
+            key -> key.position().equals(position) && key.reaction().equals(reaction.reaction()))
+        .forEach(key -> toggledUsers.add(key.user()));
     List<UserId> users =
-        new ArrayList<>(reaction.userIds().stream().filter(moved::contains).toList());
-    try (Query statement = NEWEST_REACTORS.on(connection)) {
-      statement.set("room_id", place.room().value());
-      statement.set("seq", place.seq());
+        new ArrayList<>(reaction.userIds().stream().filter(toggledUsers::contains).toList());
+    try (Query statement = LIST_NEWEST_REACTORS.on(connection)) {
+      statement.set("room_id", position.room().value());
+      statement.set("seq", position.seq());
       statement.set("reaction", reaction.reaction());
-      statement.setLongs("except", moved, UserId::value);
-      statement.set("limit", Reaction.NAMED - users.size());
+      statement.setLongs("except", toggledUsers, UserId::value);
+      statement.set("limit", Reaction.MAX_LISTED_USERS - users.size());
       users.addAll(statement.all(row -> new UserId(row.getLong(1))));
     }
     return new Reaction(reaction.reaction(), reaction.count(), List.copyOf(users));
@@ -327,32 +337,37 @@ public final class ChangeBatch {
    * @param except the replies that this transaction deletes
    * @param count the number of remaining replies
    */
-  private Replies newestAnswers(Place thread, Set<Long> except, long count) throws SQLException {
-    try (Query statement = NEWEST_ANSWERS.on(connection)) {
+  private ThreadSummary summarizeReplies(MessageRowKey thread, Set<Long> except, long count)
+      throws SQLException {
+    try (Query statement = LIST_NEWEST_REPLIES.on(connection)) {
       statement.set("room_id", thread.room().value());
       statement.set("thread_seq", thread.seq());
       statement.setLongs("except", except, seq -> seq);
-      statement.set("limit", ANSWERS);
-      List<Answer> newest =
+      statement.set("limit", MAX_SCANNED_REPLIES);
+      List<Reply> newest =
           statement.all(
               row ->
-                  new Answer(
-                      row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
-      return new Replies(
+                  new Reply(row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
+      return new ThreadSummary(
           count,
           newest.getFirst().seq(),
           newest.getFirst().at(),
-          newest.stream().map(Answer::user).distinct().limit(Replies.NAMED).toList());
+          newest.stream()
+              .map(Reply::user)
+              .distinct()
+              .limit(ThreadSummary.MAX_LISTED_USERS)
+              .toList());
     }
   }
 
   private void write() throws SQLException {
     Collection<Message> states = changed.values();
-    List<Place> deleted = states.stream().filter(Message::isDeleted).map(Place::of).toList();
+    List<MessageRowKey> deleted =
+        states.stream().filter(Message::isDeleted).map(MessageRowKey::of).toList();
     try (Query statement = WRITE.on(connection)) {
       statement.setLongs("changed_rooms", changedRooms, RoomId::value);
       statement.setLongs("last_revs", changedRooms, revs::get);
-      Place.set(statement, "room_ids", "seqs", changed.keySet());
+      MessageRowKey.bind(statement, "room_ids", "seqs", changed.keySet());
       statement.setLongs("revs", states, m -> m.revision().rev());
       statement.setTimes("edited", states, m -> m.revision().editedAt());
       statement.setTimes("pinned", states, m -> m.revision().pinnedAt());
@@ -360,28 +375,29 @@ public final class ChangeBatch {
       statement.setTexts("summaries", states, m -> ReactionsJson.write(m.revision().reactions()));
       statement.setLongs("quotes", states, m -> m.placement().quoteSeq());
       statement.setFlags("quiet", states, m -> m.placement().quiet());
-      statement.setTexts("mentions", states, m -> MessageDetails.write(m.mentions()));
-      statement.setTexts("replies", states, m -> MessageDetails.write(m.revision().replies()));
+      statement.setTexts("mentions", states, m -> MessageDetailsCodec.write(m.mentions()));
+      statement.setTexts("replies", states, m -> MessageDetailsCodec.write(m.revision().replies()));
       statement.setTexts("buttons", states, m -> ButtonsJson.write(m.buttons()));
-      Place.set(statement, "text_rooms", "text_seqs", rewritten);
+      MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
       statement.setTexts("types", rewritten, text(Message::messageType));
       statement.setTexts("contents", rewritten, text(Message::content));
-      setOwn(statement, turned.keySet());
-      statement.setLongs("reacted_revs", turned.values(), Turned::rev);
-      statement.setFlags("are_on", turned.values(), Turned::on);
-      Place.set(statement, "deleted_rooms", "deleted_seqs", deleted);
+      bindReactionKeys(statement, toggles.keySet());
+      statement.setLongs("reacted_revs", toggles.values(), ReactionToggle::rev);
+      statement.setFlags("are_on", toggles.values(), ReactionToggle::on);
+      MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
       statement.run();
     }
   }
 
-  private Function<Place, String> text(Function<Message, String> part) {
-    return place -> part.apply(messages.get(place));
+  private Function<MessageRowKey, String> text(Function<Message, String> part) {
+    return position -> part.apply(messages.get(position));
   }
 
-  private static void setOwn(Query statement, Collection<Own> own) throws SQLException {
-    statement.setLongs("reacted_rooms", own, o -> o.place().room().value());
-    statement.setLongs("reacted_seqs", own, o -> o.place().seq());
-    statement.setLongs("reacting_users", own, o -> o.user().value());
-    statement.setTexts("reactions", own, Own::reaction);
+  private static void bindReactionKeys(Query statement, Collection<ReactionKey> key)
+      throws SQLException {
+    statement.setLongs("reacted_rooms", key, o -> o.position().room().value());
+    statement.setLongs("reacted_seqs", key, o -> o.position().seq());
+    statement.setLongs("reacting_users", key, o -> o.user().value());
+    statement.setTexts("reactions", key, ReactionKey::reaction);
   }
 }

@@ -1,8 +1,8 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.RevokedCredentialException;
-import io.kodama.core.store.Standing;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -20,12 +20,12 @@ import java.util.Map;
 public final class CredentialRevocation {
 
   private static final Sql REVOKE_ALL =
-      Sql.together(
+      Sql.combine(
           Sql.of("credentials", "next_epoch"),
           Sql.of("credentials", "revoke_stored"),
           Sql.of("credentials", "unsubscribe_devices"));
-  private static final Sql LOCK = Sql.of("credentials", "lock_standings");
-  private static final Sql READ = Sql.of("credentials", "read_standings");
+  private static final Sql LOCK_ACCOUNT_STATUSES = Sql.of("credentials", "lock_standings");
+  private static final Sql FIND_ACCOUNT_STATUSES = Sql.of("credentials", "read_standings");
   private static final Sql IS_REVOKED = Sql.of("credentials", "is_revoked");
 
   private CredentialRevocation() {}
@@ -56,7 +56,7 @@ public final class CredentialRevocation {
    */
   public static void requireValid(Connection connection, Credential credential)
       throws SQLException {
-    if (credential.owner() != null && isRevoked(connection, LOCK, credential)) {
+    if (credential.owner() != null && isRevoked(connection, LOCK_ACCOUNT_STATUSES, credential)) {
       throw new RevokedCredentialException();
     }
   }
@@ -64,20 +64,20 @@ public final class CredentialRevocation {
   /** Checks a credential against the database without locking. */
   public static boolean isRevoked(Connection connection, Credential credential)
       throws SQLException {
-    return isRevoked(connection, READ, credential);
+    return isRevoked(connection, FIND_ACCOUNT_STATUSES, credential);
   }
 
   private static boolean isRevoked(Connection connection, Sql read, Credential credential)
       throws SQLException {
-    Map<UserId, Standing> standings = new HashMap<>();
+    Map<UserId, AccountStatus> statuses = new HashMap<>();
     try (Query statement = read.on(connection)) {
       statement.setLongs("user_ids", credential.users(), UserId::value);
-      statement.all(Rows::standing).forEach(one -> standings.put(one.userId(), one));
+      statement.all(Rows::accountStatus).forEach(one -> statuses.put(one.userId(), one));
     }
     try (Query statement = IS_REVOKED.on(connection)) {
       statement.set("id", credential.id());
       statement.set("key_id", credential.apiKeyId());
-      return !credential.isAcceptedBy(standings::get)
+      return !credential.isAcceptedBy(statuses::get)
           || statement.one(row -> row.getBoolean(1)).orElseThrow();
     }
   }

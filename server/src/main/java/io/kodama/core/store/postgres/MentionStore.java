@@ -1,8 +1,8 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.Listed;
+import io.kodama.core.store.ListedMessage;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Keyset;
+import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
@@ -18,11 +18,11 @@ public final class MentionStore {
   // for all members. A page therefore costs a few lookups regardless of the length of the history
   // and is never stale. Messages without mentions cost nothing.
 
-  private static final Sql LIST = Sql.of("mentions", "mentions_of_user");
+  private static final Sql LIST_USER_MENTIONS = Sql.of("mentions", "mentions_of_user");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public MentionStore(PostgresDatabase database) {
+  public MentionStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -32,25 +32,27 @@ public final class MentionStore {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<Listed> mentions(UserId user, @Nullable String cursor, int limit) {
-    long before = Keyset.before(cursor);
-    List<Pointer.Entry<Listed>> rows =
+  public Slice<ListedMessage> list(UserId user, @Nullable String cursor, int limit) {
+    long before = KeysetPagination.upperBound(cursor);
+    List<MessageReference.Entry<ListedMessage>> rows =
         database.read(
             "read mentions of user " + user,
             connection -> {
-              try (Query statement = LIST.on(connection)) {
+              try (Query statement = LIST_USER_MENTIONS.on(connection)) {
                 statement.set("user_id", user.value());
                 statement.set("before", before);
                 statement.set("limit", limit + 1);
-                return statement.all(MentionStore::listed);
+                return statement.all(MentionStore::readEntry);
               }
             });
-    return Pointer.slice(database, rows, limit);
+    return MessageReference.slice(database, rows, limit);
   }
 
-  private static Pointer.Entry<Listed> listed(ResultSet row) throws SQLException {
-    long place = row.getLong(2);
-    return new Pointer.Entry<>(
-        Pointer.read(row, 1, message -> new Listed(message, place)), Long.toString(place));
+  private static MessageReference.Entry<ListedMessage> readEntry(ResultSet row)
+      throws SQLException {
+    long position = row.getLong(2);
+    return new MessageReference.Entry<>(
+        MessageReference.read(row, 1, message -> new ListedMessage(message, position)),
+        Long.toString(position));
   }
 }

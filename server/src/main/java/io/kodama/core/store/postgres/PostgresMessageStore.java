@@ -2,10 +2,10 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.Selection;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
@@ -37,15 +37,15 @@ import java.util.stream.Collectors;
 /** The PostgreSQL implementation of {@link MessageStore}. */
 public final class PostgresMessageStore implements MessageStore {
 
-  private static final Sql WAITING_FILES = Sql.of("files", "waiting_files");
-  private static final Sql AFTER = Sql.of("messages", "messages_after");
-  private static final Sql BEFORE = Sql.of("messages", "messages_before");
-  private static final Sql HEADS = Sql.of("messages", "room_heads");
-  private static final Sql STORED = Sql.of("messages", "stored_messages");
+  private static final Sql COUNT_UNATTACHED_FILES = Sql.of("files", "waiting_files");
+  private static final Sql LIST_MESSAGES_AFTER = Sql.of("messages", "messages_after");
+  private static final Sql LIST_MESSAGES_BEFORE = Sql.of("messages", "messages_before");
+  private static final Sql FIND_ROOM_HEADS = Sql.of("messages", "room_heads");
+  private static final Sql FIND_STORED_KEYS = Sql.of("messages", "stored_messages");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
   private final LongSupplier ids;
-  private final SelectedPages selected;
+  private final FilteredPageReader selected;
 
   /**
    * Creates the store.
@@ -53,10 +53,10 @@ public final class PostgresMessageStore implements MessageStore {
    * @param ids generates message IDs; if one repeats, the database rejects it and the batch is
    *     retried with new IDs
    */
-  public PostgresMessageStore(PostgresDatabase database, LongSupplier ids) {
+  public PostgresMessageStore(ChatDatabase database, LongSupplier ids) {
     this.database = database;
     this.ids = ids;
-    this.selected = new SelectedPages(database);
+    this.selected = new FilteredPageReader(database);
   }
 
   @Override
@@ -65,21 +65,21 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   @Override
-  public List<AppendOutcome> appendUnlessHeld(List<Draft> drafts) {
+  public List<AppendOutcome> appendUnlessLocked(List<Draft> drafts) {
     return append(drafts, false);
   }
 
-  private List<AppendOutcome> append(List<Draft> drafts, boolean waits) {
+  private List<AppendOutcome> append(List<Draft> drafts, boolean waitForLocks) {
     if (drafts.isEmpty()) {
       return List.of();
     }
-    drafts.forEach(PostgresMessageStore::requireText);
-    Remote remote = database.remote();
+    drafts.forEach(PostgresMessageStore::requireValidText);
+    RemoteTier remote = database.remote();
     return remote == null
         ? database.transact(
             "append " + drafts.size() + " drafts",
-            connection -> new AppendBatch(connection, ids, waits).append(drafts))
-        : append(remote, drafts, waits);
+            connection -> new AppendBatch(connection, ids, waitForLocks).append(drafts))
+        : append(remote, drafts, waitForLocks);
   }
 
   /**
@@ -87,19 +87,20 @@ public final class PostgresMessageStore implements MessageStore {
    * fails, the earlier ones remain committed, and a retry of the batch reports their messages as
    * duplicates.
    */
-  private List<AppendOutcome> append(Remote remote, List<Draft> drafts, boolean waits) {
+  private List<AppendOutcome> append(RemoteTier remote, List<Draft> drafts, boolean waitForLocks) {
     List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
-    int atOnce = Math.min(drafts.size(), remote.pace().most());
+    int batchSize = Math.min(drafts.size(), remote.batchSizer().current());
     while (outcomes.size() < drafts.size()) {
       int from = outcomes.size();
-      int to = Math.min(drafts.size(), from + atOnce);
-      outcomes.addAll(appendAtOnce(remote, drafts.subList(from, to), waits));
+      int to = Math.min(drafts.size(), from + batchSize);
+      outcomes.addAll(appendBatch(remote, drafts.subList(from, to), waitForLocks));
     }
-    remote.pace().succeeded(atOnce);
+    remote.batchSizer().recordSuccess(batchSize);
     return outcomes;
   }
 
-  private List<AppendOutcome> appendAtOnce(Remote remote, List<Draft> drafts, boolean waits) {
+  private List<AppendOutcome> appendBatch(
+      RemoteTier remote, List<Draft> drafts, boolean waitForLocks) {
     Set<RoomId> written = new HashSet<>();
     boolean isCommitted = false;
     try {
@@ -107,20 +108,21 @@ public final class PostgresMessageStore implements MessageStore {
           database.transact(
               "append " + drafts.size() + " drafts",
               connection ->
-                  new RemoteAppend(connection, remote.hurried(), ids, waits, written::addAll)
+                  new RemoteAppendBatch(
+                          connection, remote.withDeadline(), ids, waitForLocks, written::addAll)
                       .append(drafts));
       isCommitted = true;
       return outcomes;
     } catch (StoreUnavailableException e) {
-      boolean wasHeldUp =
-          !waits && written.isEmpty(); // blocked by a room lock, not by the external store
-      if (!wasHeldUp) {
-        remote.pace().failed(drafts.size());
+      boolean wasBlockedByLock =
+          !waitForLocks && written.isEmpty(); // blocked by a room lock, not by the external store
+      if (!wasBlockedByLock) {
+        remote.batchSizer().recordFailure(drafts.size());
       }
       throw e;
     } finally {
       if (!isCommitted) {
-        remote.unsettled().addAll(written);
+        remote.roomsWithUncommittedWrites().addAll(written);
       }
     }
   }
@@ -128,12 +130,12 @@ public final class PostgresMessageStore implements MessageStore {
   /**
    * Validates a draft. The driver would silently store an unpaired surrogate as a question mark.
    */
-  private static void requireText(Draft draft) {
+  private static void requireValidText(Draft draft) {
     MessageText.Check check = MessageText.check(draft.messageType(), draft.content());
-    boolean isGood =
+    boolean isValid =
         check == MessageText.Check.OK
             || (check == MessageText.Check.EMPTY && !draft.fileIds().isEmpty());
-    if (!isGood || !MessageText.isType(draft.messageType())) {
+    if (!isValid || !MessageText.isValidType(draft.messageType())) {
       throw new UnstorableException(
           "content or type of draft " + draft.clientId() + " cannot be stored",
           new IllegalArgumentException(check.name()));
@@ -141,10 +143,10 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   @Override
-  public MessagePage page(RoomId room, PageRange range, int limit, RoomHead known) {
-    Remote remote = database.remote();
+  public MessagePage readPage(RoomId room, PageRange range, int limit, RoomHead known) {
+    RemoteTier remote = database.remote();
     if (remote != null) {
-      return new RemotePages(remote.rows()).page(room, range, limit, known);
+      return new RemotePageReader(remote.reader()).readPage(room, range, limit, known);
     }
     return switch (range) {
       case PageRange.After(long after) -> pageAfter(room, after, Long.MAX_VALUE, limit, known);
@@ -156,13 +158,13 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   @Override
-  public MessagePage page(
-      RoomId room, Selection selection, PageRange range, int limit, RoomHead known) {
-    return selected.page(room, selection, range, limit, known);
+  public MessagePage readPage(
+      RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
+    return selected.readPage(room, selection, range, limit, known);
   }
 
   /** Messages from one snapshot, with the room's latest revision in that snapshot. */
-  private record Run(List<Message> messages, long rev) {}
+  private record Snapshot(List<Message> messages, long rev) {}
 
   /**
    * Because {@code seq} has no gaps, the expected row count shows whether a standby has caught up.
@@ -173,44 +175,51 @@ public final class PostgresMessageStore implements MessageStore {
     if (length <= 0) {
       return new MessagePage(List.of(), false, known.rev());
     }
-    long due = Math.min(length, known.seq() - after);
-    Run run = read(AFTER, room, after, (int) length, known, rows -> rows.size() >= due);
-    return cut(run, limit, false);
+    long expectedRows = Math.min(length, known.seq() - after);
+    Snapshot snapshot =
+        read(
+            LIST_MESSAGES_AFTER,
+            room,
+            after,
+            (int) length,
+            known,
+            rows -> rows.size() >= expectedRows);
+    return toPage(snapshot, limit, false);
   }
 
   private MessagePage pageBefore(RoomId room, long seq, int limit, RoomHead known) {
     long first = Math.min(seq - 1, known.seq());
-    Run run =
+    Snapshot snapshot =
         read(
-            BEFORE,
+            LIST_MESSAGES_BEFORE,
             room,
             seq,
             limit + 1,
             known,
             rows -> first <= 0 || (!rows.isEmpty() && rows.getFirst().seq() >= first));
-    return cut(run, limit, true);
+    return toPage(snapshot, limit, true);
   }
 
   /** Drops the extra row that was read to detect a next page, and reverses descending rows. */
-  private static MessagePage cut(Run run, int limit, boolean descending) {
-    List<Message> rows = run.messages();
+  private static MessagePage toPage(Snapshot snapshot, int limit, boolean descending) {
+    List<Message> rows = snapshot.messages();
     boolean hasMore = rows.size() > limit;
     List<Message> page = new ArrayList<>(hasMore ? rows.subList(0, limit) : rows);
     if (descending) {
       Collections.reverse(page);
     }
-    return new MessagePage(page, hasMore, run.rev());
+    return new MessagePage(page, hasMore, snapshot.rev());
   }
 
   @Override
-  public List<Message> run(RoomId room, long fromSeq, long toSeq, int limit) {
+  public List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit) {
     long from = Math.max(1, fromSeq);
     long length = Math.min(limit, toSeq - from + 1);
-    Remote remote = database.remote();
+    RemoteTier remote = database.remote();
     if (remote != null && length > 0) {
       return remote
-          .rows()
-          .read(List.of(Part.Asked.first(room, from - 1, toSeq, limit)))
+          .reader()
+          .read(List.of(MessageRange.Request.first(room, from - 1, toSeq, limit)))
           .getFirst()
           .messages();
     }
@@ -218,11 +227,12 @@ public final class PostgresMessageStore implements MessageStore {
         ? List.of()
         : database
             .autocommit(
-                "read messages of room " + room, question(AFTER, room, from - 1, (int) length))
+                "read messages of room " + room,
+                rangeQuery(LIST_MESSAGES_AFTER, room, from - 1, (int) length))
             .messages();
   }
 
-  private Run read(
+  private Snapshot read(
       Sql sql,
       RoomId room,
       long seq,
@@ -231,31 +241,31 @@ public final class PostgresMessageStore implements MessageStore {
       Predicate<List<Message>> isNewEnough) {
     return database.read(
         "read history of room " + room,
-        question(sql, room, seq, limit),
-        run -> run.rev() >= known.rev() && isNewEnough.test(run.messages()));
+        rangeQuery(sql, room, seq, limit),
+        snapshot -> snapshot.rev() >= known.rev() && isNewEnough.test(snapshot.messages()));
   }
 
-  private static Work<Run> question(Sql sql, RoomId room, long seq, int limit) {
+  private static Work<Snapshot> rangeQuery(Sql sql, RoomId room, long seq, int limit) {
     return connection -> {
       try (Query statement = sql.on(connection)) {
         statement.set("room_id", room.value());
         statement.set("seq", seq);
         statement.set("limit", limit);
-        List<RoomRow> rows = statement.all(RoomRow::read);
-        return new Run(RoomRow.messages(rows), RoomRow.lastRev(rows));
+        List<RoomMessageRow> rows = statement.all(RoomMessageRow::read);
+        return new Snapshot(RoomMessageRow.messages(rows), RoomMessageRow.lastRev(rows));
       }
     };
   }
 
   @Override
-  public Map<RoomId, RoomHead> heads(Collection<RoomId> rooms) {
+  public Map<RoomId, RoomHead> findHeads(Collection<RoomId> rooms) {
     if (rooms.isEmpty()) {
       return Map.of();
     }
     return database.autocommit(
         "read where rooms stand",
         connection -> {
-          try (Query statement = HEADS.on(connection)) {
+          try (Query statement = FIND_ROOM_HEADS.on(connection)) {
             statement.setLongs("room_ids", rooms, RoomId::value);
             Map<RoomId, RoomHead> heads = new HashMap<>();
             statement.all(
@@ -268,24 +278,24 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   @Override
-  public Set<MessageKey> stored(Collection<MessageKey> keys) {
+  public Set<MessageKey> findStoredKeys(Collection<MessageKey> keys) {
     if (keys.isEmpty()) {
       return Set.of();
     }
-    Set<MessageKey> here = storedHere(keys);
-    Remote remote = database.remote();
-    return remote == null || here.size() == keys.size() ? here : withRemote(remote, keys, here);
+    Set<MessageKey> local = findLocalKeys(keys);
+    RemoteTier remote = database.remote();
+    return remote == null || local.size() == keys.size() ? local : withRemote(remote, keys, local);
   }
 
-  private Set<MessageKey> storedHere(Collection<MessageKey> keys) {
+  private Set<MessageKey> findLocalKeys(Collection<MessageKey> keys) {
     return database.autocommit(
         "look for " + keys.size() + " messages",
         connection -> {
-          try (Query statement = STORED.on(connection)) {
+          try (Query statement = FIND_STORED_KEYS.on(connection)) {
             statement.setLongs("room_ids", keys, key -> key.roomId().value());
             statement.setLongs("user_ids", keys, key -> key.userId().value());
             statement.setUuids("client_ids", keys, MessageKey::clientId);
-            return Set.copyOf(statement.all(PostgresMessageStore::key));
+            return Set.copyOf(statement.all(PostgresMessageStore::readKey));
           }
         });
   }
@@ -295,43 +305,43 @@ public final class PostgresMessageStore implements MessageStore {
    * lookup.
    */
   private Set<MessageKey> withRemote(
-      Remote remote, Collection<MessageKey> keys, Set<MessageKey> here) {
+      RemoteTier remote, Collection<MessageKey> keys, Set<MessageKey> local) {
     Set<MessageKey> others = new HashSet<>(keys);
-    others.removeAll(here);
+    others.removeAll(local);
     Map<RoomId, Long> ends = new HashMap<>();
-    heads(others.stream().map(MessageKey::roomId).collect(Collectors.toSet()))
+    findHeads(others.stream().map(MessageKey::roomId).collect(Collectors.toSet()))
         .forEach((room, head) -> ends.put(room, head.seq()));
-    Set<MessageKey> all = new HashSet<>(here);
-    remote.rows().find(others, ends).forEach(message -> all.add(MessageKey.of(message)));
+    Set<MessageKey> all = new HashSet<>(local);
+    remote.reader().find(others, ends).forEach(message -> all.add(MessageKey.of(message)));
     others.removeAll(all);
     if (!others.isEmpty()) {
-      all.addAll(storedHere(others));
+      all.addAll(findLocalKeys(others));
     }
     return all;
   }
 
   @Override
-  public boolean namesTooMany(RoomId room, UserId writer, String content) {
-    Names names = new Names();
-    names.add(room, writer, content);
-    return !names.isEmpty()
+  public boolean exceedsMentionLimit(RoomId room, UserId author, String content) {
+    MentionResolver resolver = new MentionResolver();
+    resolver.add(room, author, content);
+    return !resolver.isEmpty()
         && database.autocommit(
             "look for whom a text names",
             connection -> {
-              try (Query statement = Names.QUESTION.on(connection)) {
-                names.ask(statement);
-                names.read(statement.results());
-                return names.exceed(room, writer, content);
+              try (Query statement = MentionResolver.RESOLVE_MENTIONS.on(connection)) {
+                resolver.bind(statement);
+                resolver.read(statement.results());
+                return resolver.exceedsMentionLimit(room, author, content);
               }
             });
   }
 
   @Override
-  public boolean haveFiles(RoomId room, UserId sender, List<FileId> files, Instant since) {
+  public boolean areFilesAttachable(RoomId room, UserId sender, List<FileId> files, Instant since) {
     return database.autocommit(
         "look for the files of a message",
         connection -> {
-          try (Query statement = WAITING_FILES.on(connection)) {
+          try (Query statement = COUNT_UNATTACHED_FILES.on(connection)) {
             statement.set("room_id", room.value());
             statement.set("user_id", sender.value());
             statement.setLongs("file_ids", files, FileId::value);
@@ -341,7 +351,7 @@ public final class PostgresMessageStore implements MessageStore {
         });
   }
 
-  private static MessageKey key(ResultSet row) throws SQLException {
+  private static MessageKey readKey(ResultSet row) throws SQLException {
     return new MessageKey(
         new RoomId(row.getLong(1)), new UserId(row.getLong(2)), row.getObject(3, UUID.class));
   }

@@ -57,7 +57,7 @@ final class ReactionsJson {
       while (json.nextToken() == JsonToken.START_ARRAY) {
         String reaction = json.nextTextValue();
         long count = json.nextLongValue(0);
-        List<UserId> users = new ArrayList<>(Reaction.NAMED);
+        List<UserId> users = new ArrayList<>(Reaction.MAX_LISTED_USERS);
         while (json.nextToken() == JsonToken.VALUE_NUMBER_INT) {
           users.add(new UserId(json.getLongValue()));
         }

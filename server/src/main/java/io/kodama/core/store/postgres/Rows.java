@@ -1,9 +1,9 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.Listed;
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.AccountStatus;
+import io.kodama.core.store.ListedMessage;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Right;
-import io.kodama.core.store.Standing;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.Role;
@@ -56,24 +56,24 @@ public final class Rows {
   /**
    * Reads a message in its current state: its eight basic columns, followed by its detail columns.
    */
-  public static Message changedMessage(ResultSet row) throws SQLException {
-    return changedMessage(row, 0);
+  public static Message messageWithDetails(ResultSet row) throws SQLException {
+    return messageWithDetails(row, 0);
   }
 
-  public static Message changedMessage(ResultSet row, int offset) throws SQLException {
+  public static Message messageWithDetails(ResultSet row, int offset) throws SQLException {
     Message message = message(row, offset);
     int details = offset + MESSAGE_COLUMNS;
     row.getLong(details + 1);
-    return row.wasNull() ? message : MessageDetails.read(message, row, details + 1);
+    return row.wasNull() ? message : MessageDetailsCodec.read(message, row, details + 1);
   }
 
   /** Reads a list entry, whose sort key is the second column. */
-  public static Listed listed(ResultSet row) throws SQLException {
-    return new Listed(changedMessage(row, 1), row.getLong(2));
+  public static ListedMessage listedMessage(ResultSet row) throws SQLException {
+    return new ListedMessage(messageWithDetails(row, 1), row.getLong(2));
   }
 
-  static MessagePlace place(ResultSet row) throws SQLException {
-    return new MessagePlace(new RoomId(row.getLong(1)), row.getLong(2));
+  static MessagePosition position(ResultSet row) throws SQLException {
+    return new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2));
   }
 
   public static Room room(ResultSet row) throws SQLException {
@@ -88,24 +88,24 @@ public final class Rows {
         row.getBoolean(8));
   }
 
-  public static Standing standing(ResultSet row) throws SQLException {
-    return new Standing(
+  public static AccountStatus accountStatus(ResultSet row) throws SQLException {
+    return new AccountStatus(
         new UserId(row.getLong(1)),
         row.getBoolean(2),
         row.getBoolean(3),
-        rights(row.getArray(4)),
+        parsePermissions(row.getArray(4)),
         SqlValues.instant(row, 5),
         row.getBoolean(6),
         row.getLong(7),
         row.getLong(8));
   }
 
-  public static Role role(String word) {
-    return Role.valueOf(word.toUpperCase(Locale.ROOT));
+  public static Role role(String value) {
+    return Role.valueOf(value.toUpperCase(Locale.ROOT));
   }
 
   /** Encodes days of the week as digits, with 1 for Monday. Returns null for an empty set. */
-  public static @Nullable String digits(Set<DayOfWeek> days) {
+  public static @Nullable String encodeDays(Set<DayOfWeek> days) {
     return days.isEmpty()
         ? null
         : days.stream()
@@ -114,7 +114,7 @@ public final class Rows {
             .collect(Collectors.joining());
   }
 
-  public static Set<DayOfWeek> days(@Nullable String digits) {
+  public static Set<DayOfWeek> decodeDays(@Nullable String digits) {
     return digits == null
         ? Set.of()
         : digits.chars().mapToObj(day -> DayOfWeek.of(day - '0')).collect(Collectors.toSet());
@@ -123,15 +123,15 @@ public final class Rows {
   /**
    * Parses stored permissions.
    *
-   * @param words null for a key that predates permissions, which has all of them
+   * @param values null for a key that predates permissions, which has all of them
    */
-  public static Set<Right> rights(@Nullable Array words) throws SQLException {
-    if (words == null) {
+  public static Set<Right> parsePermissions(@Nullable Array values) throws SQLException {
+    if (values == null) {
       return EnumSet.allOf(Right.class);
     }
     Set<Right> rights = EnumSet.noneOf(Right.class);
-    for (String word : (String[]) words.getArray()) {
-      rights.add(Right.valueOf(word.toUpperCase(Locale.ROOT)));
+    for (String value : (String[]) values.getArray()) {
+      rights.add(Right.valueOf(value.toUpperCase(Locale.ROOT)));
     }
     return rights;
   }

@@ -1,8 +1,8 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.model.Message;
-import io.kodama.model.Replies;
 import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.Query;
@@ -24,28 +24,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadStore {
 
-  private static final Sql FOLLOWED = Sql.of("details", "threads_of_user");
+  private static final Sql LIST_FOLLOWED_THREADS = Sql.of("details", "threads_of_user");
   private static final Sql FOLLOW = Sql.of("details", "follow_thread");
-  private static final Sql READ = Sql.of("details", "read_thread");
+  private static final Sql MARK_THREAD_READ = Sql.of("details", "read_thread");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public ThreadStore(PostgresDatabase database) {
+  public ThreadStore(ChatDatabase database) {
     this.database = database;
   }
 
   /**
    * The position at which a page ended.
    *
-   * @param at the time of the thread's last reply, in milliseconds
+   * @param lastReplyMillis the time of the thread's last reply, in milliseconds
    */
-  private record Cursor(long at, long room, long seq) {
+  private record Cursor(long lastReplyMillis, long room, long seq) {
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.(\\d{1,19})\\.(\\d{1,18})");
+    private static final Pattern FORMAT =
+        Pattern.compile("(\\d{1,18})\\.(\\d{1,19})\\.(\\d{1,18})");
     private static final Cursor START = new Cursor(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
     static Cursor parse(String text) {
-      Matcher parts = FORM.matcher(text);
+      Matcher parts = FORMAT.matcher(text);
       if (!parts.matches()) {
         throw new UnknownCursorException();
       }
@@ -56,7 +57,7 @@ public final class ThreadStore {
 
     @Override
     public String toString() {
-      return at + "." + room + "." + seq;
+      return lastReplyMillis + "." + room + "." + seq;
     }
   }
 
@@ -65,22 +66,22 @@ public final class ThreadStore {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<Followed> followed(UserId user, @Nullable String cursor, int limit) {
+  public Slice<Followed> listFollowed(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
-    List<Pointer.Entry<Followed>> rows =
+    List<MessageReference.Entry<Followed>> rows =
         database.autocommit(
             "list threads of user " + user,
             connection -> {
-              try (Query statement = FOLLOWED.on(connection)) {
+              try (Query statement = LIST_FOLLOWED_THREADS.on(connection)) {
                 statement.set("user_id", user.value());
-                statement.set("before_at", before.at());
+                statement.set("before_at", before.lastReplyMillis());
                 statement.set("before_room", before.room());
                 statement.set("before_seq", before.seq());
                 statement.set("limit", limit + 1);
-                return statement.all(ThreadStore::followed);
+                return statement.all(ThreadStore::listFollowed);
               }
             });
-    Slice<Followed> page = Pointer.slice(database, rows, limit);
+    Slice<Followed> page = MessageReference.slice(database, rows, limit);
     return new Slice<>(
         page.items().stream()
             .filter(
@@ -91,19 +92,19 @@ public final class ThreadStore {
         page.nextCursor());
   }
 
-  private static Pointer.Entry<Followed> followed(ResultSet row) throws SQLException {
+  private static MessageReference.Entry<Followed> listFollowed(ResultSet row) throws SQLException {
     long readSeq = row.getLong(3);
     long unread = row.getLong(4);
-    Pointer<Followed> pointer =
-        Pointer.read(row, 3, message -> new Followed(message, unread, readSeq));
-    Cursor cursor = new Cursor(row.getLong(2), row.getLong(1), pointer.place().seq());
-    return new Pointer.Entry<>(pointer, cursor.toString());
+    MessageReference<Followed> reference =
+        MessageReference.read(row, 3, message -> new Followed(message, unread, readSeq));
+    Cursor cursor = new Cursor(row.getLong(2), row.getLong(1), reference.position().seq());
+    return new MessageReference.Entry<>(reference, cursor.toString());
   }
 
   /** Returns the cursor for the page after this entry. */
   public String cursorAfter(Followed last) {
     Message message = last.message();
-    Replies replies = Objects.requireNonNull(message.revision().replies());
+    ThreadSummary replies = Objects.requireNonNull(message.revision().replies());
     return new Cursor(replies.lastAt().toEpochMilli(), message.roomId().value(), message.seq())
         .toString();
   }
@@ -113,8 +114,8 @@ public final class ThreadStore {
    *
    * @return false if the room has no such message
    */
-  public boolean follow(RoomId room, long seq, UserId user, boolean follows) {
-    return onceThere(
+  public boolean setFollowing(RoomId room, long seq, UserId user, boolean follows) {
+    return runWithLocalMessage(
         room,
         seq,
         "follow a thread in room " + room,
@@ -134,13 +135,13 @@ public final class ThreadStore {
    *
    * @return false if the room has no such message
    */
-  public boolean read(RoomId room, long seq, UserId user, long readSeq) {
-    return onceThere(
+  public boolean markRead(RoomId room, long seq, UserId user, long readSeq) {
+    return runWithLocalMessage(
         room,
         seq,
         "read a thread in room " + room,
         connection -> {
-          try (Query statement = READ.on(connection)) {
+          try (Query statement = MARK_THREAD_READ.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("room_id", room.value());
             statement.set("seq", seq);
@@ -154,16 +155,17 @@ public final class ThreadStore {
    * Runs a statement. If it finds no message, brings the message in from the external store and
    * runs it again.
    */
-  private boolean onceThere(RoomId room, long seq, String what, Work<Boolean> statement) {
-    boolean isDone = database.autocommit(what, statement);
-    Remote remote = isDone ? null : database.remoteInTransaction();
+  private boolean runWithLocalMessage(
+      RoomId room, long seq, String operation, Work<Boolean> statement) {
+    boolean isDone = database.autocommit(operation, statement);
+    RemoteTier remote = isDone ? null : database.remoteInTransaction();
     if (remote == null) {
       return isDone;
     }
     return database.transact(
-        what,
+        operation,
         connection -> {
-          remote.arrivals().keep(connection, List.of(new Place(room, seq)));
+          remote.loader().ensureLocal(connection, List.of(new MessageRowKey(room, seq)));
           return statement.run(connection);
         });
   }

@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rooms and users for exports to other systems. Thread-safe; calls block. */
 public final class ExportStore {
 
-  private static final Sql ROOMS = Sql.of("exports", "rooms_to_export");
-  private static final Sql CALLED = Sql.of("exports", "rooms_called");
-  private static final Sql USERS = Sql.of("exports", "users_to_export");
-  private static final Sql ACCOUNTS = Sql.of("exports", "accounts_to_export");
+  private static final Sql LIST_ROOMS_TO_EXPORT = Sql.of("exports", "rooms_to_export");
+  private static final Sql FIND_ROOMS_BY_NAME_OR_ID = Sql.of("exports", "rooms_called");
+  private static final Sql LIST_USERS_TO_EXPORT = Sql.of("exports", "users_to_export");
+  private static final Sql FIND_ACCOUNTS_TO_EXPORT = Sql.of("exports", "accounts_to_export");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public ExportStore(PostgresDatabase database) {
+  public ExportStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -30,11 +30,11 @@ public final class ExportStore {
    *
    * @param member null for all rooms
    */
-  public List<RoomId> rooms(@Nullable UserId member) {
+  public List<RoomId> listRooms(@Nullable UserId member) {
     return database.autocommit(
         "list rooms to export",
         connection -> {
-          try (Query statement = ROOMS.on(connection)) {
+          try (Query statement = LIST_ROOMS_TO_EXPORT.on(connection)) {
             statement.set("of_user", member == null ? 0 : member.value());
             return statement.all(row -> new RoomId(row.getLong(1)));
           }
@@ -42,33 +42,33 @@ public final class ExportStore {
   }
 
   /** Returns the rooms with this name, ignoring case, or with this ID. */
-  public List<RoomId> called(String name) {
+  public List<RoomId> findRoomsByNameOrId(String name) {
     return database.autocommit(
         "find a room to export",
         connection -> {
-          try (Query statement = CALLED.on(connection)) {
-            statement.set("name_key", SqlValues.key(name));
+          try (Query statement = FIND_ROOMS_BY_NAME_OR_ID.on(connection)) {
+            statement.set("name_key", SqlValues.nameKey(name));
             return statement.all(row -> new RoomId(row.getLong(1)));
           }
         });
   }
 
   /** Returns all users, including bots and deactivated users, but not deleted users. */
-  public List<UserId> users() {
+  public List<UserId> listUsers() {
     return database.autocommit(
         "list users to export",
         connection -> {
-          try (Query statement = USERS.on(connection)) {
+          try (Query statement = LIST_USERS_TO_EXPORT.on(connection)) {
             return statement.all(row -> new UserId(row.getLong(1)));
           }
         });
   }
 
-  public List<Account> accounts(Collection<UserId> users) {
+  public List<Account> findAccounts(Collection<UserId> users) {
     return database.autocommit(
         "find people to export",
         connection -> {
-          try (Query statement = ACCOUNTS.on(connection)) {
+          try (Query statement = FIND_ACCOUNTS_TO_EXPORT.on(connection)) {
             statement.setLongs("user_ids", users, UserId::value);
             return statement.all(
                 row ->

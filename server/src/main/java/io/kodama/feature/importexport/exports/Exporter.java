@@ -1,26 +1,26 @@
 package io.kodama.feature.importexport.exports;
 
-import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
-import io.kodama.core.store.Selection;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.compliance.RetentionStore;
-import io.kodama.feature.emoji.EmojiStore;
-import io.kodama.feature.emoji.EmojiStore.Emoji;
+import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.FileVault;
-import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamOverrides;
 import io.kodama.platform.db.Slice;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,10 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exporter {
 
-  private static final int AT_ONCE = 200;
+  private static final int PAGE_SIZE = 200;
 
   /** Progress is reported after this many messages. */
-  private static final int WORD = 5_000;
+  private static final int PROGRESS_INTERVAL = 5_000;
 
   /**
    * The data sources.
@@ -55,16 +55,16 @@ public final class Exporter {
       ExportStore exports,
       RoomStore rooms,
       MessageStore messages,
-      ChangeStore changes,
-      EmojiStore emoji,
+      MessageChangeStore changes,
+      CustomEmojiStore emoji,
       ProfileStore profiles,
       BotStore bots,
       RetentionStore retention,
-      TeamChoices settings,
-      @Nullable FileVault vault) {}
+      TeamOverrides settings,
+      @Nullable BlobStore blobStore) {}
 
   /** The export format. */
-  public enum Kind {
+  public enum OutputFormat {
     /** For another Kodama server, with all message content. */
     KODAMA,
     /** For Mattermost and other tools that read its bulk import format. */
@@ -84,11 +84,11 @@ public final class Exporter {
   }
 
   /** The progress of an export. */
-  public record Progress(int rooms, int all, long messages) {
+  public record Progress(int rooms, int totalRooms, long messages) {
 
     @Override
     public String toString() {
-      return "%,d of %,d rooms, %,d messages".formatted(rooms, all, messages);
+      return "%,d of %,d rooms, %,d messages".formatted(rooms, totalRooms, messages);
     }
   }
 
@@ -97,11 +97,11 @@ public final class Exporter {
    *
    * @param omitted lines that count and name what the export cannot contain
    */
-  public record Sum(int rooms, long messages, List<String> omitted) {}
+  public record Summary(int rooms, long messages, List<String> omitted) {}
 
   private final Ports ports;
   private final Consumer<Progress> progress;
-  private Progress done = new Progress(0, 0, 0);
+  private Progress current = new Progress(0, 0, 0);
 
   public Exporter(Ports ports, Consumer<Progress> progress) {
     this.ports = ports;
@@ -111,86 +111,92 @@ public final class Exporter {
   /**
    * Writes a ZIP archive and closes the stream. After a failure the stream holds no valid archive.
    */
-  public Sum write(OutputStream out, Kind kind, Scope scope, List<RoomId> rooms)
+  public Summary write(OutputStream out, OutputFormat outputFormat, Scope scope, List<RoomId> rooms)
       throws IOException {
     String team = TeamConfig.DEFAULT.with(ports.settings()).name();
-    String folder = kind == Kind.HTML ? "files/" : MattermostFormat.DATA;
-    People people = new People(ports.exports(), scope);
-    Omissions omissions = new Omissions();
-    try (Parcel parcel = new Parcel(out, ports.vault(), ports.emoji(), folder, omissions);
-        Format format =
-            switch (kind) {
-              case KODAMA -> new KodamaFormat(parcel, people, ports, scope);
-              case MATTERMOST -> new MattermostFormat(parcel, people, team, omissions);
-              case HTML -> new HtmlFormat(parcel, people, team);
+    String folder =
+        outputFormat == OutputFormat.HTML ? "files/" : MattermostExportWriter.DATA_DIRECTORY;
+    ExportedUsers exportedUsers = new ExportedUsers(ports.exports(), scope);
+    ExportOmissions omissions = new ExportOmissions();
+    try (ExportArchive archive =
+            new ExportArchive(out, ports.blobStore(), ports.emoji(), folder, omissions);
+        ExportWriter writer =
+            switch (outputFormat) {
+              case KODAMA -> new KodamaExportWriter(archive, exportedUsers, ports, scope);
+              case MATTERMOST ->
+                  new MattermostExportWriter(archive, exportedUsers, team, omissions);
+              case HTML -> new HtmlExportWriter(archive, exportedUsers, team);
             }) {
-      if (scope == Scope.SERVER && kind != Kind.HTML) {
-        people.learn(ports.exports().users());
+      if (scope == Scope.SERVER && outputFormat != OutputFormat.HTML) {
+        exportedUsers.load(ports.exports().listUsers());
       }
-      done = new Progress(0, rooms.size(), 0);
+      current = new Progress(0, rooms.size(), 0);
       for (RoomId id : rooms) {
         Optional<Room> room = ports.rooms().find(id);
         if (room.isPresent()) {
-          write(format, room.get(), people);
-          done = new Progress(done.rooms() + 1, done.all(), done.messages());
-          progress.accept(done);
+          write(writer, room.get(), exportedUsers);
+          current = new Progress(current.rooms() + 1, current.totalRooms(), current.messages());
+          progress.accept(current);
         }
       }
-      for (Emoji emoji : ports.emoji().all()) {
-        format.emoji(emoji);
+      for (Emoji emoji : ports.emoji().list()) {
+        writer.writeEmoji(emoji);
       }
-      format.finish();
-      parcel.finish();
-      return new Sum(done.rooms(), done.messages(), omissions.lines());
+      writer.finish();
+      archive.finish();
+      return new Summary(current.rooms(), current.messages(), omissions.lines());
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private void write(Format format, Room room, People people) throws IOException {
-    List<Member> members = members(room.roomId());
-    people.learn(members.stream().map(Member::userId).toList());
-    format.room(room, members);
-    for (Message message : each(room.roomId(), null)) {
-      boolean isElsewhere = message.placement().threadSeq() != null || message.isDeleted();
-      if (!format.isNested() || !isElsewhere) {
-        format.message(told(message, format.isNested()));
+  private void write(ExportWriter writer, Room room, ExportedUsers exportedUsers)
+      throws IOException {
+    List<Member> members = allMembers(room.roomId());
+    exportedUsers.load(members.stream().map(Member::userId).toList());
+    writer.startRoom(room, members);
+    for (Message message : messagesOf(room.roomId(), null)) {
+      boolean isReplyOrDeleted = message.placement().threadSeq() != null || message.isDeleted();
+      if (!writer.isNested() || !isReplyOrDeleted) {
+        writer.writeMessage(toExported(message, writer.isNested()));
       } else if (message.isDeleted()) {
-        for (Format.Told answer : answers(message)) {
-          format.message(answer); // the root of their thread was deleted
+        for (ExportWriter.ExportedMessage reply : replies(message)) {
+          writer.writeMessage(reply); // the root of their thread was deleted
         }
       }
     }
   }
 
-  private List<Member> members(RoomId room) {
+  private List<Member> allMembers(RoomId room) {
     List<Member> members = new ArrayList<>();
     String cursor = null;
     do {
-      Slice<Member> page = ports.rooms().members(room, cursor, AT_ONCE);
+      Slice<Member> page = ports.rooms().listMembers(room, cursor, PAGE_SIZE);
       members.addAll(page.items());
       cursor = page.nextCursor();
     } while (cursor != null);
     return members;
   }
 
-  private Format.Told told(Message message, boolean withAnswers) {
-    done = new Progress(done.rooms(), done.all(), done.messages() + 1);
-    if (done.messages() % WORD == 0) {
-      progress.accept(done);
+  private ExportWriter.ExportedMessage toExported(Message message, boolean withReplies) {
+    current = new Progress(current.rooms(), current.totalRooms(), current.messages() + 1);
+    if (current.messages() % PROGRESS_INTERVAL == 0) {
+      progress.accept(current);
     }
-    return new Format.Told(message, reactions(message), withAnswers ? answers(message) : List.of());
+    return new ExportWriter.ExportedMessage(
+        message, reactions(message), withReplies ? replies(message) : List.of());
   }
 
-  private Iterable<Format.Told> answers(Message message) {
+  private Iterable<ExportWriter.ExportedMessage> replies(Message message) {
     if (message.revision().replies() == null) {
       return List.of();
     }
-    Iterable<Message> thread = each(message.roomId(), new Selection.InThread(message.seq()));
+    Iterable<Message> thread =
+        messagesOf(message.roomId(), new MessageSelection.InThread(message.seq()));
     return () ->
         StreamSupport.stream(thread.spliterator(), false)
-            .filter(answer -> answer.seq() != message.seq() && !answer.isDeleted())
-            .map(answer -> told(answer, false))
+            .filter(reply -> reply.seq() != message.seq() && !reply.isDeleted())
+            .map(reply -> toExported(reply, false))
             .iterator();
   }
 
@@ -203,7 +209,8 @@ public final class Exporter {
         Slice<UserId> page =
             ports
                 .changes()
-                .reactors(message.roomId(), message.seq(), reaction.reaction(), cursor, AT_ONCE);
+                .listReactors(
+                    message.roomId(), message.seq(), reaction.reaction(), cursor, PAGE_SIZE);
         users.addAll(page.items());
         cursor = page.nextCursor();
       } while (cursor != null);
@@ -213,38 +220,38 @@ public final class Exporter {
   }
 
   /** Returns messages in order, read one page at a time. */
-  private Iterable<Message> each(RoomId room, @Nullable Selection selection) {
-    return () -> new Pages(room, selection);
+  private Iterable<Message> messagesOf(RoomId room, @Nullable MessageSelection selection) {
+    return () -> new MessageIterator(room, selection);
   }
 
-  private final class Pages implements Iterator<Message> {
+  private final class MessageIterator implements Iterator<Message> {
 
     private final RoomId room;
-    private final @Nullable Selection selection;
+    private final @Nullable MessageSelection selection;
     private List<Message> page = List.of();
-    private int place;
+    private int index;
     private long after;
     private boolean hasMore = true;
 
-    Pages(RoomId room, @Nullable Selection selection) {
+    MessageIterator(RoomId room, @Nullable MessageSelection selection) {
       this.room = room;
       this.selection = selection;
     }
 
     @Override
     public boolean hasNext() {
-      while (place == page.size() && hasMore) {
+      while (index == page.size() && hasMore) {
         PageRange range = new PageRange.After(after);
         MessagePage next =
             selection == null
-                ? ports.messages().page(room, range, AT_ONCE, RoomHead.START)
-                : ports.messages().page(room, selection, range, AT_ONCE, RoomHead.START);
+                ? ports.messages().readPage(room, range, PAGE_SIZE, RoomHead.START)
+                : ports.messages().readPage(room, selection, range, PAGE_SIZE, RoomHead.START);
         page = next.messages();
-        place = 0;
+        index = 0;
         hasMore = next.hasMore() && !page.isEmpty();
         after = page.isEmpty() ? after : page.getLast().seq();
       }
-      return place < page.size();
+      return index < page.size();
     }
 
     @Override
@@ -252,7 +259,7 @@ public final class Exporter {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      return page.get(place++);
+      return page.get(index++);
     }
   }
 }

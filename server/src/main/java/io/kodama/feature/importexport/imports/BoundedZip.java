@@ -38,7 +38,7 @@ final class BoundedZip {
    * @param budget for the directory, which is held in memory
    */
   static ZipFile open(Path file, MemoryBudget budget) throws IOException {
-    Metered channel = new Metered(Files.newByteChannel(file), budget);
+    MeteredChannel channel = new MeteredChannel(Files.newByteChannel(file), budget);
     try {
       ZipFile zip =
           ZipFile.builder().setSeekableByteChannel(channel).setIgnoreLocalFileHeader(true).get();
@@ -80,8 +80,8 @@ final class BoundedZip {
       }
 
       @Override
-      public int read(byte[] into, int offset, int most) throws IOException {
-        int count = super.read(into, offset, most);
+      public int read(byte[] into, int offset, int length) throws IOException {
+        int count = super.read(into, offset, length);
         verify(count);
         return count;
       }
@@ -100,7 +100,7 @@ final class BoundedZip {
    * Charges the budget while the library reads the directory. The entry count in a zip's trailer
    * cannot be trusted, and the library ignores it.
    */
-  private static final class Metered implements SeekableByteChannel {
+  private static final class MeteredChannel implements SeekableByteChannel {
 
     /** The objects of one entry, which the library reads in at least two calls. */
     private static final int PER_READ = 100;
@@ -112,7 +112,7 @@ final class BoundedZip {
     private final MemoryBudget budget;
     private boolean isReadingDirectory = true;
 
-    Metered(SeekableByteChannel file, MemoryBudget budget) {
+    MeteredChannel(SeekableByteChannel file, MemoryBudget budget) {
       this.file = file;
       this.budget = budget;
     }
@@ -120,7 +120,7 @@ final class BoundedZip {
     @Override
     public int read(ByteBuffer into) throws IOException {
       if (isReadingDirectory) {
-        budget.use(PER_READ + (long) PER_BYTE * into.remaining());
+        budget.chargeBytes(PER_READ + (long) PER_BYTE * into.remaining());
       }
       return file.read(into);
     }

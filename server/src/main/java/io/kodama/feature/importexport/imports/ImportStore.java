@@ -1,12 +1,12 @@
 package io.kodama.feature.importexport.imports;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.postgres.MessageDetails;
-import io.kodama.core.store.postgres.Place;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Remote;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageDetailsCodec;
+import io.kodama.core.store.postgres.MessageRowKey;
+import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.user.UserStore;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
@@ -14,8 +14,8 @@ import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Query;
-import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -39,54 +39,57 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImportStore {
 
-  private static final Sql FIND = Sql.of("imports", "find_imported");
-  private static final Sql REMEMBER = Sql.of("imports", "remember_imported");
+  private static final Sql FIND_MAPPINGS = Sql.of("imports", "find_imported");
+  private static final Sql UPSERT_MAPPINGS = Sql.of("imports", "remember_imported");
   private static final Sql FIND_MESSAGES = Sql.of("imports", "find_imported_messages");
-  private static final Sql REMEMBER_MESSAGES = Sql.of("imports", "remember_imported_messages");
+  private static final Sql INSERT_IMPORTED_MESSAGES =
+      Sql.of("imports", "remember_imported_messages");
   private static final Sql FIND_FILES = Sql.of("imports", "find_imported_files");
-  private static final Sql REMEMBER_FILE = Sql.of("imports", "remember_imported_file");
-  private static final Sql COUNT_FILES = Sql.of("imports", "count_files_of_messages");
-  private static final Sql BY_EMAIL = Sql.of("imports", "accounts_by_email");
-  private static final Sql BY_NAME = Sql.of("imports", "taken_names");
-  private static final Sql DESCRIBE = Sql.of("imports", "describe_imported_accounts");
-  private static final Sql MAKE_ROOM = Sql.of("imports", "make_quiet_room");
-  private static final Sql ROOM_OF_PAIR = Sql.of("imports", "room_of_pair");
-  private static final Sql ADMIT = Sql.of("imports", "admit_writers");
-  private static final Sql OPEN = Sql.of("imports", "open_room");
-  private static final Sql COUNT = Sql.of("imports", "count_imported_members");
-  private static final Sql FINISH = Sql.of("imports", "finish_room");
-  private static final Sql BEGIN_ROOM = Sql.of("imports", "begin_room");
-  private static final Sql IS_OPEN = Sql.of("imports", "is_open");
-  private static final Sql IS_IN_USE = Sql.of("imports", "is_in_use");
-  private static final Sql JOIN = Sql.of("imports", "join_room_of_import");
+  private static final Sql INSERT_IMPORTED_FILE = Sql.of("imports", "remember_imported_file");
+  private static final Sql COUNT_MESSAGE_FILES = Sql.of("imports", "count_files_of_messages");
+  private static final Sql FIND_USERS_BY_EMAIL = Sql.of("imports", "accounts_by_email");
+  private static final Sql FIND_USERS_BY_USERNAME = Sql.of("imports", "taken_names");
+  private static final Sql UPDATE_IMPORTED_ACCOUNTS =
+      Sql.of("imports", "describe_imported_accounts");
+  private static final Sql INSERT_EMPTY_ROOM = Sql.of("imports", "make_quiet_room");
+  private static final Sql FIND_DIRECT_ROOM = Sql.of("imports", "room_of_pair");
+  private static final Sql INSERT_AUTHORS = Sql.of("imports", "admit_writers");
+  private static final Sql UPSERT_IMPORTED_MEMBERS = Sql.of("imports", "open_room");
+  private static final Sql UPDATE_MEMBER_COUNT = Sql.of("imports", "count_imported_members");
+  private static final Sql FINISH_ROOM_IMPORT = Sql.of("imports", "finish_room");
+  private static final Sql BEGIN_ROOM_IMPORT = Sql.of("imports", "begin_room");
+  private static final Sql IS_ROOM_COMPLETE = Sql.of("imports", "is_open");
+  private static final Sql HAS_MEMBERS = Sql.of("imports", "is_in_use");
+  private static final Sql INSERT_NEW_MEMBERS = Sql.of("imports", "join_room_of_import");
   private static final Sql HAS_OTHERS = Sql.of("imports", "has_messages_outside");
   private static final Sql SET_REFERENCES = Sql.of("imports", "set_references");
-  private static final Sql READ_ON = Sql.of("imports", "read_on");
-  private static final Sql READ_MENTIONS = Sql.of("imports", "read_imported_mentions");
-  private static final Sql NOTE_RUN = Sql.of("imports", "note_run");
+  private static final Sql ADVANCE_READ_MARKERS = Sql.of("imports", "read_on");
+  private static final Sql MARK_IMPORTED_MENTIONS_READ =
+      Sql.of("imports", "read_imported_mentions");
+  private static final Sql UPSERT_RUN = Sql.of("imports", "note_run");
   private static final Sql FIND_RUN = Sql.of("imports", "find_run");
-  private static final Sql FORGET_RUNS = Sql.of("imports", "forget_runs");
-  private static final Duration KEPT = Duration.ofDays(7);
+  private static final Sql DELETE_OLD_RUNS = Sql.of("imports", "forget_runs");
+  private static final Duration RUN_RETENTION = Duration.ofDays(7);
   private static final Sql MARK_EDITED = Sql.of("imports", "mark_edited");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public ImportStore(PostgresDatabase database) {
+  public ImportStore(ChatDatabase database) {
     this.database = database;
   }
 
-  private static String word(Kind kind) {
+  private static String toColumnValue(Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the Kodama IDs of previously imported entities, by source ID. */
-  public Map<String, Long> known(Kind kind, Collection<String> externalIds) {
+  public Map<String, Long> findMappings(Kind kind, Collection<String> externalIds) {
     return database.autocommit(
         "find what was imported",
         connection -> {
           Map<String, Long> found = new HashMap<>();
-          try (Query statement = FIND.on(connection)) {
-            statement.set("kind", word(kind));
+          try (Query statement = FIND_MAPPINGS.on(connection)) {
+            statement.set("kind", toColumnValue(kind));
             statement.setTexts("external_ids", externalIds, id -> id);
             statement.all(row -> found.put(row.getString(1), row.getLong(2)));
           }
@@ -94,20 +97,20 @@ public final class ImportStore {
         });
   }
 
-  public void remember(Kind kind, Map<String, Long> ids) {
+  public void saveMappings(Kind kind, Map<String, Long> ids) {
     List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
     database.write(
         "remember what was imported",
-        REMEMBER,
+        UPSERT_MAPPINGS,
         statement -> {
-          statement.set("kind", word(kind));
+          statement.set("kind", toColumnValue(kind));
           statement.setTexts("external_ids", pairs, Entry::getKey);
           statement.setLongs("ids", pairs, Entry::getValue);
         });
   }
 
   /** Returns the {@code seq} of each previously imported message. */
-  public Map<UUID, Long> knownMessages(RoomId room, Collection<UUID> clientIds) {
+  public Map<UUID, Long> findImportedMessages(RoomId room, Collection<UUID> clientIds) {
     return database.autocommit(
         "find messages that were imported",
         connection -> {
@@ -121,11 +124,11 @@ public final class ImportStore {
         });
   }
 
-  public void rememberMessages(RoomId room, Map<UUID, Long> seqs) {
+  public void saveImportedMessages(RoomId room, Map<UUID, Long> seqs) {
     List<Entry<UUID, Long>> pairs = List.copyOf(seqs.entrySet());
     database.write(
         "remember messages that were imported",
-        REMEMBER_MESSAGES,
+        INSERT_IMPORTED_MESSAGES,
         statement -> {
           statement.set("room_id", room.value());
           statement.setUuids("client_ids", pairs, Entry::getKey);
@@ -134,7 +137,7 @@ public final class ImportStore {
   }
 
   /** Returns the previously imported files that are attached to a message. */
-  public Set<UUID> knownFiles(Collection<UUID> sourceIds) {
+  public Set<UUID> findImportedFiles(Collection<UUID> sourceIds) {
     return database.autocommit(
         "find files that were imported",
         connection -> {
@@ -150,10 +153,10 @@ public final class ImportStore {
    *
    * @param sourceId the ID by which a later import recognizes the file
    */
-  public void rememberFile(UUID sourceId, FileId file) {
+  public void saveImportedFile(UUID sourceId, FileId file) {
     database.write(
         "remember a file that was imported",
-        REMEMBER_FILE,
+        INSERT_IMPORTED_FILE,
         statement -> {
           statement.set("source_id", sourceId.toString());
           statement.set("file_id", file.value());
@@ -162,27 +165,27 @@ public final class ImportStore {
 
   /** Returns the number of files of each message by {@code seq}, excluding deleted messages. */
   public Map<Long, Integer> countFiles(RoomId room, Collection<Long> seqs) {
-    Map<Long, Integer> counted = countFilesHere(room, seqs);
-    Remote remote = database.remote();
+    Map<Long, Integer> counted = countLocalFiles(room, seqs);
+    RemoteTier remote = database.remote();
     if (remote != null && counted.size() < seqs.size()) {
-      List<MessagePlace> others =
+      List<MessagePosition> others =
           seqs.stream()
               .filter(seq -> !counted.containsKey(seq))
-              .map(seq -> new MessagePlace(room, seq))
+              .map(seq -> new MessagePosition(room, seq))
               .toList();
-      remote.rows().at(others).values().stream()
+      remote.reader().readAt(others).values().stream()
           .filter(message -> !message.isDeleted())
           .forEach(message -> counted.put(message.seq(), message.files().size()));
     }
     return counted;
   }
 
-  private Map<Long, Integer> countFilesHere(RoomId room, Collection<Long> seqs) {
+  private Map<Long, Integer> countLocalFiles(RoomId room, Collection<Long> seqs) {
     return database.autocommit(
         "count files of messages",
         connection -> {
           Map<Long, Integer> found = new HashMap<>();
-          try (Query statement = COUNT_FILES.on(connection)) {
+          try (Query statement = COUNT_MESSAGE_FILES.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("seqs", seqs, seq -> seq);
             statement.all(row -> found.put(row.getLong(1), row.getInt(2)));
@@ -194,44 +197,50 @@ public final class ImportStore {
   /**
    * Brings messages that may be in the external store into the database before they are modified.
    */
-  private void keep(Connection connection, RoomId room, Collection<Long> seqs) throws SQLException {
-    Remote remote = database.remoteInTransaction();
+  private void ensureLocal(Connection connection, RoomId room, Collection<Long> seqs)
+      throws SQLException {
+    RemoteTier remote = database.remoteInTransaction();
     if (remote != null) {
-      remote.arrivals().keep(connection, seqs.stream().map(seq -> new Place(room, seq)).toList());
+      remote
+          .loader()
+          .ensureLocal(connection, seqs.stream().map(seq -> new MessageRowKey(room, seq)).toList());
     }
   }
 
   /**
    * Attaches more files to a previously imported message. Clients see a change, but not an edit.
    *
-   * @param standIn the placeholder text of a message that had neither text nor files; it is removed
+   * @param placeholder the placeholder text of a message that had neither text nor files; it is
+   *     removed
    * @return whether the message still exists
    */
-  public boolean addFiles(RoomId room, long seq, List<FileId> files, String standIn) {
+  public boolean addFiles(RoomId room, long seq, List<FileId> files, String placeholder) {
     return database.transact(
         "add files to a message",
         connection -> {
-          keep(connection, room, List.of(seq));
-          return LateFiles.add(connection, new Place(room, seq), files, standIn);
+          ensureLocal(connection, room, List.of(seq));
+          return AttachmentBackfill.add(
+              connection, new MessageRowKey(room, seq), files, placeholder);
         });
   }
 
   /** Returns the users with these email addresses, which are in lowercase. */
-  public Map<String, UserId> byEmail(Collection<String> emails) {
-    return people(BY_EMAIL, "emails", emails);
+  public Map<String, UserId> findUsersByEmail(Collection<String> emails) {
+    return findUsers(FIND_USERS_BY_EMAIL, "emails", emails);
   }
 
   /** Returns the users with these usernames, compared in the same way as at sign-in. */
-  public Map<String, UserId> byName(Collection<String> usernames) {
-    return people(BY_NAME, "names", usernames.stream().map(SqlValues::key).toList());
+  public Map<String, UserId> findUsersByUsername(Collection<String> usernames) {
+    return findUsers(
+        FIND_USERS_BY_USERNAME, "names", usernames.stream().map(SqlValues::nameKey).toList());
   }
 
-  private Map<String, UserId> people(Sql question, String parameter, Collection<String> texts) {
+  private Map<String, UserId> findUsers(Sql sql, String parameter, Collection<String> texts) {
     return database.autocommit(
         "find people of an import",
         connection -> {
           Map<String, UserId> found = new HashMap<>();
-          try (Query statement = question.on(connection)) {
+          try (Query statement = sql.on(connection)) {
             statement.setTexts(parameter, texts, text -> text);
             statement.all(row -> found.put(row.getString(1), new UserId(row.getLong(2))));
           }
@@ -240,17 +249,17 @@ public final class ImportStore {
   }
 
   /** Completes accounts that the import has just created, in one transaction. */
-  public void describe(Collection<AccountFacts> accounts) {
+  public void updateAccountDetails(Collection<AccountDetails> accounts) {
     database.write(
         "describe imported accounts",
-        DESCRIBE,
+        UPDATE_IMPORTED_ACCOUNTS,
         statement -> {
           statement.setLongs("ids", accounts, account -> account.userId().value());
-          statement.setTexts("emails", accounts, AccountFacts::email);
-          statement.setFlags("deactivated", accounts, AccountFacts::deactivated);
-          statement.setFlags("bots", accounts, AccountFacts::isBot);
-          statement.setFlags("managed", accounts, AccountFacts::isManagedBot);
-          statement.setTimes("created", accounts, AccountFacts::createdAt);
+          statement.setTexts("emails", accounts, AccountDetails::email);
+          statement.setFlags("deactivated", accounts, AccountDetails::deactivated);
+          statement.setFlags("bots", accounts, AccountDetails::isBot);
+          statement.setFlags("managed", accounts, AccountDetails::isManagedBot);
+          statement.setTimes("created", accounts, AccountDetails::createdAt);
         });
   }
 
@@ -259,38 +268,38 @@ public final class ImportStore {
    *
    * @return the room's ID, or the ID of the existing direct room of the same two users
    */
-  public RoomId makeRoom(String externalId, NewRoom room) {
+  public RoomId createRoom(String externalId, NewRoom room) {
     boolean isDirect = room.type() == RoomType.DIRECT;
     List<Long> pair =
         isDirect ? room.members().stream().map(UserId::value).sorted().toList() : List.of();
     return database.transact(
         "make a room of an import",
         connection -> {
-          RoomId made = room.roomId();
-          try (Query statement = MAKE_ROOM.on(connection)) {
-            statement.set("room_id", made.value());
+          RoomId roomId = room.roomId();
+          try (Query statement = INSERT_EMPTY_ROOM.on(connection)) {
+            statement.set("room_id", roomId.value());
             statement.set("type", room.type().name().toLowerCase(Locale.ROOT));
             statement.set("name", room.name());
-            statement.set("name_key", room.name() == null ? null : SqlValues.key(room.name()));
-            statement.set("search_key", room.name() == null ? null : SearchKey.of(room.name()));
+            statement.set("name_key", room.name() == null ? null : SqlValues.nameKey(room.name()));
+            statement.set("search_key", room.name() == null ? null : NameSearchKey.of(room.name()));
             statement.setOrNull("low", isDirect ? pair.getFirst() : null);
             statement.setOrNull("high", isDirect ? pair.getLast() : null);
             statement.set("now", room.now());
             if (statement.update() == 0) {
-              made = roomOfPair(connection, pair);
+              roomId = findDirectRoom(connection, pair);
             }
           }
-          try (Query statement = BEGIN_ROOM.on(connection)) {
+          try (Query statement = BEGIN_ROOM_IMPORT.on(connection)) {
             statement.set("external_id", externalId);
-            statement.set("room_id", made.value());
+            statement.set("room_id", roomId.value());
             statement.update();
           }
-          return made;
+          return roomId;
         });
   }
 
-  private static RoomId roomOfPair(Connection connection, List<Long> pair) throws SQLException {
-    try (Query statement = ROOM_OF_PAIR.on(connection)) {
+  private static RoomId findDirectRoom(Connection connection, List<Long> pair) throws SQLException {
+    try (Query statement = FIND_DIRECT_ROOM.on(connection)) {
       statement.set("low", pair.getFirst());
       statement.set("high", pair.getLast());
       return statement.one(row -> new RoomId(row.getLong(1))).orElseThrow();
@@ -298,20 +307,20 @@ public final class ImportStore {
   }
 
   /** Returns whether an import of the room has ever completed. */
-  public boolean isOpen(RoomId room) {
-    return ask(IS_OPEN, room);
+  public boolean isRoomComplete(RoomId room) {
+    return queryBoolean(IS_ROOM_COMPLETE, room);
   }
 
   /** Returns whether the room has members. */
-  public boolean isInUse(RoomId room) {
-    return ask(IS_IN_USE, room);
+  public boolean hasMembers(RoomId room) {
+    return queryBoolean(HAS_MEMBERS, room);
   }
 
-  private boolean ask(Sql question, RoomId room) {
+  private boolean queryBoolean(Sql sql, RoomId room) {
     return database.autocommit(
         "ask about a room of an import",
         connection -> {
-          try (Query statement = question.on(connection)) {
+          try (Query statement = sql.on(connection)) {
             statement.set("room_id", room.value());
             return statement.one(row -> row.getBoolean(1)).orElse(false);
           }
@@ -331,16 +340,16 @@ public final class ImportStore {
   }
 
   /** Adds the users who have never been members, with all messages marked as read. */
-  public void join(RoomId room, Collection<UserId> members) {
+  public void addNewMembers(RoomId room, Collection<UserId> members) {
     database.transact(
         "have people join a room of an import",
         connection -> {
-          try (Query statement = JOIN.on(connection)) {
+          try (Query statement = INSERT_NEW_MEMBERS.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("user_ids", members, UserId::value);
             statement.update();
           }
-          try (Query statement = COUNT.on(connection)) {
+          try (Query statement = UPDATE_MEMBER_COUNT.on(connection)) {
             statement.set("room_id", room.value());
             return statement.update();
           }
@@ -348,34 +357,35 @@ public final class ImportStore {
   }
 
   /** Allows messages from these authors to be imported without making them members. */
-  public void admitWriters(RoomId room, Collection<UserId> writers, Instant now) {
+  public void allowAuthors(RoomId room, Collection<UserId> authors, Instant now) {
     database.write(
         "admit the writers of an import",
-        ADMIT,
+        INSERT_AUTHORS,
         statement -> {
           statement.set("room_id", room.value());
-          statement.setLongs("user_ids", writers, UserId::value);
+          statement.setLongs("user_ids", authors, UserId::value);
           statement.set("now", now);
         });
   }
 
   /** Adds the members to a completely imported room, with all messages marked as read. */
-  public void open(RoomId room, Collection<Seat> members, boolean archived, Instant now) {
+  public void completeRoom(
+      RoomId room, Collection<ImportedMember> members, boolean archived, Instant now) {
     database.transact(
         "open a room of an import",
         connection -> {
-          try (Query statement = OPEN.on(connection)) {
+          try (Query statement = UPSERT_IMPORTED_MEMBERS.on(connection)) {
             statement.set("room_id", room.value());
-            statement.setLongs("user_ids", members, seat -> seat.userId().value());
-            statement.setTexts("roles", members, seat -> SqlValues.word(seat.role()));
-            statement.setTimes("joined", members, Seat::joinedAt);
+            statement.setLongs("user_ids", members, member -> member.userId().value());
+            statement.setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()));
+            statement.setTimes("joined", members, ImportedMember::joinedAt);
             statement.update();
           }
-          try (Query statement = COUNT.on(connection)) {
+          try (Query statement = UPDATE_MEMBER_COUNT.on(connection)) {
             statement.set("room_id", room.value());
             statement.update();
           }
-          try (Query statement = FINISH.on(connection)) {
+          try (Query statement = FINISH_ROOM_IMPORT.on(connection)) {
             statement.set("room_id", room.value());
             statement.set("archived", archived);
             statement.set("now", now);
@@ -385,10 +395,10 @@ public final class ImportStore {
   }
 
   /** Moves the read markers that had reached a {@code seq} to the newest message. */
-  public void readOn(RoomId room, long before) {
+  public void advanceReadMarkers(RoomId room, long before) {
     database.write(
         "have an import read",
-        READ_ON,
+        ADVANCE_READ_MARKERS,
         statement -> {
           statement.set("room_id", room.value());
           statement.set("before", before);
@@ -401,7 +411,7 @@ public final class ImportStore {
     database.transact(
         "mark edited messages of an import",
         connection -> {
-          keep(connection, room, times.keySet());
+          ensureLocal(connection, room, times.keySet());
           try (Query statement = MARK_EDITED.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("seqs", pairs, Entry::getKey);
@@ -416,15 +426,16 @@ public final class ImportStore {
     database.transact(
         "set mentions and quotes of an import",
         connection -> {
-          keep(connection, room, references.stream().map(References::seq).toList());
+          ensureLocal(connection, room, references.stream().map(References::seq).toList());
           try (Query statement = SET_REFERENCES.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("seqs", references, References::seq);
-            statement.setTexts("mentions", references, one -> MessageDetails.write(one.mentions()));
+            statement.setTexts(
+                "mentions", references, one -> MessageDetailsCodec.write(one.mentions()));
             statement.setLongs("quotes", references, References::quoteSeq);
             statement.update();
           }
-          try (Query statement = READ_MENTIONS.on(connection)) {
+          try (Query statement = MARK_IMPORTED_MENTIONS_READ.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("seqs", references, References::seq);
             return statement.update();
@@ -432,24 +443,24 @@ public final class ImportStore {
         });
   }
 
-  public void note(Run run) {
+  public void saveRun(ImportRun run) {
     database.write(
         "forget old imports",
-        FORGET_RUNS,
-        statement -> statement.set("before", run.updatedAt().minus(KEPT)));
+        DELETE_OLD_RUNS,
+        statement -> statement.set("before", run.updatedAt().minus(RUN_RETENTION)));
     database.write(
         "note how far an import is",
-        NOTE_RUN,
+        UPSERT_RUN,
         statement -> {
           statement.set("run_id", run.id());
-          statement.set("state", SqlValues.word(run.state()));
+          statement.set("state", SqlValues.toColumnValue(run.state()));
           statement.set("told", run.told());
           statement.set("report", run.report());
           statement.set("now", run.updatedAt());
         });
   }
 
-  public Optional<Run> run(long id) {
+  public Optional<ImportRun> findRun(long id) {
     return database.autocommit(
         "ask how far an import is",
         connection -> {
@@ -457,7 +468,7 @@ public final class ImportStore {
             statement.set("run_id", id);
             return statement.one(
                 row ->
-                    new Run(
+                    new ImportRun(
                         id,
                         State.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
                         row.getString(2),
@@ -479,7 +490,7 @@ public final class ImportStore {
    * @param isManagedBot whether administrators can list the bot and issue its token; false for the
    *     account of a webhook
    */
-  public record AccountFacts(
+  public record AccountDetails(
       UserId userId,
       @Nullable String email,
       boolean deactivated,
@@ -492,7 +503,7 @@ public final class ImportStore {
    *
    * @param joinedAt null for the creation time of the room
    */
-  public record Seat(UserId userId, Role role, @Nullable Instant joinedAt) {}
+  public record ImportedMember(UserId userId, Role role, @Nullable Instant joinedAt) {}
 
   /** The users that a message mentions, and the message that it quotes. */
   public record References(long seq, List<Mention> mentions, @Nullable Long quoteSeq) {}
@@ -515,5 +526,5 @@ public final class ImportStore {
    * @param told the progress or the failure reason
    * @param report JSON for the web app
    */
-  public record Run(long id, State state, String told, String report, Instant updatedAt) {}
+  public record ImportRun(long id, State state, String told, String report, Instant updatedAt) {}
 }

@@ -1,17 +1,17 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.core.auth.TeamRules;
-import io.kodama.core.store.ChangeStore;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.SettingsStore;
+import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.core.user.UserStore;
-import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.compliance.RetentionStore;
-import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.users.PeopleStore;
+import io.kodama.feature.users.UserAdminStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Importer {
 
-  private static final Duration BETWEEN_WORDS = Duration.ofSeconds(5);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   /**
    * The importer's dependencies.
@@ -41,76 +41,88 @@ public final class Importer {
    * @param emoji the server's custom emoji
    * @param rules the team settings in effect
    * @param receiver stores files; null if there is no file storage
-   * @param isTrial whether this is a dry run, which changes nothing
+   * @param isDryRun whether this is a dry run, which changes nothing
    */
-  public record Ports(
+  public record Dependencies(
       ImportStore imports,
       UserStore users,
       MessageStore messages,
-      ChangeStore changes,
-      EmojiStore emoji,
-      PeopleStore people,
+      MessageChangeStore changes,
+      CustomEmojiStore emoji,
+      UserAdminStore people,
       ProfileStore profiles,
       BotStore bots,
       RoomStore rooms,
       RetentionStore retention,
-      SettingsStore settings,
-      TeamRules rules,
+      TeamSettingsStore settings,
+      TeamSettingsService rules,
       LongSupplier ids,
       InstantSource clock,
-      @Nullable Receiver receiver,
-      Fetcher files,
-      boolean isTrial) {}
+      @Nullable FileReceiver receiver,
+      ImportFileFetcher files,
+      boolean isDryRun) {}
 
-  private final Ports ports;
-  private final Source source;
+  private final Dependencies ports;
+  private final ImportSource source;
   private final Consumer<String> progress;
-  private final Report report;
+  private final ImportReport report;
 
   /**
    * @param progress receives a line every few seconds
    * @param skipped receives a line for every record that is skipped or fails
    */
-  public Importer(Ports ports, Source source, Consumer<String> progress, Consumer<String> skipped) {
+  public Importer(
+      Dependencies ports,
+      ImportSource source,
+      Consumer<String> progress,
+      Consumer<String> skipped) {
     this.ports = ports;
     this.source = source;
     this.progress = progress;
-    this.report = new Report(skipped);
+    this.report = new ImportReport(skipped);
   }
 
   /**
    * Reads the whole export, then stores it.
    *
-   * @param list the {@link PeopleFile}, which a dry run writes if it does not exist; null for none
+   * @param mappingFile the {@link UserMappingFile}, which a dry run writes if it does not exist;
+   *     null for none
    * @throws NothingToImportException if nothing in the export is recognized
    * @throws ImportLimitException if the export exceeds a limit; nothing is stored
    */
-  public Report run(@Nullable Path list) throws IOException {
-    try (Spool spool = new Spool()) {
-      Pace pace = new Pace();
-      Contents contents =
-          new Contents(
+  public ImportReport run(@Nullable Path mappingFile) throws IOException {
+    try (MessageSpool spool = new MessageSpool()) {
+      ProgressThrottle throttle = new ProgressThrottle();
+      ImportContents contents =
+          new ImportContents(
               spool,
               report,
               () -> {
-                if (pace.isTime()) {
+                if (throttle.isDue()) {
                   progress.accept("%,d messages read".formatted(spool.size()));
                 }
               });
       source.read(contents);
       contents.finish();
-      Accounts accounts = new Accounts(ports, source, report, contents.people());
+      ImportAccountMatcher accounts =
+          new ImportAccountMatcher(ports, source, report, contents.users());
       Map<String, String> confirmed =
-          list != null && Files.exists(list) ? PeopleFile.read(list) : Map.of();
-      if (ports.isTrial() && list != null && !Files.exists(list)) {
-        PeopleFile.write(list, accounts.lines());
+          mappingFile != null && Files.exists(mappingFile)
+              ? UserMappingFile.read(mappingFile)
+              : Map.of();
+      if (ports.isDryRun() && mappingFile != null && !Files.exists(mappingFile)) {
+        UserMappingFile.write(mappingFile, accounts.mappingRows());
       }
       Map<String, Long> known =
-          ports.imports().known(ImportStore.Kind.ROOM, List.copyOf(contents.rooms().keySet()));
-      TeamSettings settings =
-          new TeamSettings(ports, contents.chosenSettings(), known.values(), report);
-      accounts.settle(confirmed);
-      contents.customEmoji().forEach(new TeamEmoji(ports, source, report, accounts)::bring);
+          ports
+              .imports()
+              .findMappings(ImportStore.Kind.ROOM, List.copyOf(contents.rooms().keySet()));
+      TeamSettingsImporter settings =
+          new TeamSettingsImporter(ports, contents.chosenSettings(), known.values(), report);
+      accounts.resolveAll(confirmed);
+      contents
+          .customEmoji()
+          .forEach(new CustomEmojiImporter(ports, source, report, accounts)::importEmoji);
       write(spool, contents.rooms(), known, accounts, settings.maxFileSize());
       settings.apply();
     }
@@ -118,67 +130,70 @@ public final class Importer {
   }
 
   private void write(
-      Spool spool,
+      MessageSpool spool,
       Map<String, SourceRoom> rooms,
       Map<String, Long> known,
-      Accounts accounts,
+      ImportAccountMatcher accounts,
       long maxFileSize)
       throws IOException {
-    Rooms here = new Rooms(ports, accounts, report);
-    Progress told = new Progress(spool.size());
-    Map<String, SourceRoom> left = new LinkedHashMap<>(rooms);
-    Iterator<SourceMessage> messages = spool.inOrder();
+    RoomImporter roomImporter = new RoomImporter(ports, accounts, report);
+    Progress tracker = new Progress(spool.size());
+    Map<String, SourceRoom> remaining = new LinkedHashMap<>(rooms);
+    Iterator<SourceMessage> messages = spool.sorted();
     SourceMessage next = messages.hasNext() ? messages.next() : null;
-    while (!left.isEmpty()) {
-      String id = next == null ? left.keySet().iterator().next() : next.room();
-      SourceRoom room = Objects.requireNonNull(left.remove(id));
+    while (!remaining.isEmpty()) {
+      String id = next == null ? remaining.keySet().iterator().next() : next.room();
+      SourceRoom room = Objects.requireNonNull(remaining.remove(id));
       long since = next == null ? ports.clock().instant().toEpochMilli() : next.atMillis();
-      Rooms.Place place = here.find(room, known.get(id), since);
-      MessageFiles files = new MessageFiles(ports, source, report, place.name(), maxFileSize);
-      RoomWriter writer = new RoomWriter(ports, source, accounts, report, room, place, files);
+      RoomImporter.Target target = roomImporter.findOrCreate(room, known.get(id), since);
+      AttachmentImporter files =
+          new AttachmentImporter(ports, source, report, target.name(), maxFileSize);
+      ImportMessageWriter writer =
+          new ImportMessageWriter(ports, source, accounts, report, room, target, files);
       while (next != null && next.room().equals(id)) {
         writer.add(next);
-        told.step();
+        tracker.step();
         next = messages.hasNext() ? messages.next() : null;
       }
       writer.flush();
-      here.finish(place, room, writer.authors());
+      roomImporter.finish(target, room, writer.authors());
     }
   }
 
   /** Limits how often progress is reported. */
-  private static final class Pace {
+  private static final class ProgressThrottle {
 
-    private long said = System.nanoTime();
+    private long lastReportNanos = System.nanoTime();
 
-    boolean isTime() {
+    boolean isDue() {
       long now = System.nanoTime();
-      boolean isTime = now - said > BETWEEN_WORDS.toNanos();
-      said = isTime ? now : said;
-      return isTime;
+      boolean isDue = now - lastReportNanos > PROGRESS_INTERVAL.toNanos();
+      lastReportNanos = isDue ? now : lastReportNanos;
+      return isDue;
     }
   }
 
   /** Periodically reports progress and the estimated remaining time. */
   private final class Progress {
 
-    private final long all;
-    private final long began = System.nanoTime();
-    private final Pace pace = new Pace();
-    private long seen;
+    private final long total;
+    private final long startNanos = System.nanoTime();
+    private final ProgressThrottle throttle = new ProgressThrottle();
+    private long processed;
 
-    Progress(long all) {
-      this.all = all;
+    Progress(long total) {
+      this.total = total;
     }
 
     void step() {
-      seen++;
-      if (pace.isTime()) {
-        double took = (System.nanoTime() - began) / 1e9;
-        long left = Math.round(took / seen * (all - seen));
+      processed++;
+      if (throttle.isDue()) {
+        double elapsedSeconds = (System.nanoTime() - startNanos) / 1e9;
+        long remaining = Math.round(elapsedSeconds / processed * (total - processed));
         progress.accept(
             "%,d of %,d messages, about %s left"
-                .formatted(seen, all, left < 60 ? left + " s" : left / 60 + " min"));
+                .formatted(
+                    processed, total, remaining < 60 ? remaining + " s" : remaining / 60 + " min"));
       }
     }
   }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.feature.importexport.imports.Source.LeftOut;
-import io.kodama.feature.importexport.imports.Source.Sink;
+import io.kodama.feature.importexport.imports.ImportSource.Sink;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -41,9 +41,9 @@ public final class JsonRecords {
   public interface Handler {
 
     /**
-     * @param place the file and the number of the record or line
+     * @param location the file and the number of the record or line
      */
-    void accept(JsonNode record, String place) throws IOException;
+    void accept(JsonNode record, String location) throws IOException;
   }
 
   private JsonRecords() {}
@@ -53,14 +53,15 @@ public final class JsonRecords {
    *
    * @param kind the row of the report that counts malformed records
    */
-  public static void array(
-      InputStream bytes, String file, Report.Kind kind, Sink sink, Handler handler)
+  public static void readArray(
+      InputStream bytes, String file, ImportReport.Kind kind, Sink sink, Handler handler)
       throws IOException {
-    try (Text text = new Text(new InputStreamReader(bytes, StandardCharsets.UTF_8), false)) {
+    try (RecordReader text =
+        new RecordReader(new InputStreamReader(bytes, StandardCharsets.UTF_8), false)) {
       text.begin(file);
-      try (Bounded json = new Bounded(text)) {
+      try (BoundedParser json = new BoundedParser(text)) {
         if (json.nextToken() != JsonToken.START_ARRAY) {
-          sink.leftOut(kind, LeftOut.BROKEN, file);
+          sink.skipped(kind, SkipReason.BROKEN, file);
           return;
         }
         for (long number = 1; ; number++) {
@@ -69,29 +70,30 @@ public final class JsonRecords {
           if (json.nextToken() == JsonToken.END_ARRAY) {
             break;
           }
-          accept(JSON.readTree(json), text.place, kind, sink, handler);
+          accept(JSON.readTree(json), text.location, kind, sink, handler);
         }
         if (json.nextToken() != null) {
-          sink.leftOut(kind, LeftOut.BROKEN, "the rest of " + text.place);
+          sink.skipped(kind, SkipReason.BROKEN, "the rest of " + text.location);
         }
       } catch (JsonProcessingException e) {
         boolean isCutOff = e instanceof JsonEOFException;
-        sink.leftOut(
+        sink.skipped(
             kind,
-            isCutOff ? LeftOut.CUT_OFF : LeftOut.BROKEN,
-            isCutOff ? text.place : text.place + " (with the rest of the file)");
+            isCutOff ? SkipReason.CUT_OFF : SkipReason.BROKEN,
+            isCutOff ? text.location : text.location + " (with the rest of the file)");
       }
     }
   }
 
   /** Reads a file with one object on each line. Blank lines are ignored. */
-  public static void lines(Reader lines, String file, Report.Kind kind, Sink sink, Handler handler)
+  public static void readLines(
+      Reader lines, String file, ImportReport.Kind kind, Sink sink, Handler handler)
       throws IOException {
-    try (Text text = new Text(lines, true)) {
+    try (RecordReader text = new RecordReader(lines, true)) {
       for (long number = 1; text.hasMore(); number++) {
         text.begin(file + ", line " + number);
         if (text.skipBlanks()) {
-          accept(only(text), text.place, kind, sink, handler);
+          accept(readSingle(text), text.location, kind, sink, handler);
         }
         text.finishLine();
       }
@@ -99,15 +101,16 @@ public final class JsonRecords {
   }
 
   /** Reads a file that is a single record. Returns empty if the file is malformed. */
-  public static Optional<JsonNode> document(InputStream bytes, String file) throws IOException {
-    try (Text text = new Text(new InputStreamReader(bytes, StandardCharsets.UTF_8), false)) {
+  public static Optional<JsonNode> readDocument(InputStream bytes, String file) throws IOException {
+    try (RecordReader text =
+        new RecordReader(new InputStreamReader(bytes, StandardCharsets.UTF_8), false)) {
       text.begin(file);
-      return Optional.ofNullable(only(text));
+      return Optional.ofNullable(readSingle(text));
     }
   }
 
-  private static @Nullable JsonNode only(Text text) throws IOException {
-    try (Bounded json = new Bounded(text)) {
+  private static @Nullable JsonNode readSingle(RecordReader text) throws IOException {
+    try (BoundedParser json = new BoundedParser(text)) {
       JsonNode record = JSON.readTree(json);
       return json.nextToken() == null ? record : null;
     } catch (JsonProcessingException e) {
@@ -116,22 +119,26 @@ public final class JsonRecords {
   }
 
   private static void accept(
-      @Nullable JsonNode record, String place, Report.Kind kind, Sink sink, Handler handler)
+      @Nullable JsonNode record,
+      String location,
+      ImportReport.Kind kind,
+      Sink sink,
+      Handler handler)
       throws IOException {
     if (record != null && record.isObject()) {
-      handler.accept(record, place);
+      handler.accept(record, location);
     } else {
-      sink.leftOut(kind, LeftOut.BROKEN, place);
+      sink.skipped(kind, SkipReason.BROKEN, location);
     }
   }
 
   /** Enforces the limits on tokens and depth. */
-  private static final class Bounded extends JsonParserDelegate {
+  private static final class BoundedParser extends JsonParserDelegate {
 
-    private final Text text;
+    private final RecordReader text;
     private int tokens;
 
-    Bounded(Text text) throws IOException {
+    BoundedParser(RecordReader text) throws IOException {
       super(JSON.createParser(text));
       this.text = text;
     }
@@ -156,7 +163,7 @@ public final class JsonRecords {
   }
 
   /** Text without its byte order mark. Enforces the limit on length. */
-  private static final class Text extends Reader {
+  private static final class RecordReader extends Reader {
 
     /** What the parser reads ahead in an array is counted for the record before. */
     private static final int MAX_READ_AHEAD = 1_024;
@@ -168,24 +175,24 @@ public final class JsonRecords {
     private int end;
     private boolean isFirst = true;
     private long length;
-    private String place = "";
+    private String location = "";
 
     /**
      * @param endsAtLine whether {@link #read} reports the end of input at each LF, CRLF or CR
      */
-    Text(Reader in, boolean endsAtLine) {
+    RecordReader(Reader in, boolean endsAtLine) {
       this.in = in;
       this.endsAtLine = endsAtLine;
     }
 
     void begin(String record) {
-      place = record;
+      location = record;
       length = 0;
     }
 
     ImportLimitException exceeded(String limit) {
       return new ImportLimitException(
-          "%s %s. Remove or shorten this record and import again.".formatted(place, limit));
+          "%s %s. Remove or shorten this record and import again.".formatted(location, limit));
     }
 
     boolean hasMore() throws IOException {
@@ -204,7 +211,7 @@ public final class JsonRecords {
       return hasMore() && !(endsAtLine && (buffer[next] == '\n' || buffer[next] == '\r'));
     }
 
-    private char take() {
+    private char nextChar() {
       if (++length > MAX_LENGTH) {
         throw exceeded("is longer than %,d characters".formatted(MAX_LENGTH));
       }
@@ -214,14 +221,14 @@ public final class JsonRecords {
     /** Returns whether the line has anything but white space. */
     boolean skipBlanks() throws IOException {
       while (hasMoreInRecord() && buffer[next] <= ' ') {
-        take();
+        nextChar();
       }
       return hasMoreInRecord();
     }
 
     void finishLine() throws IOException {
       while (hasMoreInRecord()) {
-        take();
+        nextChar();
       }
       if (hasMore() && buffer[next++] == '\r' && hasMore() && buffer[next] == '\n') {
         next++;
@@ -229,12 +236,12 @@ public final class JsonRecords {
     }
 
     @Override
-    public int read(char[] into, int offset, int most) throws IOException {
+    public int read(char[] into, int offset, int maxChars) throws IOException {
       int count = 0;
-      while (count < Math.min(most, MAX_READ_AHEAD) && hasMoreInRecord()) {
-        into[offset + count++] = take();
+      while (count < Math.min(maxChars, MAX_READ_AHEAD) && hasMoreInRecord()) {
+        into[offset + count++] = nextChar();
       }
-      return count == 0 && most > 0 ? -1 : count;
+      return count == 0 && maxChars > 0 ? -1 : count;
     }
 
     @Override

@@ -30,13 +30,13 @@ public final class MemoryBudget {
   }
 
   /** Accounts for strings that are kept. */
-  public void keep(@Nullable String... texts) {
+  public void charge(@Nullable String... texts) {
     for (String text : texts) {
-      use(OVERHEAD + (text == null ? 0 : text.length()));
+      chargeBytes(OVERHEAD + (text == null ? 0 : text.length()));
     }
   }
 
-  void use(long bytes) {
+  void chargeBytes(long bytes) {
     used += bytes;
     if (used > limit) {
       throw new ImportLimitException(

@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.feature.importexport.imports.Source.LeftOut;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import java.util.List;
@@ -33,7 +33,7 @@ public record SourceMessage(
     boolean pinned,
     List<SourceReaction> reactions,
     List<SourceFile> files,
-    @Nullable Own own) {
+    @Nullable KodamaFields own) {
 
   /** Creates a message from another chat product. */
   public SourceMessage(
@@ -85,7 +85,7 @@ public record SourceMessage(
    * @param pinnedMillis 0 if unknown
    * @param mentions null if the export does not list them
    */
-  public record Own(
+  public record KodamaFields(
       String type,
       @Nullable String quote,
       boolean quiet,
@@ -117,13 +117,13 @@ public record SourceMessage(
   public record SourceFile(String name, @Nullable String path, @Nullable String url) {
 
     /** Returns the reason for skipping this file when it is unavailable. */
-    LeftOut whyNot() {
-      return url == null ? LeftOut.FILE_GONE : LeftOut.FILE_ELSEWHERE;
+    SkipReason skipReason() {
+      return url == null ? SkipReason.FILE_GONE : SkipReason.FILE_ELSEWHERE;
     }
 
     /** Returns the name with the URL, but without the query, which can hold a download token. */
-    String shown(String called) {
-      return url == null ? called : called + " (" + url.split("[?#]", 2)[0] + ")";
+    String describe(String label) {
+      return url == null ? label : label + " (" + url.split("[?#]", 2)[0] + ")";
     }
   }
 }

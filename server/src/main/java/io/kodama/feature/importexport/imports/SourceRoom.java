@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.model.EventsFrom;
+import io.kodama.model.EventPublishers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public record SourceRoom(
     boolean archived,
     String description,
     Set<String> admins,
-    @Nullable Own own) {
+    @Nullable KodamaFields own) {
 
   /**
    * The fields that only a Kodama export has.
@@ -35,11 +35,11 @@ public record SourceRoom(
    * @param retentionDays null if the team's setting applies
    * @param eventsFrom null for the default
    */
-  public record Own(
+  public record KodamaFields(
       long createdMillis,
       Map<String, Long> joinedMillis,
       @Nullable Integer retentionDays,
-      @Nullable EventsFrom eventsFrom) {}
+      @Nullable EventPublishers eventsFrom) {}
 
   /** Returns this room with room admins, who must also be members. */
   public SourceRoom withAdmins(Set<String> ids) {
@@ -58,7 +58,7 @@ public record SourceRoom(
   }
 
   /** Returns this room with a description: its distinct, non-blank parts, one on each line. */
-  public SourceRoom describedAs(String... parts) {
+  public SourceRoom withDescription(String... parts) {
     String text =
         Arrays.stream(parts)
             .map(String::strip)

@@ -4,19 +4,19 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.api.Arrivals;
-import io.kodama.core.rest.Answer;
-import io.kodama.core.rest.Call;
+import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.Fields;
-import io.kodama.core.rest.Problem;
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
-import io.kodama.feature.integrations.bots.BotStore.Change;
 import io.kodama.feature.integrations.bots.BotStore.Command;
+import io.kodama.feature.integrations.bots.BotStore.Update;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -35,38 +35,42 @@ import org.jspecify.annotations.Nullable;
 /** Lets administrators manage bot accounts. */
 public final class BotRoutes implements Routes {
 
-  private static final String ALL = "/admin/bots";
-  private static final String ONE = ALL + "/:user_id";
-  private static final int MOST_COMMANDS = 50;
-  private static final int LONGEST_HINT = 100;
-  private static final int LONGEST_DESCRIPTION = 200;
+  private static final String COLLECTION_PATH = "/admin/bots";
+  private static final String ITEM_PATH = COLLECTION_PATH + "/:user_id";
+  private static final int MAX_COMMANDS = 50;
+  private static final int MAX_HINT_LENGTH = 100;
+  private static final int MAX_DESCRIPTION_LENGTH = 200;
 
   /** A slash command name. Letters of any script are allowed. */
   private static final Pattern COMMAND = Pattern.compile("[\\p{L}\\p{M}\\p{N}_-]{1,32}");
 
-  private final Bots bots;
+  private final BotService bots;
   private final RoomStore rooms;
-  private final Arrivals arrivals;
+  private final MembershipPublisher membershipPublisher;
   private final InstantSource clock;
 
-  public BotRoutes(Bots bots, RoomStore rooms, Arrivals arrivals, InstantSource clock) {
+  public BotRoutes(
+      BotService bots,
+      RoomStore rooms,
+      MembershipPublisher membershipPublisher,
+      InstantSource clock) {
     this.bots = bots;
     this.rooms = rooms;
-    this.arrivals = arrivals;
+    this.membershipPublisher = membershipPublisher;
     this.clock = clock;
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", ALL, ADMIN_READ, this::list),
-        Endpoint.of("POST", ALL, ADMIN_MANAGE, this::add),
-        Endpoint.of("PATCH", ONE, ADMIN_MANAGE, this::change),
-        Endpoint.of("POST", ONE + "/token", ADMIN_MANAGE, this::renew),
-        Endpoint.of("DELETE", ONE, ADMIN_MANAGE, this::remove));
+        Endpoint.of("GET", COLLECTION_PATH, ADMIN_READ, this::list),
+        Endpoint.of("POST", COLLECTION_PATH, ADMIN_MANAGE, this::create),
+        Endpoint.of("PATCH", ITEM_PATH, ADMIN_MANAGE, this::update),
+        Endpoint.of("POST", ITEM_PATH + "/token", ADMIN_MANAGE, this::rotateToken),
+        Endpoint.of("DELETE", ITEM_PATH, ADMIN_MANAGE, this::delete));
   }
 
-  public record Wanted(
+  public record CreateBotRequest(
       @Nullable String username,
       @Nullable String displayName,
       @Nullable String url,
@@ -74,7 +78,7 @@ public final class BotRoutes implements Routes {
       @Nullable List<@Nullable CommandFields> commands) {}
 
   /** A null field is left unchanged. */
-  public record Changed(
+  public record UpdateBotRequest(
       @Nullable String displayName,
       @Nullable String url,
       @Nullable List<@Nullable String> rights,
@@ -103,12 +107,12 @@ public final class BotRoutes implements Routes {
       @Nullable String secret) {
 
     static BotView of(Bot bot, @Nullable String token, @Nullable String secret) {
-      Program program = bot.program();
+      CallbackEndpoint endpoint = bot.program();
       return new BotView(
           bot.userId(),
           bot.username(),
           bot.displayName(),
-          program == null ? null : program.url(),
+          endpoint == null ? null : endpoint.url(),
           bot.rights().stream().map(right -> right.name().toLowerCase(Locale.ROOT)).toList(),
           bot.commands().stream()
               .map(one -> new CommandFields(one.name(), one.hint(), one.description()))
@@ -120,43 +124,48 @@ public final class BotRoutes implements Routes {
     }
   }
 
-  record All(List<BotView> bots) {}
+  record BotList(List<BotView> bots) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Keys(String token, @Nullable String secret) {}
+  record BotCredentials(String token, @Nullable String secret) {}
 
-  private Answer list(Call call) {
-    return Answer.ok(
-        new All(bots.list().stream().map(bot -> BotView.of(bot, null, null)).toList()));
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
+        new BotList(bots.list().stream().map(bot -> BotView.of(bot, null, null)).toList()));
   }
 
-  private Answer add(Call call) {
-    Wanted wanted = call.body(Wanted.class);
-    String username = Fields.newUsername(wanted.username());
-    String displayName = Fields.displayName(Fields.required(wanted.displayName(), "display_name"));
-    Program program = program(wanted.url(), null);
-    Change bot = new Change(null, program, rights(wanted.rights()), commands(wanted.commands()));
-    return bots.add(username, displayName, bot, call.actor())
-        .map(added -> BotView.of(added.bot(), added.token(), secret(program)))
-        .map(Answer::created)
-        .orElseThrow(() -> Problem.of(Code.USERNAME_TAKEN, "somebody has this user name"));
+  private ApiResponse create(ApiRequest call) {
+    CreateBotRequest requested = call.body(CreateBotRequest.class);
+    String username = RequestFields.newUsername(requested.username());
+    String displayName =
+        RequestFields.displayName(RequestFields.required(requested.displayName(), "display_name"));
+    CallbackEndpoint endpoint = toEndpoint(requested.url(), null);
+    Update bot =
+        new Update(
+            null, endpoint, parseRights(requested.rights()), parseCommands(requested.commands()));
+    return bots.create(username, displayName, bot, call.actor())
+        .map(added -> BotView.of(added.bot(), added.token(), secret(endpoint)))
+        .map(ApiResponse::created)
+        .orElseThrow(() -> ApiException.of(Code.USERNAME_TAKEN, "somebody has this user name"));
   }
 
-  private Answer change(Call call) {
-    Changed wanted = call.body(Changed.class);
-    Bot before = bots.find(call.userInPath()).orElseThrow(BotRoutes::absent);
-    Program program =
-        wanted.url() == null ? before.program() : program(wanted.url(), before.program());
-    Change change =
-        new Change(
-            wanted.displayName() == null ? null : Fields.displayName(wanted.displayName()),
-            program,
-            wanted.rights() == null ? before.rights() : rights(wanted.rights()),
-            wanted.commands() == null ? before.commands() : commands(wanted.commands()));
-    return bots.change(before.userId(), change, call.actor())
-        .map(bot -> BotView.of(bot, null, before.program() == null ? secret(program) : null))
-        .map(Answer::ok)
-        .orElseThrow(BotRoutes::absent);
+  private ApiResponse update(ApiRequest call) {
+    UpdateBotRequest requested = call.body(UpdateBotRequest.class);
+    Bot before = bots.find(call.userInPath()).orElseThrow(BotRoutes::notFound);
+    CallbackEndpoint endpoint =
+        requested.url() == null ? before.program() : toEndpoint(requested.url(), before.program());
+    Update change =
+        new Update(
+            requested.displayName() == null
+                ? null
+                : RequestFields.displayName(requested.displayName()),
+            endpoint,
+            requested.rights() == null ? before.rights() : parseRights(requested.rights()),
+            requested.commands() == null ? before.commands() : parseCommands(requested.commands()));
+    return bots.update(before.userId(), change, call.actor())
+        .map(bot -> BotView.of(bot, null, before.program() == null ? secret(endpoint) : null))
+        .map(ApiResponse::ok)
+        .orElseThrow(BotRoutes::notFound);
   }
 
   /**
@@ -165,17 +174,19 @@ public final class BotRoutes implements Routes {
    * @param url empty for no endpoint
    * @param before the previous endpoint, whose secret is kept
    */
-  private static @Nullable Program program(@Nullable String url, @Nullable Program before) {
+  private static @Nullable CallbackEndpoint toEndpoint(
+      @Nullable String url, @Nullable CallbackEndpoint before) {
     return url == null || url.isEmpty()
         ? null
-        : new Program(Fields.url(url), before == null ? Programs.newSecret() : before.secret());
+        : new CallbackEndpoint(
+            RequestFields.url(url), before == null ? BotClient.newSecret() : before.secret());
   }
 
-  private static @Nullable String secret(@Nullable Program program) {
-    return program == null ? null : program.secret();
+  private static @Nullable String secret(@Nullable CallbackEndpoint endpoint) {
+    return endpoint == null ? null : endpoint.secret();
   }
 
-  private static Set<Right> rights(@Nullable List<@Nullable String> words) {
+  private static Set<Right> parseRights(@Nullable List<@Nullable String> words) {
     if (words == null) {
       return EnumSet.of(Right.READ, Right.WRITE);
     }
@@ -185,63 +196,65 @@ public final class BotRoutes implements Routes {
           switch (word) {
             case "read" -> Right.READ;
             case "write" -> Right.WRITE;
-            case null, default -> throw Problem.invalid("rights are read and write");
+            case null, default -> throw ApiException.invalid("rights are read and write");
           });
     }
     if (rights.isEmpty()) {
-      throw Problem.invalid("rights are read, write or both");
+      throw ApiException.invalid("rights are read, write or both");
     }
     return rights;
   }
 
-  private static List<Command> commands(@Nullable List<@Nullable CommandFields> wanted) {
+  private static List<Command> parseCommands(@Nullable List<@Nullable CommandFields> requested) {
     List<Command> commands = new ArrayList<>();
     Set<String> names = new HashSet<>();
-    for (CommandFields one : wanted == null ? List.<@Nullable CommandFields>of() : wanted) {
-      CommandFields command = Fields.required(one, "commands");
-      String name = Fields.required(command.name(), "commands.name");
+    for (CommandFields one : requested == null ? List.<@Nullable CommandFields>of() : requested) {
+      CommandFields command = RequestFields.required(one, "commands");
+      String name = RequestFields.required(command.name(), "commands.name");
       if (!COMMAND.matcher(name).matches() || !names.add(name.toLowerCase(Locale.ROOT))) {
-        throw Problem.invalid(
+        throw ApiException.invalid(
             "a command's name is 1 to 32 letters, digits or _ -, and no other one's");
       }
       commands.add(
           new Command(
               name,
-              line(command.hint(), LONGEST_HINT, "hint"),
-              line(command.description(), LONGEST_DESCRIPTION, "description")));
+              singleLine(command.hint(), MAX_HINT_LENGTH, "hint"),
+              singleLine(command.description(), MAX_DESCRIPTION_LENGTH, "description")));
     }
-    if (commands.size() > MOST_COMMANDS) {
-      throw Problem.invalid("a bot has at most %d commands".formatted(MOST_COMMANDS));
+    if (commands.size() > MAX_COMMANDS) {
+      throw ApiException.invalid("a bot has at most %d commands".formatted(MAX_COMMANDS));
     }
     return List.copyOf(commands);
   }
 
-  private static @Nullable String line(@Nullable String text, int longest, String field) {
-    String line = text == null ? "" : VisibleText.name(text);
-    if (line.codePointCount(0, line.length()) > longest
+  private static @Nullable String singleLine(@Nullable String text, int maxLength, String field) {
+    String line = text == null ? "" : VisibleText.normalizeName(text);
+    if (line.codePointCount(0, line.length()) > maxLength
         || line.codePoints().anyMatch(Character::isISOControl)) {
-      throw Problem.invalid("%s is one line of at most %d characters".formatted(field, longest));
+      throw ApiException.invalid(
+          "%s is one line of at most %d characters".formatted(field, maxLength));
     }
     return line.isEmpty() ? null : line;
   }
 
-  private Answer renew(Call call) {
-    Bot bot = bots.find(call.userInPath()).orElseThrow(BotRoutes::absent);
-    Program before = bot.program();
-    Program program = before == null ? null : new Program(before.url(), Programs.newSecret());
-    return bots.renew(bot.userId(), program, call.actor())
-        .map(token -> new Keys(token, secret(program)))
-        .map(Answer::ok)
-        .orElseThrow(BotRoutes::absent);
+  private ApiResponse rotateToken(ApiRequest call) {
+    Bot bot = bots.find(call.userInPath()).orElseThrow(BotRoutes::notFound);
+    CallbackEndpoint before = bot.program();
+    CallbackEndpoint endpoint =
+        before == null ? null : new CallbackEndpoint(before.url(), BotClient.newSecret());
+    return bots.rotateToken(bot.userId(), endpoint, call.actor())
+        .map(token -> new BotCredentials(token, secret(endpoint)))
+        .map(ApiResponse::ok)
+        .orElseThrow(BotRoutes::notFound);
   }
 
-  private Answer remove(Call call) {
+  private ApiResponse delete(ApiRequest call) {
     UserId user = call.userInPath();
-    if (!bots.remove(user, call.actor())) {
-      throw absent();
+    if (!bots.delete(user, call.actor())) {
+      throw notFound();
     }
-    rooms.positionsOf(user).forEach(place -> leave(place.roomId(), user));
-    return Answer.done();
+    rooms.listPositions(user).forEach(position -> leave(position.roomId(), user));
+    return ApiResponse.noContent();
   }
 
   /**
@@ -250,11 +263,11 @@ public final class BotRoutes implements Routes {
    */
   private void leave(RoomId room, UserId user) {
     if (rooms.find(room).filter(found -> found.type() != RoomType.DIRECT).isPresent()) {
-      arrivals.left(user, room, rooms.removeMember(room, user, clock.instant()));
+      membershipPublisher.publishLeft(user, room, rooms.removeMember(room, user, clock.instant()));
     }
   }
 
-  private static Problem absent() {
-    return Problem.notFound("bot");
+  private static ApiException notFound() {
+    return ApiException.notFound("bot");
   }
 }

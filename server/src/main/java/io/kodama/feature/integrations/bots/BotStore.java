@@ -1,11 +1,11 @@
 package io.kodama.feature.integrations.bots;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
@@ -31,24 +31,24 @@ public final class BotStore {
   private static final Sql INSERT = Sql.of("bots", "insert_bot");
   private static final Sql LIST = Sql.of("bots", "list_bots");
   private static final Sql FIND = Sql.of("bots", "find_bot");
-  private static final Sql IN_ROOM = Sql.of("bots", "bots_in_room");
-  private static final Sql CHANGE = Sql.of("bots", "change_bot");
-  private static final Sql SET_PROGRAM = Sql.of("bots", "set_program");
-  private static final Sql USE = Sql.of("bots", "use_bot");
-  private static final Sql END_TOKENS = Sql.of("bots", "end_bot_tokens");
+  private static final Sql LIST_BOTS_IN_ROOM = Sql.of("bots", "bots_in_room");
+  private static final Sql UPDATE_BOT = Sql.of("bots", "change_bot");
+  private static final Sql UPDATE_BOT_ENDPOINT = Sql.of("bots", "set_program");
+  private static final Sql RECORD_BOT_USE = Sql.of("bots", "use_bot");
+  private static final Sql REVOKE_BOT_TOKENS = Sql.of("bots", "end_bot_tokens");
   private static final Sql INSERT_TOKEN = Sql.of("bots", "insert_bot_token");
-  private static final Sql HOLDER = Sql.of("bots", "holder_of_token");
+  private static final Sql FIND_BOT_BY_TOKEN = Sql.of("bots", "holder_of_token");
   private static final Sql DELETE = Sql.of("bots", "delete_bot");
-  private static final Sql FREE_NAME = Sql.of("bots", "free_name");
+  private static final Sql RELEASE_BOT_USERNAME = Sql.of("bots", "free_name");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public BotStore(PostgresDatabase database) {
+  public BotStore(ChatDatabase database) {
     this.database = database;
   }
 
   /** Creates a bot with the names of the given account. Returns false if the username is taken. */
-  public boolean add(NewUser account, Change bot, NewToken token, Actor by) {
+  public boolean create(NewUser account, Update bot, NewToken token, Actor by) {
     UserId user = account.userId();
     return database.transact(
         "add a bot",
@@ -57,30 +57,31 @@ public final class BotStore {
             return false;
           }
           try (Query statement = INSERT.on(connection)) {
-            set(statement, user, bot);
+            bind(statement, user, bot);
             statement.set("now", account.now());
             statement.update();
           }
-          insert(connection, user, token);
-          new AuditLog(connection, by, account.now())
+          insertToken(connection, user, token);
+          new AuditLogWriter(connection, by, account.now())
               .add(Action.BOT_ADDED, user.toString(), account.username());
           return true;
         });
   }
 
-  private static void set(Query statement, UserId user, Change bot) throws SQLException {
+  private static void bind(Query statement, UserId user, Update bot) throws SQLException {
     statement.set("user_id", user.value());
-    set(statement, bot.program());
-    statement.setTexts("rights", bot.rights(), SqlValues::word);
+    bind(statement, bot.program());
+    statement.setTexts("rights", bot.rights(), SqlValues::toColumnValue);
     statement.set("commands", CommandsJson.write(bot.commands()));
   }
 
-  private static void set(Query statement, @Nullable Program program) throws SQLException {
-    statement.set("url", program == null ? null : program.url());
-    statement.set("secret", program == null ? null : program.secret());
+  private static void bind(Query statement, @Nullable CallbackEndpoint endpoint)
+      throws SQLException {
+    statement.set("url", endpoint == null ? null : endpoint.url());
+    statement.set("secret", endpoint == null ? null : endpoint.secret());
   }
 
-  private static void insert(Connection connection, UserId user, NewToken token)
+  private static void insertToken(Connection connection, UserId user, NewToken token)
       throws SQLException {
     try (Query statement = INSERT_TOKEN.on(connection)) {
       statement.set("token_id", token.id());
@@ -96,7 +97,7 @@ public final class BotStore {
         "list bots",
         connection -> {
           try (Query statement = LIST.on(connection)) {
-            return statement.all(BotStore::bot);
+            return statement.all(BotStore::readBot);
           }
         });
   }
@@ -107,52 +108,53 @@ public final class BotStore {
         connection -> {
           try (Query statement = FIND.on(connection)) {
             statement.set("user_id", user.value());
-            return statement.one(BotStore::bot);
+            return statement.one(BotStore::readBot);
           }
         });
   }
 
   /** Returns the bots that are members of a room, ordered by username. */
-  public List<Bot> in(RoomId room) {
+  public List<Bot> listInRoom(RoomId room) {
     return database.autocommit(
         "list the bots of a room",
         connection -> {
-          try (Query statement = IN_ROOM.on(connection)) {
+          try (Query statement = LIST_BOTS_IN_ROOM.on(connection)) {
             statement.set("room_id", room.value());
-            return statement.all(BotStore::bot);
+            return statement.all(BotStore::readBot);
           }
         });
   }
 
-  private static Bot bot(ResultSet row) throws SQLException {
+  private static Bot readBot(ResultSet row) throws SQLException {
     return new Bot(
         new UserId(row.getLong(1)),
         row.getString(2),
         row.getString(3),
-        program(row, 4),
-        rights(row, 6),
+        readEndpoint(row, 4),
+        readRights(row, 6),
         CommandsJson.read(row.getString(7)),
         SqlValues.instant(row, 8),
         SqlValues.instantOrNull(row, 9));
   }
 
   /** Reads an endpoint from two adjacent columns: its URL and its secret. */
-  public static @Nullable Program program(ResultSet row, int column) throws SQLException {
+  public static @Nullable CallbackEndpoint readEndpoint(ResultSet row, int column)
+      throws SQLException {
     String url = row.getString(column);
-    return url == null ? null : new Program(url, row.getString(column + 1));
+    return url == null ? null : new CallbackEndpoint(url, row.getString(column + 1));
   }
 
-  private static Set<Right> rights(ResultSet row, int column) throws SQLException {
-    return Rows.rights(row.getArray(column));
+  private static Set<Right> readRights(ResultSet row, int column) throws SQLException {
+    return Rows.parsePermissions(row.getArray(column));
   }
 
   /** Updates a bot. Returns false if it does not exist. */
-  public boolean change(UserId user, Change change, Actor by, Instant now) {
+  public boolean update(UserId user, Update change, Actor by, Instant now) {
     return database.transact(
         "change a bot",
         connection -> {
-          try (Query statement = CHANGE.on(connection)) {
-            set(statement, user, change);
+          try (Query statement = UPDATE_BOT.on(connection)) {
+            bind(statement, user, change);
             if (statement.update() == 0) {
               return false;
             }
@@ -160,7 +162,7 @@ public final class BotStore {
           if (change.displayName() != null) {
             UserStore.rename(connection, user, change.displayName());
           }
-          new AuditLog(connection, by, now).add(Action.BOT_CHANGED, user.toString());
+          new AuditLogWriter(connection, by, now).add(Action.BOT_CHANGED, user.toString());
           return true;
         });
   }
@@ -168,28 +170,28 @@ public final class BotStore {
   /**
    * Replaces a bot's token and revokes the previous one. Returns false if the bot does not exist.
    */
-  public boolean renew(
-      UserId user, NewToken token, @Nullable Program program, Actor by, Instant now) {
+  public boolean rotateToken(
+      UserId user, NewToken token, @Nullable CallbackEndpoint endpoint, Actor by, Instant now) {
     return database.transact(
         "renew the token of a bot",
         connection -> {
-          try (Query statement = SET_PROGRAM.on(connection)) {
+          try (Query statement = UPDATE_BOT_ENDPOINT.on(connection)) {
             statement.set("user_id", user.value());
-            set(statement, program);
+            bind(statement, endpoint);
             if (statement.update() == 0) {
               return false;
             }
           }
-          endTokens(connection, user, now);
-          insert(connection, user, token);
-          new AuditLog(connection, by, now).add(Action.BOT_RENEWED, user.toString());
+          revokeTokens(connection, user, now);
+          insertToken(connection, user, token);
+          new AuditLogWriter(connection, by, now).add(Action.BOT_RENEWED, user.toString());
           return true;
         });
   }
 
-  private static void endTokens(Connection connection, UserId user, Instant now)
+  private static void revokeTokens(Connection connection, UserId user, Instant now)
       throws SQLException {
-    try (Query statement = END_TOKENS.on(connection)) {
+    try (Query statement = REVOKE_BOT_TOKENS.on(connection)) {
       statement.set("user_id", user.value());
       statement.set("now", now);
       statement.update();
@@ -197,29 +199,29 @@ public final class BotStore {
   }
 
   /** Returns the token's bot, or empty if the token is revoked or the bot may not sign in. */
-  public Optional<Holder> holder(TokenHash token) {
+  public Optional<TokenOwner> findByToken(TokenHash token) {
     return database.autocommit(
         "find whose token this is",
         connection -> {
-          try (Query statement = HOLDER.on(connection)) {
+          try (Query statement = FIND_BOT_BY_TOKEN.on(connection)) {
             statement.set("hash", token.value());
             return statement.one(
                 row ->
-                    new Holder(
+                    new TokenOwner(
                         new UserId(row.getLong(1)),
                         row.getLong(2),
-                        rights(row, 3),
+                        readRights(row, 3),
                         SqlValues.instantOrNull(row, 4)));
           }
         });
   }
 
   /** Records the time of last use. */
-  public void use(UserId user, Instant now) {
+  public void recordUse(UserId user, Instant now) {
     database.transact(
         "note the use of a bot",
         connection -> {
-          try (Query statement = USE.on(connection)) {
+          try (Query statement = RECORD_BOT_USE.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("now", now);
             return statement.update();
@@ -231,7 +233,7 @@ public final class BotStore {
    * Deletes a bot and revokes its token. Its messages remain under its name, and its username
    * becomes available. Returns false if the bot does not exist.
    */
-  public boolean remove(UserId user, Actor by, Instant now) {
+  public boolean delete(UserId user, Actor by, Instant now) {
     return database.transact(
         "remove a bot",
         connection -> {
@@ -241,12 +243,12 @@ public final class BotStore {
               return false;
             }
           }
-          endTokens(connection, user, now);
-          try (Query statement = FREE_NAME.on(connection)) {
+          revokeTokens(connection, user, now);
+          try (Query statement = RELEASE_BOT_USERNAME.on(connection)) {
             statement.set("user_id", user.value());
             statement.update();
           }
-          new AuditLog(connection, by, now).add(Action.BOT_REMOVED, user.toString());
+          new AuditLogWriter(connection, by, now).add(Action.BOT_REMOVED, user.toString());
           return true;
         });
   }
@@ -261,7 +263,7 @@ public final class BotStore {
       UserId userId,
       String username,
       String displayName,
-      @Nullable Program program,
+      @Nullable CallbackEndpoint program,
       Set<Right> rights,
       List<Command> commands,
       Instant createdAt,
@@ -284,16 +286,17 @@ public final class BotStore {
   public record NewToken(long id, TokenHash hash) {}
 
   /** The bot that a token belongs to. */
-  public record Holder(UserId userId, long tokenId, Set<Right> rights, @Nullable Instant usedAt) {}
+  public record TokenOwner(
+      UserId userId, long tokenId, Set<Right> rights, @Nullable Instant usedAt) {}
 
   /**
    * The new settings of a bot.
    *
    * @param displayName null to keep the current name
    */
-  public record Change(
+  public record Update(
       @Nullable String displayName,
-      @Nullable Program program,
+      @Nullable CallbackEndpoint program,
       Set<Right> rights,
       List<Command> commands) {}
 }

@@ -1,7 +1,7 @@
 package io.kodama.feature.integrations.bots;
 
 import io.kodama.feature.integrations.bots.BotStore.Command;
-import io.kodama.platform.db.TextRows;
+import io.kodama.platform.db.StringRowsJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +14,14 @@ final class CommandsJson {
   private CommandsJson() {}
 
   static String write(List<Command> commands) {
-    return TextRows.write(
+    return StringRowsJson.write(
         commands,
         command ->
             List.of(command.name(), orEmpty(command.hint()), orEmpty(command.description())));
   }
 
   static List<Command> read(String text) {
-    return TextRows.read(
+    return StringRowsJson.read(
         text, row -> new Command(row.get(0), orNull(row.get(1)), orNull(row.get(2))));
   }
 

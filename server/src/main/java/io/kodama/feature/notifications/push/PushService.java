@@ -19,7 +19,7 @@ public interface PushService extends AutoCloseable {
    * Returns true if the service keeps only one notification in total while the device is offline,
    * instead of one per room.
    */
-  default boolean keepsOne(Subscription device) {
+  default boolean keepsOnlyLatest(Subscription device) {
     return false;
   }
 
@@ -28,7 +28,7 @@ public interface PushService extends AutoCloseable {
    *
    * @return the outcome, within about ten seconds; service and network failures are never thrown
    */
-  PushOutcome send(Subscription device, Notification notification) throws InterruptedException;
+  PushOutcome send(Subscription device, PushNotification notification) throws InterruptedException;
 
   @Override
   void close();

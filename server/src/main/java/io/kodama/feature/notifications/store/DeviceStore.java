@@ -1,10 +1,10 @@
 package io.kodama.feature.notifications.store;
 
-import io.kodama.core.room.RoomWishes;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.room.RoomNotificationSettings;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.DeviceId;
-import io.kodama.model.Notify;
+import io.kodama.model.NotificationLevel;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -36,37 +36,38 @@ public final class DeviceStore {
    */
   public static final int MAX_SUBSCRIPTIONS = 20;
 
-  private static final Sql DEVICES = Sql.of("devices", "devices_of_user");
+  private static final Sql LIST_DEVICES = Sql.of("devices", "devices_of_user");
   private static final Sql FREE_ADDRESS = Sql.of("devices", "delete_push_address");
-  private static final Sql SUBSCRIBE = Sql.of("devices", "put_push_device");
+  private static final Sql UPSERT_PUSH_DEVICE = Sql.of("devices", "put_push_device");
   private static final Sql TRIM = Sql.of("devices", "trim_push_devices");
-  private static final Sql WATCH_ROOMS = Sql.of("devices", "watch_rooms_of_user");
+  private static final Sql INSERT_PUSH_CHECKPOINTS = Sql.of("devices", "watch_rooms_of_user");
   private static final Sql UNSUBSCRIBE = Sql.of("devices", "delete_push_device");
-  private static final Sql FORGET = Sql.of("devices", "forget_push_device");
+  private static final Sql DELETE_INVALID_PUSH_DEVICE = Sql.of("devices", "forget_push_device");
   private static final Sql WISHES = Sql.of("devices", "find_notification_settings");
-  private static final Sql SET_WISHES = Sql.of("devices", "put_notification_settings");
-  private static final Sql ROOM_WISHES = Sql.of("devices", "find_room_notify");
-  private static final Sql SET_ROOM_WISHES = Sql.of("devices", "set_room_notify");
+  private static final Sql UPSERT_NOTIFICATION_SETTINGS =
+      Sql.of("devices", "put_notification_settings");
+  private static final Sql FIND_ROOM_PREFERENCES = Sql.of("devices", "find_room_notify");
+  private static final Sql UPDATE_ROOM_PREFERENCES = Sql.of("devices", "set_room_notify");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public DeviceStore(PostgresDatabase database) {
+  public DeviceStore(ChatDatabase database) {
     this.database = database;
   }
 
   /** Returns the devices that have a session or a push subscription, ordered by ID. */
-  public List<Device> devices(UserId user) {
+  public List<Device> list(UserId user) {
     return database.autocommit(
         "read devices",
         connection -> {
-          try (Query statement = DEVICES.on(connection)) {
+          try (Query statement = LIST_DEVICES.on(connection)) {
             statement.set("user_id", user.value());
             return statement.all(
                 row ->
                     new Device(
                         new DeviceId(row.getString(1)),
                         SqlValues.instantOrNull(row, 2),
-                        row.getString(3) == null ? null : kind(row.getString(3))));
+                        row.getString(3) == null ? null : parsePushKind(row.getString(3))));
           }
         });
   }
@@ -76,36 +77,36 @@ public final class DeviceStore {
    * device or user, because a browser has one address for all users. Above {@link
    * #MAX_SUBSCRIPTIONS}, the least recently registered subscription is deleted.
    *
-   * @param signIn the device whose session makes the request; the subscription ends with that
-   *     session. Null for none
+   * @param sessionDevice the device whose session makes the request; the subscription ends with
+   *     that session. Null for none
    */
   public void subscribe(
       UserId user,
       DeviceId device,
-      @Nullable DeviceId signIn,
+      @Nullable DeviceId sessionDevice,
       Subscription subscription,
       Instant now) {
     database.transact(
         "subscribe a device",
         connection -> {
           try (Query statement = FREE_ADDRESS.on(connection)) {
-            statement.set("kind", SqlValues.word(subscription.kind()));
+            statement.set("kind", SqlValues.toColumnValue(subscription.kind()));
             statement.set("address", subscription.address());
             statement.set("user_id", user.value());
             statement.set("device_id", device.value());
             statement.update();
           }
-          try (Query statement = SUBSCRIBE.on(connection)) {
+          try (Query statement = UPSERT_PUSH_DEVICE.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("device_id", device.value());
-            statement.set("kind", SqlValues.word(subscription.kind()));
+            statement.set("kind", SqlValues.toColumnValue(subscription.kind()));
             statement.set("address", subscription.address());
             statement.set("public_key", subscription.publicKey());
             statement.set("secret", subscription.secret());
             statement.set("language", subscription.language());
-            statement.set("sign_in", signIn == null ? null : signIn.value());
+            statement.set("sign_in", sessionDevice == null ? null : sessionDevice.value());
             statement.set("now", now);
-            statement.set("payload", SqlValues.word(subscription.payload()));
+            statement.set("payload", SqlValues.toColumnValue(subscription.payload()));
             statement.update();
           }
           try (Query statement = TRIM.on(connection)) {
@@ -113,7 +114,7 @@ public final class DeviceStore {
             statement.set("kept", MAX_SUBSCRIPTIONS);
             statement.update();
           }
-          try (Query statement = WATCH_ROOMS.on(connection)) {
+          try (Query statement = INSERT_PUSH_CHECKPOINTS.on(connection)) {
             statement.set("user_id", user.value());
             return statement.update();
           }
@@ -140,11 +141,12 @@ public final class DeviceStore {
    * @return false if the subscription is kept because the device has since subscribed again or has
    *     another address
    */
-  public boolean forget(UserId user, DeviceId device, String address, @Nullable Instant since) {
+  public boolean deleteInvalidSubscription(
+      UserId user, DeviceId device, String address, @Nullable Instant since) {
     return database.autocommit(
         "forget a device",
         connection -> {
-          try (Query statement = FORGET.on(connection)) {
+          try (Query statement = DELETE_INVALID_PUSH_DEVICE.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("device_id", device.value());
             statement.set("address", address);
@@ -155,7 +157,7 @@ public final class DeviceStore {
   }
 
   /** Returns the user's global preferences. The default is to notify of everything at any time. */
-  public Wishes wishes(UserId user) {
+  public NotificationPreferences getPreferences(UserId user) {
     return database
         .autocommit(
             "read notification settings",
@@ -163,51 +165,54 @@ public final class DeviceStore {
               try (Query statement = WISHES.on(connection)) {
                 statement.set("user_id", user.value());
                 return statement.one(
-                    row -> new Wishes(level(row.getString(1)), quietHours(row, 2, 5)));
+                    row ->
+                        new NotificationPreferences(
+                            parseLevel(row.getString(1)), readQuietHours(row, 2, 5)));
               }
             })
-        .orElse(Wishes.DEFAULT);
+        .orElse(NotificationPreferences.DEFAULT);
   }
 
-  public void setWishes(UserId user, Wishes wishes) {
-    QuietHours quiet = wishes.quiet();
+  public void setPreferences(UserId user, NotificationPreferences preferences) {
+    QuietHours quiet = preferences.quiet();
     database.autocommit(
         "set notification settings",
         connection -> {
-          try (Query statement = SET_WISHES.on(connection)) {
+          try (Query statement = UPSERT_NOTIFICATION_SETTINGS.on(connection)) {
             statement.set("user_id", user.value());
-            statement.set("notify", SqlValues.word(wishes.level()));
+            statement.set("notify", SqlValues.toColumnValue(preferences.level()));
             statement.set("quiet_from", quiet == null ? null : quiet.from());
             statement.set("quiet_to", quiet == null ? null : quiet.to());
             statement.set("time_zone", (quiet == null ? ZoneOffset.UTC : quiet.zone()).getId());
-            statement.set("quiet_days", quiet == null ? null : Rows.digits(quiet.days()));
+            statement.set("quiet_days", quiet == null ? null : Rows.encodeDays(quiet.days()));
             return statement.update();
           }
         });
   }
 
   /** Returns a member's preferences for a room, or empty if the user is not a member. */
-  public Optional<RoomWishes> roomWishes(RoomId room, UserId user) {
+  public Optional<RoomNotificationSettings> findRoomPreferences(RoomId room, UserId user) {
     return database.autocommit(
         "read notification settings of a room",
         connection -> {
-          try (Query statement = ROOM_WISHES.on(connection)) {
+          try (Query statement = FIND_ROOM_PREFERENCES.on(connection)) {
             statement.set("room_id", room.value());
             statement.set("user_id", user.value());
-            return statement.one(row -> RoomWishes.read(row, 1));
+            return statement.one(row -> RoomNotificationSettings.read(row, 1));
           }
         });
   }
 
   /** Stores a member's preferences for a room. Returns false if the user is not a member. */
-  public boolean setRoomWishes(RoomId room, UserId user, RoomWishes wishes) {
-    Notify level = wishes.level();
-    Instant mutedUntil = wishes.mutedUntil();
+  public boolean setRoomPreferences(
+      RoomId room, UserId user, RoomNotificationSettings preferences) {
+    NotificationLevel level = preferences.level();
+    Instant mutedUntil = preferences.mutedUntil();
     return database.autocommit(
         "set notification settings of a room",
         connection -> {
-          try (Query statement = SET_ROOM_WISHES.on(connection)) {
-            statement.set("notify", level == null ? null : SqlValues.word(level));
+          try (Query statement = UPDATE_ROOM_PREFERENCES.on(connection)) {
+            statement.set("notify", level == null ? null : SqlValues.toColumnValue(level));
             statement.set("muted_until", mutedUntil);
             statement.set("room_id", room.value());
             statement.set("user_id", user.value());
@@ -216,19 +221,20 @@ public final class DeviceStore {
         });
   }
 
-  static PushKind kind(String word) {
-    return PushKind.valueOf(word.toUpperCase(Locale.ROOT));
+  static PushKind parsePushKind(String value) {
+    return PushKind.valueOf(value.toUpperCase(Locale.ROOT));
   }
 
-  static Notify level(String word) {
-    return Notify.valueOf(word.toUpperCase(Locale.ROOT));
+  static NotificationLevel parseLevel(String value) {
+    return NotificationLevel.valueOf(value.toUpperCase(Locale.ROOT));
   }
 
   /**
    * Reads quiet hours from three adjacent columns (start, end and time zone) and the column of
    * quiet days.
    */
-  static @Nullable QuietHours quietHours(ResultSet row, int column, int days) throws SQLException {
+  static @Nullable QuietHours readQuietHours(ResultSet row, int column, int daysColumn)
+      throws SQLException {
     LocalTime from = row.getObject(column, LocalTime.class);
     return from == null
         ? null
@@ -236,7 +242,7 @@ public final class DeviceStore {
             from,
             row.getObject(column + 1, LocalTime.class),
             ZoneId.of(row.getString(column + 2)),
-            Rows.days(row.getString(days)));
+            Rows.decodeDays(row.getString(daysColumn)));
   }
 
   /**
@@ -297,9 +303,10 @@ public final class DeviceStore {
    *
    * @param quiet null for no quiet hours
    */
-  public record Wishes(Notify level, @Nullable QuietHours quiet) {
+  public record NotificationPreferences(NotificationLevel level, @Nullable QuietHours quiet) {
 
-    public static final Wishes DEFAULT = new Wishes(Notify.ALL, null);
+    public static final NotificationPreferences DEFAULT =
+        new NotificationPreferences(NotificationLevel.ALL, null);
   }
 
   /**
@@ -312,7 +319,7 @@ public final class DeviceStore {
   public record QuietHours(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWeek> days) {
 
     /** The maximum number of quiet periods in a week. */
-    private static final int STRETCHES = 2 * DayOfWeek.values().length;
+    private static final int MAX_PERIODS = 2 * DayOfWeek.values().length;
 
     public QuietHours {
       days = Set.copyOf(days);
@@ -328,9 +335,9 @@ public final class DeviceStore {
      */
     public Optional<Instant> endAt(Instant time) {
       Instant end = time;
-      for (int i = 0; i < STRETCHES; i++) {
+      for (int i = 0; i < MAX_PERIODS; i++) {
         // Periods can be adjacent: a night, then a quiet day, then the next night.
-        Instant next = stretchAt(end.atZone(zone));
+        Instant next = periodEndAt(end.atZone(zone));
         if (!next.isAfter(end)) {
           break;
         }
@@ -343,21 +350,22 @@ public final class DeviceStore {
      * Returns the end of the current quiet day or quiet hours, or the given time if it is not
      * quiet.
      */
-    private Instant stretchAt(ZonedDateTime here) {
-      if (days.contains(here.getDayOfWeek())) {
-        return here.toLocalDate().plusDays(1).atStartOfDay(zone).toInstant();
+    private Instant periodEndAt(ZonedDateTime localTime) {
+      if (days.contains(localTime.getDayOfWeek())) {
+        return localTime.toLocalDate().plusDays(1).atStartOfDay(zone).toInstant();
       }
-      LocalTime clock = here.toLocalTime();
+      LocalTime clock = localTime.toLocalTime();
       boolean overnight = !from.isBefore(to);
       boolean begun = !clock.isBefore(from);
       boolean quiet = overnight ? begun || clock.isBefore(to) : begun && clock.isBefore(to);
       return quiet
-          ? here.toLocalDate()
+          ? localTime
+              .toLocalDate()
               .plusDays(overnight && begun ? 1 : 0)
               .atTime(to)
               .atZone(zone)
               .toInstant()
-          : here.toInstant();
+          : localTime.toInstant();
     }
   }
 }

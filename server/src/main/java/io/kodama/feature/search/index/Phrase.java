@@ -29,21 +29,21 @@ public record Phrase(String text, Mode mode) {
   }
 
   /** A text to match phrases against, with its folded forms cached. Not thread-safe. */
-  public static final class Said {
+  public static final class SearchableText {
 
     private final String original;
     private final FoldedText folded;
     private @Nullable FoldedText literal;
     private @Nullable WordParts parts;
 
-    public Said(String text) {
+    public SearchableText(String text) {
       this.original = text;
       this.folded = FoldedText.of(text);
     }
 
     private FoldedText literal() {
       if (literal == null) {
-        literal = FoldedText.literally(original);
+        literal = FoldedText.ofExact(original);
       }
       return literal;
     }
@@ -57,39 +57,39 @@ public record Phrase(String text, Mode mode) {
   }
 
   /** Returns the matches of this phrase in a text, in ascending order. */
-  public List<Span> in(Said said) {
-    FoldedText whole = mode == Mode.WORD ? said.folded : said.literal();
-    String wanted =
-        (mode == Mode.WORD ? FoldedText.of(text) : FoldedText.literally(text)).text().strip();
-    String there = whole.text();
+  public List<Span> findIn(SearchableText target) {
+    FoldedText whole = mode == Mode.WORD ? target.folded : target.literal();
+    String needle =
+        (mode == Mode.WORD ? FoldedText.of(text) : FoldedText.ofExact(text)).text().strip();
+    String haystack = whole.text();
     List<Span> spans = new ArrayList<>();
-    if (wanted.isEmpty()) {
+    if (needle.isEmpty()) {
       return spans;
     }
-    int at = there.indexOf(wanted);
+    int at = haystack.indexOf(needle);
     while (at >= 0) {
-      int end = at + wanted.length();
+      int end = at + needle.length();
       boolean found =
           mode == Mode.QUOTED
-              ? !isInsideWord(there, at) && !isInsideWord(there, end)
-              : !isHyphen(there, at)
-                  && (!isInsideWord(there, at) || said.parts().startsAt(whole, at));
+              ? !isInsideWord(haystack, at) && !isInsideWord(haystack, end)
+              : !isHyphen(haystack, at)
+                  && (!isInsideWord(haystack, at) || target.parts().startsAt(whole, at));
       if (found) {
-        spans.add(whole.origin(at, end));
+        spans.add(whole.originalRange(at, end));
       }
-      at = there.indexOf(wanted, found ? end : at + 1);
+      at = haystack.indexOf(needle, found ? end : at + 1);
     }
     return spans;
   }
 
   private static boolean isInsideWord(String text, int at) {
     return at < text.length()
-        && Letters.isOfWord(text.codePointAt(at))
-        && Letters.followsWord(text, at);
+        && CharacterClasses.isWordCharacter(text.codePointAt(at))
+        && CharacterClasses.followsWord(text, at);
   }
 
   /** The query {@code -mail} excludes {@code e-mail}; it is not a quotation from it. */
   private static boolean isHyphen(String text, int at) {
-    return text.charAt(at) == '-' && Letters.followsWord(text, at);
+    return text.charAt(at) == '-' && CharacterClasses.followsWord(text, at);
   }
 }

@@ -28,17 +28,17 @@ public interface SearchIndex extends AutoCloseable {
    * The criteria of a search.
    *
    * @param rooms the rooms to search
-   * @param without phrases that must not occur; the index excludes such messages where it can be
+   * @param excluded phrases that must not occur; the index excludes such messages where it can be
    *     certain
    * @param from the allowed authors; null for all
    * @param notFrom the excluded authors
    * @param start the inclusive lower time bound; null for none
    * @param end the exclusive upper time bound; null for none
    */
-  record Selection(
+  record Criteria(
       Set<RoomId> rooms,
       List<Phrase> phrases,
-      List<Phrase> without,
+      List<Phrase> excluded,
       @Nullable Set<UserId> from,
       Set<UserId> notFrom,
       @Nullable Instant start,
@@ -47,7 +47,7 @@ public interface SearchIndex extends AutoCloseable {
       Set<Kind> hasNot) {
 
     /** Returns whether a message passes the filters. Phrases are not checked. */
-    public boolean admits(Message message) {
+    public boolean matchesFilters(Message message) {
       Set<Kind> kinds = has.isEmpty() && hasNot.isEmpty() ? Set.of() : Kind.of(message);
       return rooms.contains(message.roomId())
           && (from == null || from.contains(message.userId()))
@@ -64,7 +64,7 @@ public interface SearchIndex extends AutoCloseable {
    *
    * @param before the exclusive upper bound for message IDs
    */
-  List<Hit> newest(List<Selection> selections, MessageId before, int limit) throws IOException;
+  List<Hit> searchNewest(List<Criteria> selections, MessageId before, int limit) throws IOException;
 
   /**
    * Returns the most relevant of the newest candidates, best first. Whole words and rare terms rank
@@ -73,7 +73,7 @@ public interface SearchIndex extends AutoCloseable {
    * @param upTo the newest message ID to consider, which keeps the pages of a search consistent
    * @param skip the number of hits on earlier pages
    */
-  List<Hit> best(List<Selection> selections, MessageId upTo, int skip, int limit)
+  List<Hit> searchByRelevance(List<Criteria> selections, MessageId upTo, int skip, int limit)
       throws IOException;
 
   /** Adds messages that are not indexed yet. */
@@ -83,16 +83,16 @@ public interface SearchIndex extends AutoCloseable {
   void replace(Collection<Message> messages) throws IOException;
 
   /** Removes all messages of a room. */
-  void forget(RoomId room) throws IOException;
+  void deleteRoom(RoomId room) throws IOException;
 
   /** Returns the checkpoints that were stored by the last {@link #commit}. */
-  Places places() throws IOException;
+  IndexCheckpoints checkpoints() throws IOException;
 
   /**
    * Commits the pending writes and their checkpoints atomically: both survive a crash, or neither
    * does.
    */
-  void commit(Places places) throws IOException;
+  void commit(IndexCheckpoints checkpoints) throws IOException;
 
   /**
    * Returns false after a write has failed, for example on a full disk. The index must then be
@@ -100,10 +100,10 @@ public interface SearchIndex extends AutoCloseable {
    */
   boolean isOpen();
 
-  long messages();
+  long messageCount();
 
   /** Returns the size on disk. */
-  long bytes();
+  long sizeInBytes();
 
   @Override
   void close() throws IOException;

@@ -28,7 +28,7 @@ public record SearchQuery(
   }
 
   /** Returns this query, followed by its verbatim interpretations. */
-  public List<SearchQuery> readings() {
+  public List<SearchQuery> interpretations() {
     return Stream.concat(Stream.of(this), verbatim.stream()).toList();
   }
 
@@ -40,9 +40,9 @@ public record SearchQuery(
   /**
    * A condition or its negation.
    *
-   * @param wanted false if the condition must not hold
+   * @param included false if the condition must not hold
    */
-  public record Filter(Condition condition, boolean wanted) {}
+  public record Filter(Condition condition, boolean included) {}
 
   /** A condition on a message other than its text. */
   public sealed interface Condition {

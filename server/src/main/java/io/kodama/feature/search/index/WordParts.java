@@ -12,12 +12,12 @@ import java.util.BitSet;
 final class WordParts {
 
   /** A word with more parts than this is a random key if its parts are short. */
-  private static final int FEW_PARTS = 5;
+  private static final int MAX_SHORT_PARTS = 5;
 
   /** The average length of a part, in code points, below which parts are short. */
-  private static final int SHORT_PART = 3;
+  private static final int SHORT_PART_LENGTH = 3;
 
-  private static final int SHORTEST_HASH = 4;
+  private static final int MIN_HASH_LENGTH = 4;
 
   /** Offsets in the original text, in code points. */
   private final BitSet starts = new BitSet();
@@ -26,7 +26,7 @@ final class WordParts {
     int[] text = original.codePoints().toArray();
     int from = 0;
     for (int i = 0; i <= text.length; i++) {
-      if (i == text.length || !Letters.isOfWord(text[i])) {
+      if (i == text.length || !CharacterClasses.isWordCharacter(text[i])) {
         split(text, from, i);
         from = i + 1;
       }
@@ -38,8 +38,8 @@ final class WordParts {
     if (offset == 0 || starts.isEmpty()) {
       return false;
     }
-    int origin = folded.origin(offset, offset + 1).from();
-    return starts.get(origin) && folded.origin(offset - 1, offset).from() != origin;
+    int origin = folded.originalRange(offset, offset + 1).from();
+    return starts.get(origin) && folded.originalRange(offset - 1, offset).from() != origin;
   }
 
   private void split(int[] text, int from, int to) {
@@ -51,8 +51,8 @@ final class WordParts {
       }
     }
     int length = to - from;
-    boolean isHash = parts > 2 && length >= SHORTEST_HASH && isHex(text, from, to);
-    if (isHash || (parts > FEW_PARTS && length < parts * SHORT_PART)) {
+    boolean isHash = parts > 2 && length >= MIN_HASH_LENGTH && isHex(text, from, to);
+    if (isHash || (parts > MAX_SHORT_PARTS && length < parts * SHORT_PART_LENGTH)) {
       starts.clear(from, to);
     }
   }

@@ -20,10 +20,10 @@ final class IdTokenKeys implements JWSKeySelector<SecurityContext> {
   /** RFC 7518, section 3.2. */
   private static final int MIN_SECRET_BYTES = 32;
 
-  private final Description provider;
+  private final OpenIdDiscovery provider;
   private final byte[] clientSecret;
 
-  IdTokenKeys(Description provider, String clientSecret) {
+  IdTokenKeys(OpenIdDiscovery provider, String clientSecret) {
     this.provider = provider;
     this.clientSecret = clientSecret.getBytes(StandardCharsets.UTF_8);
   }

@@ -27,9 +27,9 @@ import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
-import io.kodama.core.auth.Tickets;
-import io.kodama.core.auth.Tickets.Purpose;
-import io.kodama.platform.config.ProviderConfig;
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.core.auth.SignInTickets.Purpose;
+import io.kodama.platform.config.OpenIdProviderConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -51,30 +51,34 @@ import org.slf4j.LoggerFactory;
 public final class OpenIdProvider {
 
   /** Allowed clock skew. ID tokens are valid for minutes. */
-  private static final Duration SKEW = Duration.ofMinutes(2);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(2);
 
   /**
    * How long the discovery document is cached. Providers rarely change their endpoints, and
    * announce it in advance.
    */
-  private static final Duration FRESH = Duration.ofHours(1);
+  private static final Duration DISCOVERY_TTL = Duration.ofHours(1);
 
-  private static final Duration PAUSE = Duration.ofSeconds(3);
+  private static final Duration DISCOVERY_RETRY_DELAY = Duration.ofSeconds(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenIdProvider.class);
-  private static final String PROVIDER = "provider";
-  private static final String RETURN = "return";
+  private static final String PROVIDER_CLAIM = "provider";
+  private static final String REDIRECT_URI_CLAIM = "return";
 
-  private final ProviderConfig config;
-  private final ProviderHttp http;
-  private final Tickets tickets;
+  private final OpenIdProviderConfig config;
+  private final OpenIdHttpClient http;
+  private final SignInTickets tickets;
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private @Nullable Description description;
+  private @Nullable OpenIdDiscovery discovery;
   private @Nullable IOException failure;
-  private Instant readAgain = Instant.MIN;
+  private Instant refreshAt = Instant.MIN;
 
-  OpenIdProvider(ProviderConfig config, ProviderHttp http, Tickets tickets, InstantSource clock) {
+  OpenIdProvider(
+      OpenIdProviderConfig config,
+      OpenIdHttpClient http,
+      SignInTickets tickets,
+      InstantSource clock) {
     this.config = config;
     this.http = http;
     this.tickets = tickets;
@@ -93,104 +97,110 @@ public final class OpenIdProvider {
   /**
    * Starts the authorization code flow.
    *
-   * @param returnTo the redirect URI, which must be registered with the provider
+   * @param redirectUri the redirect URI, which must be registered with the provider
    * @throws IOException if the provider is unreachable
    */
-  public Departure depart(String returnTo) throws IOException {
-    Description provider = description();
+  public AuthorizationRedirect startAuthorization(String redirectUri) throws IOException {
+    OpenIdDiscovery provider = discovery();
     String ticket =
-        tickets.issue(Purpose.PROVIDER, Map.of(PROVIDER, config.id(), RETURN, returnTo));
+        tickets.issue(
+            Purpose.PROVIDER, Map.of(PROVIDER_CLAIM, config.id(), REDIRECT_URI_CLAIM, redirectUri));
     Scope scope = Scope.parse("openid " + String.join(" ", config.scopes()));
     URI address =
         new AuthenticationRequest.Builder(
-                ResponseType.CODE, scope, new ClientID(config.clientId()), URI.create(returnTo))
+                ResponseType.CODE, scope, new ClientID(config.clientId()), URI.create(redirectUri))
             .endpointURI(provider.metadata().getAuthorizationEndpointURI())
-            .state(new State(Tickets.derived(ticket, "state")))
-            .nonce(new Nonce(Tickets.derived(ticket, "nonce")))
+            .state(new State(SignInTickets.derive(ticket, "state")))
+            .nonce(new Nonce(SignInTickets.derive(ticket, "nonce")))
             .codeChallenge(verifier(ticket), CodeChallengeMethod.S256)
             .build()
             .toURI();
-    return new Departure(address.toString(), ticket);
+    return new AuthorizationRedirect(address.toString(), ticket);
   }
 
   private static CodeVerifier verifier(String ticket) {
-    return new CodeVerifier(Tickets.derived(ticket, "verifier"));
+    return new CodeVerifier(SignInTickets.derive(ticket, "verifier"));
   }
 
   /** Completes the flow and identifies the user. Never throws for invalid input. */
-  public Arrival arrive(Comeback comeback) {
-    Map<String, Object> ticket = tickets.read(Purpose.PROVIDER, comeback.ticket()).orElse(Map.of());
-    if (!config.id().equals(ticket.get(PROVIDER))
-        || !Tickets.derived(comeback.ticket(), "state").equals(comeback.state())
-        || !tickets.spend(comeback.ticket())) {
-      return new Arrival.Refused("it did not begin in this browser, or too long ago");
+  public CallbackResult handleCallback(Callback callback) {
+    Map<String, Object> ticket = tickets.read(Purpose.PROVIDER, callback.ticket()).orElse(Map.of());
+    if (!config.id().equals(ticket.get(PROVIDER_CLAIM))
+        || !SignInTickets.derive(callback.ticket(), "state").equals(callback.state())
+        || !tickets.consume(callback.ticket())) {
+      return new CallbackResult.Rejected("it did not begin in this browser, or too long ago");
     }
     try {
-      Description provider = description();
-      if (comeback.issuer() != null && !comeback.issuer().equals(provider.issuers().stated())) {
-        return new Arrival.Refused("another provider has answered"); // RFC 9207
+      OpenIdDiscovery provider = discovery();
+      if (callback.issuer() != null && !callback.issuer().equals(provider.issuers().stated())) {
+        return new CallbackResult.Rejected("another provider has answered"); // RFC 9207
       }
       OIDCTokenResponse tokens =
-          tokens(provider, comeback, URI.create(String.valueOf(ticket.get(RETURN))));
-      return read(provider, tokens, new Nonce(Tickets.derived(comeback.ticket(), "nonce")));
+          exchangeCode(
+              provider, callback, URI.create(String.valueOf(ticket.get(REDIRECT_URI_CLAIM))));
+      return read(provider, tokens, new Nonce(SignInTickets.derive(callback.ticket(), "nonce")));
     } catch (IOException e) {
-      return new Arrival.Unreachable(String.valueOf(e.getMessage()));
+      return new CallbackResult.Unreachable(String.valueOf(e.getMessage()));
     } catch (ParseException | java.text.ParseException | JOSEException | BadJOSEException e) {
-      return new Arrival.Refused(String.valueOf(e.getMessage()));
+      return new CallbackResult.Rejected(String.valueOf(e.getMessage()));
     }
   }
 
-  private OIDCTokenResponse tokens(Description provider, Comeback comeback, URI returnTo)
+  private OIDCTokenResponse exchangeCode(
+      OpenIdDiscovery provider, Callback callback, URI redirectUri)
       throws IOException, ParseException {
     AuthorizationCodeGrant grant =
         new AuthorizationCodeGrant(
-            new AuthorizationCode(comeback.code()), returnTo, verifier(comeback.ticket()));
+            new AuthorizationCode(callback.code()), redirectUri, verifier(callback.ticket()));
     URI endpoint = provider.metadata().getTokenEndpointURI();
     TokenRequest request =
         config.clientSecret().isEmpty()
             ? new TokenRequest.Builder(endpoint, new ClientID(config.clientId()), grant).build()
-            : new TokenRequest.Builder(endpoint, credentials(provider), grant).build();
-    TokenResponse answer = OIDCTokenResponseParser.parse(request.toHTTPRequest().send(http));
-    if (!answer.indicatesSuccess()) {
+            : new TokenRequest.Builder(endpoint, clientAuthentication(provider), grant).build();
+    TokenResponse response = OIDCTokenResponseParser.parse(request.toHTTPRequest().send(http));
+    if (!response.indicatesSuccess()) {
       throw new ParseException(
           "the provider refused the code: "
-              + answer.toErrorResponse().getErrorObject().toJSONObject());
+              + response.toErrorResponse().getErrorObject().toJSONObject());
     }
-    return (OIDCTokenResponse) answer.toSuccessResponse();
+    return (OIDCTokenResponse) response.toSuccessResponse();
   }
 
-  private ClientAuthentication credentials(Description provider) {
+  private ClientAuthentication clientAuthentication(OpenIdDiscovery provider) {
     ClientID id = new ClientID(config.clientId());
     Secret secret = new Secret(config.clientSecret());
-    List<ClientAuthenticationMethod> ways = provider.metadata().getTokenEndpointAuthMethods();
+    List<ClientAuthenticationMethod> methods = provider.metadata().getTokenEndpointAuthMethods();
     boolean inBody =
-        ways != null
-            && !ways.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
-            && ways.contains(ClientAuthenticationMethod.CLIENT_SECRET_POST);
+        methods != null
+            && !methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+            && methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_POST);
     return inBody ? new ClientSecretPost(id, secret) : new ClientSecretBasic(id, secret);
   }
 
-  private Arrival read(Description provider, OIDCTokenResponse tokens, Nonce nonce)
+  private CallbackResult read(OpenIdDiscovery provider, OIDCTokenResponse tokens, Nonce nonce)
       throws IOException,
           ParseException,
           java.text.ParseException,
           JOSEException,
           BadJOSEException {
     JWT token = tokens.getOIDCTokens().getIDToken();
-    JWTClaimsSet said = token.getJWTClaimsSet();
-    if (said == null) {
-      return new Arrival.Refused("the ID token is encrypted; turn off encryption at the provider");
+    JWTClaimsSet unverifiedClaims = token.getJWTClaimsSet();
+    if (unverifiedClaims == null) {
+      return new CallbackResult.Rejected(
+          "the ID token is encrypted; turn off encryption at the provider");
     }
-    String named = said.getIssuer() == null ? "" : said.getIssuer();
+    String tokenIssuer = unverifiedClaims.getIssuer() == null ? "" : unverifiedClaims.getIssuer();
     String expected =
-        provider.issuers().expected(named, said.getClaim("tid") instanceof String t ? t : "");
+        provider
+            .issuers()
+            .expected(tokenIssuer, unverifiedClaims.getClaim("tid") instanceof String t ? t : "");
     IDTokenValidator validator =
         new IDTokenValidator(
             new Issuer(expected),
             new ClientID(config.clientId()),
             new IdTokenKeys(provider, config.clientSecret()),
             null);
-    validator.setMaxClockSkew((int) SKEW.toSeconds());
+    validator.setMaxClockSkew((int) MAX_CLOCK_SKEW.toSeconds());
     IDTokenClaimsSet verified = validator.validate(token, nonce);
     ProviderClaims claims =
         new UserInfoClaims(config, http)
@@ -198,17 +208,17 @@ public final class OpenIdProvider {
                 verified,
                 provider.metadata().getUserInfoEndpointURI(),
                 tokens.getOIDCTokens().getAccessToken());
-    if (!claims.isIn(config.domains(), provider.issuers().isGoogle())) {
+    if (!claims.isInDomains(config.domains(), provider.issuers().isGoogle())) {
       if (claims.verifiedEmail().isEmpty()) {
         LOG.info(
             "sign-in refused: openid.{}.domains requires an email claim with email_verified",
             config.id());
       }
-      return new Arrival.Stranger();
+      return new CallbackResult.DomainNotAllowed();
     }
-    return new Arrival.Known(
-        claims.account(
-            config, provider.issuers().kept(expected), verified.getSubject().getValue()));
+    return new CallbackResult.Authenticated(
+        claims.toExternalIdentity(
+            config, provider.issuers().canonical(expected), verified.getSubject().getValue()));
   }
 
   /**
@@ -216,17 +226,17 @@ public final class OpenIdProvider {
    * outage, one caller retries every few seconds and the others do not wait for a fetch of their
    * own.
    */
-  private Description description() throws IOException {
+  private OpenIdDiscovery discovery() throws IOException {
     lock.lock();
     try {
       Instant now = clock.instant();
-      if (!now.isBefore(readAgain)) {
+      if (!now.isBefore(refreshAt)) {
         read(now);
       }
-      if (description == null) {
+      if (discovery == null) {
         throw new IOException(String.valueOf(failure == null ? "" : failure.getMessage()), failure);
       }
-      return description;
+      return discovery;
     } finally {
       lock.unlock();
     }
@@ -234,12 +244,12 @@ public final class OpenIdProvider {
 
   private void read(Instant now) {
     try {
-      description = Description.read(config.issuer(), http);
-      readAgain = now.plus(FRESH);
+      discovery = OpenIdDiscovery.fetch(config.issuer(), http);
+      refreshAt = now.plus(DISCOVERY_TTL);
     } catch (IOException e) {
       LOG.warn("sign-in with {} does not work now: {}", config.name(), e.toString());
       failure = e;
-      readAgain = clock.instant().plus(PAUSE);
+      refreshAt = clock.instant().plus(DISCOVERY_RETRY_DELAY);
     }
   }
 
@@ -248,7 +258,7 @@ public final class OpenIdProvider {
    *
    * @param ticket for the browser to keep and return
    */
-  public record Departure(String url, String ticket) {
+  public record AuthorizationRedirect(String url, String ticket) {
 
     /** Omits the ticket. */
     @Override
@@ -262,7 +272,7 @@ public final class OpenIdProvider {
    *
    * @param issuer the issuer that the provider reported, or null
    */
-  public record Comeback(String ticket, String state, String code, @Nullable String issuer) {
+  public record Callback(String ticket, String state, String code, @Nullable String issuer) {
 
     /** Omits the secrets. */
     @Override
@@ -272,20 +282,20 @@ public final class OpenIdProvider {
   }
 
   /** The result of the callback. */
-  public sealed interface Arrival {
-    record Known(OutsideAccount account) implements Arrival {}
+  public sealed interface CallbackResult {
+    record Authenticated(ExternalIdentity account) implements CallbackResult {}
 
     /** The provider did not confirm that the user belongs to an allowed domain. */
-    record Stranger() implements Arrival {}
+    record DomainNotAllowed() implements CallbackResult {}
 
     /**
      * @param why the reason, for the log
      */
-    record Refused(String why) implements Arrival {}
+    record Rejected(String why) implements CallbackResult {}
 
     /**
      * @param why the reason, for the log
      */
-    record Unreachable(String why) implements Arrival {}
+    record Unreachable(String why) implements CallbackResult {}
   }
 }

@@ -1,7 +1,7 @@
 package io.kodama.feature.signin.oidc;
 
-import io.kodama.core.auth.Tickets;
-import io.kodama.platform.config.ProviderConfig;
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.platform.config.OpenIdProviderConfig;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +11,9 @@ public final class OpenIdProviders {
 
   private final List<OpenIdProvider> all;
 
-  public OpenIdProviders(List<ProviderConfig> configs, Tickets tickets, InstantSource clock) {
-    ProviderHttp http = new ProviderHttp();
+  public OpenIdProviders(
+      List<OpenIdProviderConfig> configs, SignInTickets tickets, InstantSource clock) {
+    OpenIdHttpClient http = new OpenIdHttpClient();
     this.all =
         configs.stream().map(config -> new OpenIdProvider(config, http, tickets, clock)).toList();
   }

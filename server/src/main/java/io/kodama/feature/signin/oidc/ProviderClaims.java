@@ -1,9 +1,9 @@
 package io.kodama.feature.signin.oidc;
 
 import io.kodama.core.auth.AccountRules;
-import io.kodama.feature.signin.oidc.OutsideAccount.Groups;
+import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.ProviderConfig;
+import io.kodama.platform.config.OpenIdProviderConfig;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ProviderClaims(Map<String, Object> all) {
 
-  private static final int MAX_LABEL = 100;
+  private static final int MAX_LABEL_LENGTH = 100;
 
   String text(String name) {
     return all.get(name) instanceof String text ? text.strip() : "";
@@ -44,7 +44,7 @@ record ProviderClaims(Map<String, Object> all) {
    * @param google whether to use the {@code hd} claim, because a Google account can have any email
    *     address
    */
-  boolean isIn(List<String> domains, boolean google) {
+  boolean isInDomains(List<String> domains, boolean google) {
     String domain =
         google
             ? verifiedEmail().map(_ -> text("hd")).orElse("")
@@ -54,19 +54,20 @@ record ProviderClaims(Map<String, Object> all) {
 
   /** Returns whether a claim is present or is referenced as a distributed claim. */
   boolean has(String name) {
-    return find(name) != null || isElsewhere(name);
+    return find(name) != null || isDistributed(name);
   }
 
   /** Microsoft omits the groups of a user who is in more than 200. */
-  private boolean isElsewhere(String name) {
-    return all.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(name);
+  private boolean isDistributed(String name) {
+    return all.get("_claim_names") instanceof Map<?, ?> distributed
+        && distributed.containsKey(name);
   }
 
   /** Finds a claim by name or by a dotted path, such as Keycloak's {@code realm_access.roles}. */
   private @Nullable Object find(String name) {
-    Object whole = all.get(name);
-    if (whole != null) {
-      return whole;
+    Object exact = all.get(name);
+    if (exact != null) {
+      return exact;
     }
     Object found = all;
     for (String part : name.split("\\.", -1)) {
@@ -76,14 +77,14 @@ record ProviderClaims(Map<String, Object> all) {
   }
 
   /** Returns the access that the user's groups grant, or null if the groups are unknown. */
-  private @Nullable Groups groups(ProviderConfig config) {
-    if (isElsewhere(config.groupsClaim())) {
+  private @Nullable Groups groups(OpenIdProviderConfig config) {
+    if (isDistributed(config.groupsClaim())) {
       return null;
     }
     Object claim = find(config.groupsClaim());
     Set<String> names = new LinkedHashSet<>();
-    if (claim instanceof Collection<?> several) {
-      several.forEach(one -> names.add(String.valueOf(one)));
+    if (claim instanceof Collection<?> values) {
+      values.forEach(one -> names.add(String.valueOf(one)));
     } else if (claim instanceof String one) {
       names.add(one);
     }
@@ -96,24 +97,24 @@ record ProviderClaims(Map<String, Object> all) {
         !config.adminGroup().isEmpty() && names.contains(config.adminGroup()));
   }
 
-  OutsideAccount account(ProviderConfig config, String issuer, String subject) {
-    String known =
+  ExternalIdentity toExternalIdentity(OpenIdProviderConfig config, String issuer, String subject) {
+    String loginName =
         text("preferred_username").isEmpty() ? text("email") : text("preferred_username");
     String label =
-        Stream.of(text("email"), known, text("name"), subject)
+        Stream.of(text("email"), loginName, text("name"), subject)
             .map(text -> text.replaceAll("\\p{Cntrl}", ""))
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse("");
-    return new OutsideAccount(
+    return new ExternalIdentity(
         config.id(),
         issuer,
         subject,
         label.substring(
             0,
             label.offsetByCodePoints(
-                0, Math.min(MAX_LABEL, label.codePointCount(0, label.length())))),
-        username(known),
+                0, Math.min(MAX_LABEL_LENGTH, label.codePointCount(0, label.length())))),
+        suggestUsername(loginName),
         AccountRules.displayName(text("name")).orElse(""),
         verifiedEmail().orElse(null),
         groups(config));
@@ -123,8 +124,8 @@ record ProviderClaims(Map<String, Object> all) {
    * Suggests a username, such as {@code sakura} for {@code sakura@example.com}. Empty if no valid
    * name remains.
    */
-  private static String username(String known) {
-    String name = known.replaceFirst("@.*", "").replaceAll("[^\\p{L}\\p{M}\\p{N}._-]", "");
+  private static String suggestUsername(String loginName) {
+    String name = loginName.replaceFirst("@.*", "").replaceAll("[^\\p{L}\\p{M}\\p{N}._-]", "");
     return AccountRules.newUsername(name.replaceFirst("^[._-]+", "")).orElse("");
   }
 }

@@ -7,7 +7,7 @@ import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.claims.UserInfo;
-import io.kodama.platform.config.ProviderConfig;
+import io.kodama.platform.config.OpenIdProviderConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
@@ -26,10 +26,10 @@ final class UserInfoClaims {
   private static final String EMAIL = "email";
   private static final String VERIFIED = "email_verified";
 
-  private final ProviderConfig config;
-  private final ProviderHttp http;
+  private final OpenIdProviderConfig config;
+  private final OpenIdHttpClient http;
 
-  UserInfoClaims(ProviderConfig config, ProviderHttp http) {
+  UserInfoClaims(OpenIdProviderConfig config, OpenIdHttpClient http) {
     this.config = config;
     this.http = http;
   }

@@ -1,11 +1,11 @@
 package io.kodama.feature.signin.passkey;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.feature.signin.oidc.IdentityStore.Unlinked;
-import io.kodama.feature.signin.session.WaysIn;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -21,35 +21,36 @@ import org.jspecify.annotations.Nullable;
 public final class PasskeyStore {
 
   /** The maximum number of passkeys per user. */
-  public static final int MOST = 20;
+  public static final int MAX_PASSKEYS_PER_USER = 20;
 
   private static final Sql INSERT = Sql.of("passkeys", "insert_passkey");
-  private static final Sql OF_USER = Sql.of("passkeys", "passkeys_of_user");
+  private static final Sql LIST_PASSKEYS = Sql.of("passkeys", "passkeys_of_user");
   private static final Sql FIND = Sql.of("passkeys", "find_passkey");
-  private static final Sql USE = Sql.of("passkeys", "use_passkey");
+  private static final Sql RECORD_PASSKEY_USE = Sql.of("passkeys", "use_passkey");
   private static final Sql DELETE = Sql.of("passkeys", "delete_passkey");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public PasskeyStore(PostgresDatabase database) {
+  public PasskeyStore(ChatDatabase database) {
     this.database = database;
   }
 
   /**
-   * Stores a new passkey. Returns false if it is already registered or the user has {@link #MOST}.
+   * Stores a new passkey. Returns false if it is already registered or the user has {@link
+   * #MAX_PASSKEYS_PER_USER}.
    */
   public boolean add(UserId user, long id, Key key, String name, Actor by, Instant now) {
     return database.transact(
         "add a passkey",
         connection -> {
-          WaysIn.lock(connection, user);
-          if (of(connection, user).size() >= MOST) {
+          SignInMethods.lockAndCount(connection, user);
+          if (list(connection, user).size() >= MAX_PASSKEYS_PER_USER) {
             return false;
           }
           if (!insert(connection, user, new NewPasskey(id, key, name), now)) {
             return false;
           }
-          new AuditLog(connection, by, now).add(Action.PASSKEY_ADDED, user.toString());
+          new AuditLogWriter(connection, by, now).add(Action.PASSKEY_ADDED, user.toString());
           return true;
         });
   }
@@ -71,7 +72,7 @@ public final class PasskeyStore {
     }
   }
 
-  public Optional<Known> find(String credentialId) {
+  public Optional<StoredPasskey> find(String credentialId) {
     return database.autocommit(
         "find a passkey",
         connection -> {
@@ -79,7 +80,7 @@ public final class PasskeyStore {
             statement.set("credential_id", credentialId);
             return statement.one(
                 row ->
-                    new Known(
+                    new StoredPasskey(
                         row.getLong(1),
                         new UserId(row.getLong(2)),
                         new Key(
@@ -89,12 +90,12 @@ public final class PasskeyStore {
   }
 
   /** Returns a user's passkeys, oldest first. */
-  public List<Passkey> of(UserId user) {
-    return database.autocommit("list passkeys", connection -> of(connection, user));
+  public List<Passkey> list(UserId user) {
+    return database.autocommit("list passkeys", connection -> list(connection, user));
   }
 
-  private static List<Passkey> of(Connection connection, UserId user) throws SQLException {
-    try (Query statement = OF_USER.on(connection)) {
+  private static List<Passkey> list(Connection connection, UserId user) throws SQLException {
+    try (Query statement = LIST_PASSKEYS.on(connection)) {
       statement.set("user_id", user.value());
       return statement.all(
           row ->
@@ -107,33 +108,33 @@ public final class PasskeyStore {
     }
   }
 
-  public Unlinked remove(UserId user, long id, Actor by, Instant now) {
+  public UnlinkResult delete(UserId user, long id, Actor by, Instant now) {
     return database.transact(
         "remove a passkey",
         connection -> {
-          int ways = WaysIn.lock(connection, user);
-          if (of(connection, user).stream().noneMatch(passkey -> passkey.id() == id)) {
-            return Unlinked.UNKNOWN;
+          int signInMethods = SignInMethods.lockAndCount(connection, user);
+          if (list(connection, user).stream().noneMatch(passkey -> passkey.id() == id)) {
+            return UnlinkResult.UNKNOWN;
           }
-          if (ways == 1) {
-            return Unlinked.ONLY_WAY;
+          if (signInMethods == 1) {
+            return UnlinkResult.ONLY_WAY;
           }
           try (Query statement = DELETE.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("passkey_id", id);
             statement.update();
           }
-          new AuditLog(connection, by, now).add(Action.PASSKEY_REMOVED, user.toString());
-          return Unlinked.DONE;
+          new AuditLogWriter(connection, by, now).add(Action.PASSKEY_REMOVED, user.toString());
+          return UnlinkResult.DONE;
         });
   }
 
   /** Records a sign-in with the passkey. */
-  public void used(long id, long signCount, Instant now) {
+  public void recordUse(long id, long signCount, Instant now) {
     database.autocommit(
         "use a passkey",
         connection -> {
-          try (Query statement = USE.on(connection)) {
+          try (Query statement = RECORD_PASSKEY_USE.on(connection)) {
             statement.set("sign_count", signCount);
             statement.set("now", now);
             statement.set("passkey_id", id);
@@ -157,7 +158,7 @@ public final class PasskeyStore {
    */
   public record NewPasskey(long id, Key key, String name) {}
 
-  public record Known(long id, UserId userId, Key key) {}
+  public record StoredPasskey(long id, UserId userId, Key key) {}
 
   /**
    * A passkey as its user sees it.

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  */
 final class CommonPasswords {
 
-  private static final Set<String> WORDS = words();
+  private static final Set<String> WORDS = loadWords();
 
   /** Keyboard and alphabet sequences, each also reversed. */
-  private static final List<String> ROWS =
+  private static final List<String> SEQUENCES =
       Stream.of(
               "01234567890123456789",
               "abcdefghijklmnopqrstuvwxyz",
@@ -35,24 +35,25 @@ final class CommonPasswords {
               "1q2w3e4r5t6y7u8i9o0p",
               "q1w2e3r4t5y6u7i8o9p0",
               "zaq12wsxcde34rfvbgt56yhnmju78ik")
-          .flatMap(row -> Stream.of(row, new StringBuilder(row).reverse().toString()))
+          .flatMap(
+              sequence -> Stream.of(sequence, new StringBuilder(sequence).reverse().toString()))
           .toList();
 
   /** A short pattern repeated to the end. */
-  private static final Pattern AGAIN = Pattern.compile("(.{1,4}?)\\1+.{0,3}", Pattern.DOTALL);
+  private static final Pattern REPETITION = Pattern.compile("(.{1,4}?)\\1+.{0,3}", Pattern.DOTALL);
 
   private CommonPasswords() {}
 
   /** Returns whether the password is too common for this user. */
-  static boolean has(String password, String username) {
+  static boolean isCommon(String password, String username) {
     String folded = Normalizer.normalize(password, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     return WORDS.contains(folded)
         || folded.equals(username.toLowerCase(Locale.ROOT))
-        || ROWS.stream().anyMatch(row -> row.contains(folded))
-        || AGAIN.matcher(folded).matches();
+        || SEQUENCES.stream().anyMatch(sequence -> sequence.contains(folded))
+        || REPETITION.matcher(folded).matches();
   }
 
-  private static Set<String> words() {
+  private static Set<String> loadWords() {
     try (InputStream file = CommonPasswords.class.getResourceAsStream("/auth/common_words.txt")) {
       if (file == null) {
         throw new IllegalStateException("no /auth/common_words.txt");

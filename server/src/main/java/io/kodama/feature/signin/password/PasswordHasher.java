@@ -33,7 +33,7 @@ public final class PasswordHasher {
     BUSY
   }
 
-  private static final int MOST_WAITING = 64;
+  private static final int MAX_QUEUE_LENGTH = 64;
   private static final int MEMORY_KIB = 19 * 1024;
   private static final int PASSES = 2;
   private static final int LANES = 1;
@@ -47,7 +47,7 @@ public final class PasswordHasher {
   private final Semaphore slots;
   private final Duration maxWait;
   private final int memoryKib;
-  private final String nobodysHash;
+  private final String dummyHash;
 
   /**
    * @param maxConcurrent the number of concurrent hashes, each of which uses 19 MiB
@@ -64,12 +64,12 @@ public final class PasswordHasher {
     this.memoryKib = memoryKib;
     this.slots = new Semaphore(maxConcurrent, true);
     this.maxWait = maxWait;
-    this.nobodysHash = encode("nobody");
+    this.dummyHash = encode("nobody");
   }
 
   /** Returns the hash to store, or empty if no slot became free in time. */
   public Optional<String> hash(String password) {
-    if (!enter()) {
+    if (!tryAcquireSlot()) {
       return Optional.empty();
     }
     try {
@@ -84,20 +84,20 @@ public final class PasswordHasher {
    * so that response times do not reveal which usernames exist.
    */
   public Verdict verify(String password, @Nullable String storedHash) {
-    if (!enter()) {
+    if (!tryAcquireSlot()) {
       return Verdict.BUSY;
     }
     try {
-      boolean same = matches(password, storedHash == null ? nobodysHash : storedHash);
+      boolean same = matches(password, storedHash == null ? dummyHash : storedHash);
       return same && storedHash != null ? Verdict.MATCHES : Verdict.DIFFERS;
     } finally {
       slots.release();
     }
   }
 
-  private boolean enter() {
+  private boolean tryAcquireSlot() {
     try {
-      return slots.getQueueLength() < MOST_WAITING
+      return slots.getQueueLength() < MAX_QUEUE_LENGTH
           && slots.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

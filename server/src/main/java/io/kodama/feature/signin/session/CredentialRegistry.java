@@ -1,11 +1,11 @@
 package io.kodama.feature.signin.session;
 
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
-import io.kodama.core.store.Standing;
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
@@ -46,7 +46,7 @@ public final class CredentialRegistry {
    *     an application requests one for every page view
    */
   public CredentialRegistry(
-      PostgresDatabase database,
+      ChatDatabase database,
       AccessTokens accessTokens,
       Duration shortLived,
       LongSupplier ids,
@@ -64,44 +64,49 @@ public final class CredentialRegistry {
    * Signs access tokens on all cores, in the order given. The token of a deactivated user never
    * becomes valid, because reactivation starts a new epoch.
    */
-  public Issue issue(List<UserId> userIds, Duration ttl, Actor by) {
-    if (by.credential().issuers().size() >= MAX_ISSUERS) {
-      return new Issue.ChainTooLong();
+  public IssueResult issue(List<UserId> userIds, Duration ttl, Actor actor) {
+    if (actor.credential().issuers().size() >= MAX_ISSUERS) {
+      return new IssueResult.ChainTooLong();
     }
-    Map<UserId, Standing> found = new HashMap<>();
-    users.standings(userIds).forEach(user -> found.put(user.userId(), user));
+    Map<UserId, AccountStatus> found = new HashMap<>();
+    users.findStatuses(userIds).forEach(user -> found.put(user.userId(), user));
     List<UserId> inactive =
-        found.values().stream().filter(Standing::deactivated).map(Standing::userId).toList();
+        found.values().stream()
+            .filter(AccountStatus::deactivated)
+            .map(AccountStatus::userId)
+            .toList();
     if (!inactive.isEmpty()) {
       users.findAll(inactive).stream()
-          .filter(User::isFormer)
+          .filter(User::isDeleted)
           .map(User::userId)
           .forEach(found::remove);
     }
     List<UserId> unknown = userIds.stream().filter(id -> !found.containsKey(id)).toList();
     if (!unknown.isEmpty()) {
-      return new Issue.UnknownUsers(unknown);
+      return new IssueResult.UnknownUsers(unknown);
     }
-    UserId issuer = by.userId();
-    long issuerEpoch = issuer == null ? 0 : tokens.epochOf(issuer);
+    UserId issuer = actor.userId();
+    long issuerEpoch = issuer == null ? 0 : tokens.getEpoch(issuer);
     List<Credential> credentials =
         userIds.stream()
             .map(
                 id ->
                     new Holder(id, Objects.requireNonNull(found.get(id)).epoch(), ids.getAsLong()))
-            .map(owner -> by.credential().delegatedTo(owner.userId(), issuerEpoch).withOwner(owner))
+            .map(
+                owner ->
+                    actor.credential().delegatedTo(owner.userId(), issuerEpoch).withOwner(owner))
             .toList();
     List<Token> signed =
         credentials.parallelStream().map(credential -> sign(credential, found, ttl)).toList();
     if (issuer != null || ttl.compareTo(shortLived) > 0) {
       Instant now = clock.instant();
-      store.addAccessTokens(credentials, now.plus(ttl), by, now);
+      store.addAccessTokens(credentials, now.plus(ttl), actor, now);
     }
-    return new Issue.Issued(signed);
+    return new IssueResult.Issued(signed);
   }
 
-  private Token sign(Credential credential, Map<UserId, Standing> standings, Duration ttl) {
-    Standing user = Objects.requireNonNull(standings.get(credential.users().getFirst()));
+  private Token sign(Credential credential, Map<UserId, AccountStatus> statuses, Duration ttl) {
+    AccountStatus user = Objects.requireNonNull(statuses.get(credential.users().getFirst()));
     return new Token(user.userId(), accessTokens.issue(user, credential, ttl));
   }
 
@@ -119,14 +124,14 @@ public final class CredentialRegistry {
   }
 
   /** See {@link CredentialStore#revoke}. */
-  public void revoke(UserId user, long id, Actor by) {
-    store.revoke(user, id, by, clock.instant());
+  public void revoke(UserId user, long id, Actor actor) {
+    store.revoke(user, id, actor, clock.instant());
     accessTokens.refreshRevocations();
   }
 
   /** See {@link CredentialStore#revokeAll}. */
-  public void revokeAll(UserId user, Credential kept, Actor by) {
-    store.revokeAll(user, kept, by, clock.instant());
+  public void revokeAll(UserId user, Credential kept, Actor actor) {
+    store.revokeAll(user, kept, actor, clock.instant());
     accessTokens.refreshRevocations();
   }
 
@@ -141,12 +146,12 @@ public final class CredentialRegistry {
   }
 
   /** The result of {@link #issue}. */
-  public sealed interface Issue {
-    record Issued(List<Token> tokens) implements Issue {}
+  public sealed interface IssueResult {
+    record Issued(List<Token> tokens) implements IssueResult {}
 
-    record UnknownUsers(List<UserId> users) implements Issue {}
+    record UnknownUsers(List<UserId> users) implements IssueResult {}
 
     /** The caller's own token was passed on through too many administrators. */
-    record ChainTooLong() implements Issue {}
+    record ChainTooLong() implements IssueResult {}
   }
 }

@@ -1,14 +1,14 @@
 package io.kodama.feature.signin.session;
 
-import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
-import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Keyset;
+import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
@@ -26,11 +26,11 @@ public final class CredentialStore {
 
   private static final Sql INSERT = Sql.of("credentials", "insert_issued_tokens");
   private static final Sql LIST = Sql.of("credentials", "list_credentials");
-  private static final Sql REVOKE = Sql.of("credentials", "revoke_one");
+  private static final Sql REVOKE_CREDENTIAL = Sql.of("credentials", "revoke_one");
 
-  private final PostgresDatabase database;
+  private final ChatDatabase database;
 
-  public CredentialStore(PostgresDatabase database) {
+  public CredentialStore(ChatDatabase database) {
     this.database = database;
   }
 
@@ -45,7 +45,7 @@ public final class CredentialStore {
     database.transact(
         "record access tokens",
         connection -> {
-          new AuditLog(connection, by, now)
+          new AuditLogWriter(connection, by, now)
               .addAll(Action.TOKEN_ISSUED, owners, "expires at " + expiresAt);
           try (Query statement = INSERT.on(connection)) {
             statement.setLongs("token_ids", tokens, Credential::id);
@@ -64,7 +64,8 @@ public final class CredentialStore {
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Entry> list(UserId user, @Nullable String cursor, int limit, Instant now) {
-    return Keyset.slice(read(user, Keyset.before(cursor), limit + 1, now), limit, Entry::id);
+    return KeysetPagination.slice(
+        read(user, KeysetPagination.upperBound(cursor), limit + 1, now), limit, Entry::id);
   }
 
   /** Finds one of the credentials that {@link #list} returns. */
@@ -81,12 +82,12 @@ public final class CredentialStore {
             statement.set("now", now);
             statement.set("before", before);
             statement.set("limit", limit);
-            return statement.all(CredentialStore::entry);
+            return statement.all(CredentialStore::readEntry);
           }
         });
   }
 
-  private static Entry entry(ResultSet row) throws SQLException {
+  private static Entry readEntry(ResultSet row) throws SQLException {
     Long room = SqlValues.longOrNull(row, 4);
     return new Entry(
         Kind.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
@@ -104,13 +105,13 @@ public final class CredentialStore {
     database.transact(
         "revoke a credential",
         connection -> {
-          try (Query statement = REVOKE.on(connection)) {
+          try (Query statement = REVOKE_CREDENTIAL.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("id", id);
             statement.set("now", now);
             statement.run();
           }
-          new AuditLog(connection, by, now)
+          new AuditLogWriter(connection, by, now)
               .add(Action.CREDENTIAL_REVOKED, user.toString(), Long.toString(id));
           return true;
         });
@@ -127,7 +128,7 @@ public final class CredentialStore {
         "revoke all credentials",
         connection -> {
           CredentialRevocation.revokeAll(connection, user, kept, now);
-          new AuditLog(connection, by, now).add(Action.SIGN_IN_ENDED, user.toString());
+          new AuditLogWriter(connection, by, now).add(Action.SIGN_IN_ENDED, user.toString());
           return true;
         });
   }

@@ -22,7 +22,7 @@ final class Totp {
 
   private static final int SECRET_BYTES = 20;
   private static final int SECRET_CHARS = 32;
-  private static final int BITS_OF_CHAR = 5;
+  private static final int BITS_PER_CHAR = 5;
   private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
   /**
@@ -41,27 +41,27 @@ final class Totp {
     random.nextBytes(bytes);
     BigInteger number = new BigInteger(1, bytes);
     StringBuilder text = new StringBuilder(SECRET_CHARS);
-    for (int shift = (SECRET_CHARS - 1) * BITS_OF_CHAR; shift >= 0; shift -= BITS_OF_CHAR) {
+    for (int shift = (SECRET_CHARS - 1) * BITS_PER_CHAR; shift >= 0; shift -= BITS_PER_CHAR) {
       text.append(BASE_32.charAt(number.shiftRight(shift).intValue() & (BASE_32.length() - 1)));
     }
     return text.toString();
   }
 
   /** Returns the {@code otpauth} URI for a QR code. */
-  static String address(String server, String username, String secret) {
+  static String provisioningUri(String issuer, String username, String secret) {
     return "otpauth://totp/%s:%s?secret=%s&issuer=%s"
-        .formatted(encoded(server), encoded(username), secret, encoded(server));
+        .formatted(urlEncode(issuer), urlEncode(username), secret, urlEncode(issuer));
   }
 
-  private static String encoded(String text) {
+  private static String urlEncode(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   /** Returns the time step that matches the code, or empty if the code is not currently valid. */
-  OptionalLong stepOf(String code, String secret, Instant now) {
+  OptionalLong matchingStep(String code, String secret, Instant now) {
     Duration step = generator.getTimeStep();
-    long present = now.getEpochSecond() / step.toSeconds();
-    return LongStream.rangeClosed(present - WINDOW, present + WINDOW)
+    long currentStep = now.getEpochSecond() / step.toSeconds();
+    return LongStream.rangeClosed(currentStep - WINDOW, currentStep + WINDOW)
         .filter(
             one ->
                 MessageDigest.isEqual(
@@ -75,7 +75,7 @@ final class Totp {
     BigInteger number =
         IntStream.range(0, secret.length())
             .mapToObj(i -> BigInteger.valueOf(BASE_32.indexOf(secret.charAt(i))))
-            .reduce(BigInteger.ZERO, (sum, digit) -> sum.shiftLeft(BITS_OF_CHAR).or(digit));
+            .reduce(BigInteger.ZERO, (sum, digit) -> sum.shiftLeft(BITS_PER_CHAR).or(digit));
     byte[] bytes = new byte[SECRET_BYTES];
     byte[] digits = number.toByteArray(); // may have a leading zero byte, or be shorter
     int length = Math.min(digits.length, SECRET_BYTES);

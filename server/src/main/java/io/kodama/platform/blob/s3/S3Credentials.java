@@ -50,7 +50,9 @@ final class S3Credentials implements AwsCredentialsProvider, SdkAutoCloseable {
               StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(sts).build();
           case CONTAINER -> ContainerCredentialsProvider.builder().build();
           case INSTANCE_PROFILE ->
-              InstanceProfileCredentialsProvider.builder().profileFile(Clients.NO_PROFILES).build();
+              InstanceProfileCredentialsProvider.builder()
+                  .profileFile(S3ClientFactory.NO_PROFILES)
+                  .build();
         };
   }
 
@@ -65,8 +67,8 @@ final class S3Credentials implements AwsCredentialsProvider, SdkAutoCloseable {
     return StsClient.builder()
         .region(Region.of(config.region()))
         .credentialsProvider(AnonymousCredentialsProvider.create())
-        .overrideConfiguration(Clients.limits(config))
-        .httpClientBuilder(Clients.http(config))
+        .overrideConfiguration(S3ClientFactory.overrideConfiguration(config))
+        .httpClientBuilder(S3ClientFactory.httpClient(config))
         .build();
   }
 

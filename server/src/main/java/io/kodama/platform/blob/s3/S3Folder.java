@@ -14,25 +14,25 @@ public final class S3Folder implements AutoCloseable {
 
   private final S3Config config;
   private final S3Client client;
-  private final Calls calls;
+  private final S3RequestExecutor requests;
 
   public S3Folder(S3Config config, Metrics metrics) {
     this.config = config;
-    this.client = Clients.client(config, new S3Credentials(config));
-    this.calls = new Calls(metrics);
+    this.client = S3ClientFactory.create(config, new S3Credentials(config));
+    this.requests = new S3RequestExecutor(metrics);
   }
 
   /** A completely stored object. */
-  public record Entry(String name, Instant keptAt) {}
+  public record Entry(String name, Instant lastModified) {}
 
   /** Lists the objects. Returns an empty list if the bucket does not exist. */
-  public List<Entry> all() throws IOException {
+  public List<Entry> list() throws IOException {
     List<Entry> all = new ArrayList<>();
     String[] next = new String[1];
     try {
       do {
         var page =
-            calls.ask(
+            requests.execute(
                 () ->
                     client.listObjectsV2(
                         list ->
@@ -47,22 +47,24 @@ public final class S3Folder implements AutoCloseable {
                             file.key().substring(config.prefix().length()), file.lastModified())));
         next[0] = page.nextContinuationToken();
       } while (next[0] != null);
-    } catch (Calls.Absent absent) {
+    } catch (S3RequestExecutor.NotFoundException absent) {
       return List.of();
     }
     return all;
   }
 
   /** Uploads a file. On return it is completely stored. */
-  public void keep(String name, Path file) throws IOException {
-    Bucket.prepare(client, calls, config.bucket());
-    new Upload(client, calls, config.bucket(), config.timeout()).send(config.prefix() + name, file);
+  public void put(String name, Path file) throws IOException {
+    S3Buckets.ensureExists(client, requests, config.bucket());
+    new S3Uploader(client, requests, config.bucket(), config.timeout())
+        .upload(config.prefix() + name, file);
   }
 
-  public void remove(String name) throws IOException {
-    calls.ask(
+  public void delete(String name) throws IOException {
+    requests.execute(
         () ->
-            client.deleteObject(gone -> gone.bucket(config.bucket()).key(config.prefix() + name)));
+            client.deleteObject(
+                request -> request.bucket(config.bucket()).key(config.prefix() + name)));
   }
 
   @Override

@@ -23,21 +23,21 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  *
  * <p>The child does not outlive this process ({@link PostgresProcess}). If one survives anyway, the
- * next start finds it through {@code postmaster.pid} and terminates it first ({@link Orphan}). If
- * PostgreSQL crashes, it is restarted on the same port. A file lock, which the kernel releases when
- * this process exits, prevents a second server from using the directory.
+ * next start finds it through {@code postmaster.pid} and terminates it first ({@link
+ * OrphanedPostgres}). If PostgreSQL crashes, it is restarted on the same port. A file lock, which
+ * the kernel releases when this process exits, prevents a second server from using the directory.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgres.class);
-  private static final int PORT_ATTEMPTS = 3;
-  private static final Duration FIRST_RETRY = Duration.ofMillis(200);
-  private static final Duration LONGEST_RETRY = Duration.ofSeconds(10);
+  private static final int MAX_PORT_ATTEMPTS = 3;
+  private static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(200);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(10);
 
   private final BackgroundJob job = new BackgroundJob("postgres-supervisor");
-  private final PostgresFolder folder;
+  private final PostgresDirectory folder;
   private final Path bin;
-  private final List<String> unprivileged;
+  private final List<String> commandPrefix;
   private final List<String> overrides;
   private final FileChannel lockFile;
   private final String password;
@@ -46,69 +46,71 @@ public final class EmbeddedPostgres implements AutoCloseable {
   private PostgresProcess process;
 
   private EmbeddedPostgres(
-      PostgresFolder folder,
+      PostgresDirectory folder,
       Path bin,
-      List<String> unprivileged,
+      List<String> commandPrefix,
       List<String> overrides,
       FileChannel lockFile)
       throws IOException {
     this.folder = folder;
     this.bin = bin;
-    this.unprivileged = unprivileged;
+    this.commandPrefix = commandPrefix;
     this.overrides = overrides;
     this.lockFile = lockFile;
     password = folder.password();
-    HomeMark home = new HomeMark(folder);
-    home.warnOfCopy();
-    Orphan.end(folder.data());
-    new MajorUpgrade(folder, bin, unprivileged).run();
+    DataDirectoryCopyDetector copyDetector = new DataDirectoryCopyDetector(folder);
+    copyDetector.warnIfUnsafeCopy();
+    OrphanedPostgres.terminate(folder.data());
+    new PostgresMajorUpgrade(folder, bin, commandPrefix).run();
     initialise();
-    home.write();
+    copyDetector.markAsOriginal();
     PostgresBinaries.deleteOthers(folder.path(), bin);
-    int chosen = freePort();
+    int candidatePort = freePort();
     PostgresProcess started = null;
     for (int attempt = 1; started == null; attempt++) {
       try {
-        started = PostgresProcess.start(folder.path(), bin, unprivileged, chosen, overrides);
-      } catch (PortTakenException e) {
-        if (attempt == PORT_ATTEMPTS) {
+        started =
+            PostgresProcess.start(folder.path(), bin, commandPrefix, candidatePort, overrides);
+      } catch (PortInUseException e) {
+        if (attempt == MAX_PORT_ATTEMPTS) {
           throw e;
         }
-        LOG.debug("port {} was taken in the meantime", chosen);
-        chosen = freePort();
+        LOG.debug("port {} was taken in the meantime", candidatePort);
+        candidatePort = freePort();
       }
     }
-    port = chosen;
+    port = candidatePort;
     process = started;
-    folder.giveLogsToOwner();
+    folder.restoreLogOwnership();
   }
 
   /**
    * Starts the database in a data directory, creating it on first use.
    *
-   * @throws DataFolderInUseException if another server is using the directory
-   * @throws UnusableFolderException if a database cannot run in the directory
+   * @throws DataDirectoryInUseException if another server is using the directory
+   * @throws UnusableDataDirectoryException if a database cannot run in the directory
    * @throws IOException if PostgreSQL cannot be started; the message gives the reason
    */
   public static EmbeddedPostgres start(Path dataFolder) throws IOException {
-    PostgresFolder folder = PostgresFolder.in(dataFolder);
-    return start(folder, folder.unprivileged(), List.of());
+    PostgresDirectory folder = PostgresDirectory.open(dataFolder);
+    return start(folder, folder.commandPrefix(), List.of());
   }
 
-  static EmbeddedPostgres start(Path dataFolder, List<String> unprivileged) throws IOException {
-    return start(PostgresFolder.in(dataFolder), unprivileged, List.of());
+  static EmbeddedPostgres start(Path dataFolder, List<String> commandPrefix) throws IOException {
+    return start(PostgresDirectory.open(dataFolder), commandPrefix, List.of());
   }
 
   /** Starts PostgreSQL with {@code name=value} settings that override the defaults, for tests. */
   public static EmbeddedPostgres start(
-      PostgresFolder folder, List<String> unprivileged, List<String> overrides) throws IOException {
+      PostgresDirectory folder, List<String> commandPrefix, List<String> overrides)
+      throws IOException {
     FileChannel lockFile = folder.lock();
     try {
       Path bin = PostgresBinaries.unpack(folder.path());
       folder.password();
-      folder.mend(bin);
+      folder.repair(bin);
       EmbeddedPostgres postgres =
-          new EmbeddedPostgres(folder, bin, unprivileged, overrides, lockFile);
+          new EmbeddedPostgres(folder, bin, commandPrefix, overrides, lockFile);
       Thread.ofVirtual().name("postgres-supervisor").start(postgres::supervise);
       return postgres;
     } catch (IOException | RuntimeException e) {
@@ -118,7 +120,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
   }
 
   public String jdbcUrl() {
-    return RunningPostgres.at(port, password).jdbcUrl();
+    return RunningPostgres.onPort(port, password).jdbcUrl();
   }
 
   public String user() {
@@ -139,7 +141,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     current().stop();
     try (FileChannel held = lockFile) {
       if (held.isOpen()) {
-        folder.giveToOwner();
+        folder.restoreOwnership();
       }
     } catch (IOException e) {
       LOG.warn("{} could not be left as it should be", folder.path(), e);
@@ -151,10 +153,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
   }
 
   private void supervise() {
-    Backoff backoff = new Backoff(FIRST_RETRY, LONGEST_RETRY, new SecureRandom());
+    Backoff backoff = new Backoff(INITIAL_RETRY_DELAY, MAX_RETRY_DELAY, new SecureRandom());
     try {
       while (true) {
-        current().awaitEnd();
+        current().awaitExit();
         if (closing.getCount() == 0) {
           return;
         }
@@ -180,9 +182,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
     try {
       process.stop();
-      Orphan.end(folder.data());
-      process = PostgresProcess.start(folder.path(), bin, unprivileged, port, overrides);
-      folder.giveLogsToOwner();
+      OrphanedPostgres.terminate(folder.data());
+      process = PostgresProcess.start(folder.path(), bin, commandPrefix, port, overrides);
+      folder.restoreLogOwnership();
       return true;
     } catch (IOException | RuntimeException | Error e) {
       job.failed(e);
@@ -191,12 +193,12 @@ public final class EmbeddedPostgres implements AutoCloseable {
   }
 
   private void initialise() throws IOException {
-    if (Files.exists(folder.initialised())) {
+    if (Files.exists(folder.initializedMarker())) {
       return;
     }
     FileTree.delete(folder.data());
-    Initdb.run(bin, unprivileged, folder.data(), folder.passwordFile());
-    Files.createFile(folder.initialised());
+    Initdb.run(bin, commandPrefix, folder.data(), folder.passwordFile());
+    Files.createFile(folder.initializedMarker());
   }
 
   static int freePort() throws IOException {

@@ -14,19 +14,19 @@ final class Initdb {
    * Runs {@code initdb}.
    *
    * @param bin the directory of the PostgreSQL binaries
-   * @param unprivileged the command prefix; see {@link Unprivileged}
+   * @param commandPrefix the command prefix; see {@link PrivilegeDrop}
    * @param data a missing or empty directory; the log is written next to it
-   * @param password the password file
+   * @param passwordFile the password file
    */
-  static void run(Path bin, List<String> unprivileged, Path data, Path password)
+  static void run(Path bin, List<String> commandPrefix, Path data, Path passwordFile)
       throws IOException {
-    List<String> command = new ArrayList<>(unprivileged);
+    List<String> command = new ArrayList<>(commandPrefix);
     command.addAll(
         List.of(
             bin.resolve("initdb").toString(),
             "--pgdata=" + data,
             "--username=" + RunningPostgres.USER,
-            "--pwfile=" + password,
+            "--pwfile=" + passwordFile,
             "--auth=scram-sha-256",
             "--encoding=UTF8",
             "--locale=C",
@@ -39,7 +39,7 @@ final class Initdb {
             .start();
     try {
       if (initdb.waitFor() != 0) {
-        throw new IOException("its data folder could not be made: " + log.reason());
+        throw new IOException("its data folder could not be made: " + log.failureReason());
       }
     } catch (InterruptedException e) {
       initdb.destroy();

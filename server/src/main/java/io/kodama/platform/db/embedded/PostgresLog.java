@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 /**
  * The lines that one run of a PostgreSQL program wrote to a log file that other runs share.
  *
- * @param begin the length of the file when the run started
+ * @param startOffset the length of the file when the run started
  */
-record PostgresLog(Path file, long begin) {
+record PostgresLog(Path file, long startOffset) {
 
   /** The maximum number of bytes to read. The cause of a failure is near the start. */
-  private static final int MOST = 256 * 1024;
+  private static final int MAX_BYTES = 256 * 1024;
 
   /** Captures a line's severity and text, after any prefix. */
   private static final Pattern LINE =
@@ -30,7 +30,7 @@ record PostgresLog(Path file, long begin) {
   }
 
   /** Returns the reason for the exit: the first error, or otherwise the last line. */
-  String reason() {
+  String failureReason() {
     List<String> lines = lines();
     for (int i = 0; i < lines.size(); i++) {
       Matcher line = LINE.matcher(lines.get(i));
@@ -42,7 +42,7 @@ record PostgresLog(Path file, long begin) {
   }
 
   /** Returns whether the program exited because its port was in use. */
-  boolean saysPortTaken() {
+  boolean reportsPortInUse() {
     return lines().stream().anyMatch(line -> line.contains("could not bind"));
   }
 
@@ -56,8 +56,8 @@ record PostgresLog(Path file, long begin) {
   private List<String> lines() {
     try (SeekableByteChannel channel = Files.newByteChannel(file)) {
       byte[] written =
-          Channels.newInputStream(channel.position(Math.min(begin, channel.size())))
-              .readNBytes(MOST);
+          Channels.newInputStream(channel.position(Math.min(startOffset, channel.size())))
+              .readNBytes(MAX_BYTES);
       return new String(written, StandardCharsets.UTF_8)
           .lines()
           .map(String::strip)

@@ -26,11 +26,11 @@ final class PostgresProcess {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresProcess.class);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
-  private static final Duration POLL = Duration.ofMillis(5);
-  private static final long LONGEST_LOG = 16L << 20;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+  private static final long MAX_LOG_BYTES = 16L << 20;
 
   /** macOS has no setsid command, but it has Perl. */
-  static final String GUARD =
+  static final String SUPERVISOR_SCRIPT =
       """
       trap '' INT TERM HUP
       exec 3<&0
@@ -55,26 +55,27 @@ final class PostgresProcess {
    * Starts the server and waits until it accepts connections.
    *
    * @param folder contains {@code data} and receives {@code postgres.log}
-   * @param unprivileged the command prefix; see {@link Unprivileged}
-   * @throws PortTakenException if the port is in use; another port may work
+   * @param commandPrefix the command prefix; see {@link PrivilegeDrop}
+   * @throws PortInUseException if the port is in use; another port may work
    */
-  static PostgresProcess start(Path folder, Path bin, List<String> unprivileged, int port)
+  static PostgresProcess start(Path folder, Path bin, List<String> commandPrefix, int port)
       throws IOException {
-    return start(folder, bin, unprivileged, port, List.of());
+    return start(folder, bin, commandPrefix, port, List.of());
   }
 
   /** Starts the server with {@code name=value} settings that override the defaults. */
   static PostgresProcess start(
-      Path folder, Path bin, List<String> unprivileged, int port, List<String> overrides)
+      Path folder, Path bin, List<String> commandPrefix, int port, List<String> overrides)
       throws IOException {
     Path data = folder.resolve("data");
     Path file = folder.resolve("postgres.log");
-    if (Files.exists(file) && Files.size(file) > LONGEST_LOG) {
+    if (Files.exists(file) && Files.size(file) > MAX_LOG_BYTES) {
       Files.move(file, folder.resolve("postgres.log.1"), StandardCopyOption.REPLACE_EXISTING);
     }
     PostgresLog log = PostgresLog.of(file);
-    List<String> command = new ArrayList<>(List.of("sh", "-c", GUARD, "kodama-postgres"));
-    command.addAll(unprivileged);
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", SUPERVISOR_SCRIPT, "kodama-postgres"));
+    command.addAll(commandPrefix);
     command.addAll(List.of(bin.resolve("postgres").toString(), "-D", data.toString()));
     for (String setting : settings(port, System.getProperty("os.name", ""))) {
       command.addAll(List.of("-c", setting));
@@ -133,23 +134,24 @@ final class PostgresProcess {
     while (System.nanoTime() - deadline < 0) {
       if (!shell.isAlive()) {
         shell.getOutputStream().close();
-        throw log.saysPortTaken()
-            ? new PortTakenException(port)
-            : new IOException(log.reason() + "; more stands in " + log.file());
+        throw log.reportsPortInUse()
+            ? new PortInUseException(port)
+            : new IOException(log.failureReason() + "; more stands in " + log.file());
       }
-      List<String> lines = Orphan.lines(pidFile);
+      List<String> lines = OrphanedPostgres.readLines(pidFile);
       if (isReady(lines) && port(lines).equals(String.valueOf(port))) {
         return;
       }
-      LockSupport.parkNanos(POLL.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     stop();
     throw new IOException(
-        "it was not ready after %d s (%s)".formatted(START_TIMEOUT.toSeconds(), log.reason()));
+        "it was not ready after %d s (%s)"
+            .formatted(START_TIMEOUT.toSeconds(), log.failureReason()));
   }
 
   /** Waits until the server has exited for any reason. */
-  void awaitEnd() throws InterruptedException {
+  void awaitExit() throws InterruptedException {
     shell.waitFor();
   }
 

@@ -17,15 +17,16 @@ public record RunningPostgres(String jdbcUrl, String user, String password) {
    */
   public static Optional<RunningPostgres> find(Path dataFolder) throws IOException {
     Path folder = dataFolder.resolve("postgres");
-    List<String> lines = Orphan.lines(folder.resolve("data").resolve("postmaster.pid"));
+    List<String> lines =
+        OrphanedPostgres.readLines(folder.resolve("data").resolve("postmaster.pid"));
     if (!PostgresProcess.isReady(lines)) {
       return Optional.empty();
     }
     int port = Integer.parseInt(PostgresProcess.port(lines));
-    return Optional.of(at(port, Files.readString(folder.resolve("password")).strip()));
+    return Optional.of(onPort(port, Files.readString(folder.resolve("password")).strip()));
   }
 
-  static RunningPostgres at(int port, String password) {
+  static RunningPostgres onPort(int port, String password) {
     return new RunningPostgres("jdbc:postgresql://127.0.0.1:" + port + "/postgres", USER, password);
   }
 

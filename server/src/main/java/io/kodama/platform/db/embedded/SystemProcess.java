@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record SystemProcess(ProcessHandle handle) {
 
   /** A process's working directory relative to a given directory. */
-  enum Place {
+  enum Location {
     HERE,
     ELSEWHERE,
     /** The process belongs to another user. */
@@ -28,7 +28,7 @@ record SystemProcess(ProcessHandle handle) {
   static Stream<SystemProcess> all(String program) {
     return ProcessHandle.allProcesses()
         .map(SystemProcess::new)
-        .filter(process -> process.mayBe(program));
+        .filter(process -> process.mayRun(program));
   }
 
   long pid() {
@@ -50,7 +50,7 @@ record SystemProcess(ProcessHandle handle) {
    * Returns whether the process runs a program with this name, or true if that cannot be
    * determined.
    */
-  boolean mayBe(String program) {
+  boolean mayRun(String program) {
     String name = read("comm").strip();
     return name.isEmpty()
         ? handle.info().command().map(path -> path.endsWith("/" + program)).orElse(true)
@@ -61,18 +61,18 @@ record SystemProcess(ProcessHandle handle) {
    * Compares the working directory with a directory. PostgreSQL runs in its data directory,
    * regardless of the path that it was given.
    */
-  Place worksIn(Path folder) {
+  Location locationRelativeTo(Path folder) {
     Path working = proc("cwd");
     try {
       if (Files.exists(working)) {
-        return Files.isSameFile(working, folder) ? Place.HERE : Place.ELSEWHERE;
+        return Files.isSameFile(working, folder) ? Location.HERE : Location.ELSEWHERE;
       }
     } catch (IOException e) {
-      return Place.UNKNOWN;
+      return Location.UNKNOWN;
     }
     return handle.info().commandLine().filter(line -> line.contains(folder + " ")).isPresent()
-        ? Place.HERE
-        : Place.UNKNOWN;
+        ? Location.HERE
+        : Location.UNKNOWN;
   }
 
   private Path proc(String name) {

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *       io.kodama.ids.IdGenerator} was running.
  *   <li><i>A holder pauses</i> (garbage collection, SIGSTOP, a sleeping machine) and finds its
  *       lease expired. It regains the number only if Redis still has <em>its</em> entry, in which
- *       case no other process has held it. {@link io.kodama.ids.NodeNumber.Right} explains why a
+ *       case no other process has held it. {@link io.kodama.ids.NodeNumber.Lease} explains why a
  *       pause between the check and the use of an id is harmless.
  *   <li><i>Redis loses its data</i> through a command, a restart or a failover. Each lease holder
  *       registers its number again with the next renewal, within three and a half seconds even if
@@ -67,21 +67,22 @@ public final class RedisNodeNumber implements NodeNumber {
 
   /**
    * @param validity the lease duration, from when the last renewal was requested
-   * @param life the TTL of an entry after a renewal; well above {@code validity}
-   * @param rest the TTL of an unconfirmed or released entry
-   * @param settled how long Redis must have kept its data before it is trusted to know all holders
+   * @param entryTtl the TTL of an entry after a renewal; well above {@code validity}
+   * @param reservationTtl the TTL of an unconfirmed or released entry
+   * @param settleTime how long Redis must have kept its data before it is trusted to know all
+   *     holders
    * @param quarantine how long a number from an untrusted Redis stays unused
-   * @param patience the maximum wait for a lease
+   * @param acquireTimeout the maximum wait for a lease
    */
   record Timing(
       Duration validity,
-      Duration life,
-      Duration rest,
-      Duration settled,
+      Duration entryTtl,
+      Duration reservationTtl,
+      Duration settleTime,
       Duration quarantine,
-      Duration patience) {
+      Duration acquireTimeout) {
 
-    static final Timing USUAL =
+    static final Timing DEFAULT =
         new Timing(
             Duration.ofMinutes(30),
             Duration.ofHours(1),
@@ -92,30 +93,30 @@ public final class RedisNodeNumber implements NodeNumber {
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisNodeNumber.class);
-  private static final LuaScript TAKE = LuaScript.named("node_number_take");
-  private static final LuaScript CONFIRM = LuaScript.named("node_number_confirm");
-  private static final LuaScript RELEASE = LuaScript.named("node_number_release");
-  private static final String SINCE = "kodama:ids:since";
-  private static final Duration CONFIRMATION = Duration.ofMillis(500);
+  private static final LuaScript ACQUIRE = LuaScript.load("node_number_take");
+  private static final LuaScript RENEW = LuaScript.load("node_number_confirm");
+  private static final LuaScript RELEASE = LuaScript.load("node_number_release");
+  private static final String SINCE_KEY = "kodama:ids:since";
+  private static final Duration RENEWAL_INTERVAL = Duration.ofMillis(500);
 
   /**
    * This process's entry in Redis.
    *
-   * @param mark a token that is unique to each acquisition
+   * @param token a token that is unique to each acquisition
    * @param usableNanos the earliest time at which the claim may become a lease
    */
-  private record Claim(int number, String mark, long usableNanos) {
+  private record Claim(int number, String token, long usableNanos) {
     String key() {
       return "kodama:ids:node:" + number;
     }
   }
 
-  private final class Held implements Right {
+  private final class RedisLease implements Lease {
     private final int number;
     private volatile long untilNanos;
     private volatile long untilMillis;
 
-    Held(int number) {
+    RedisLease(int number) {
       this.number = number;
     }
 
@@ -126,7 +127,7 @@ public final class RedisNodeNumber implements NodeNumber {
 
     @Override
     public boolean isHeld() {
-      return this == right && nanoTime.getAsLong() - untilNanos < 0 && clock.millis() < untilMillis;
+      return this == lease && nanoTime.getAsLong() - untilNanos < 0 && clock.millis() < untilMillis;
     }
   }
 
@@ -135,12 +136,12 @@ public final class RedisNodeNumber implements NodeNumber {
   private final Timing timing;
   private final LongSupplier nanoTime;
   private final InstantSource clock;
-  private final Future<?> confirmations;
+  private final Future<?> renewalTask;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition granted = lock.newCondition();
-  private volatile @Nullable Held right;
+  private volatile @Nullable RedisLease lease;
   private @Nullable Claim claim;
-  private boolean asking;
+  private boolean requestInFlight;
   private boolean exhausted;
   private boolean closed;
 
@@ -151,7 +152,7 @@ public final class RedisNodeNumber implements NodeNumber {
    * @param owner the process name, stored in Redis for diagnostics
    */
   public RedisNodeNumber(RedisClients redis, String owner) {
-    this(redis, owner, Timing.USUAL, System::nanoTime, InstantSource.system());
+    this(redis, owner, Timing.DEFAULT, System::nanoTime, InstantSource.system());
   }
 
   RedisNodeNumber(
@@ -161,25 +162,25 @@ public final class RedisNodeNumber implements NodeNumber {
     this.timing = timing;
     this.nanoTime = nanoTime;
     this.clock = clock;
-    this.confirmations = redis.every(CONFIRMATION, this::ask);
-    ask();
+    this.renewalTask = redis.every(RENEWAL_INTERVAL, this::acquireOrRenew);
+    acquireOrRenew();
   }
 
   @Override
-  public Right current() {
-    Held now = right;
-    return now != null && now.isHeld() ? now : await();
+  public Lease current() {
+    RedisLease currentLease = lease;
+    return currentLease != null && currentLease.isHeld() ? currentLease : await();
   }
 
-  private Right await() {
-    ask();
+  private Lease await() {
+    acquireOrRenew();
     lock.lock();
     try {
-      long left = timing.patience().toNanos();
+      long left = timing.acquireTimeout().toNanos();
       while (!closed) {
-        Held now = right;
-        if (now != null && now.isHeld()) {
-          return now;
+        RedisLease currentLease = lease;
+        if (currentLease != null && currentLease.isHeld()) {
+          return currentLease;
         }
         if (left <= 0) {
           throw new IllegalStateException("no node number for ids: " + reason());
@@ -206,8 +207,8 @@ public final class RedisNodeNumber implements NodeNumber {
 
   @Override
   public boolean isReady() {
-    Held now = right;
-    return now != null && now.isHeld();
+    RedisLease currentLease = lease;
+    return currentLease != null && currentLease.isHeld();
   }
 
   /**
@@ -216,70 +217,73 @@ public final class RedisNodeNumber implements NodeNumber {
    */
   @Override
   public void close() {
-    Claim given;
+    Claim released;
     lock.lock();
     try {
       closed = true;
-      right = null;
-      given = claim;
+      lease = null;
+      released = claim;
       claim = null;
       granted.signalAll();
     } finally {
       lock.unlock();
     }
-    confirmations.cancel(false);
-    if (given != null) {
-      redis.run(RELEASE, List.of(given.key()), List.of(given.mark(), timing.rest().toMillis()));
+    renewalTask.cancel(false);
+    if (released != null) {
+      redis.run(
+          RELEASE,
+          List.of(released.key()),
+          List.of(released.token(), timing.reservationTtl().toMillis()));
     }
   }
 
   /** Acquires a number or renews the current claim. At most one request is in flight. */
-  private void ask() {
-    Claim standing;
-    boolean enterAgain;
+  private void acquireOrRenew() {
+    Claim currentClaim;
+    boolean mayReregister;
     lock.lock();
     try {
-      if (closed || asking) {
+      if (closed || requestInFlight) {
         return;
       }
-      asking = true;
-      standing = claim;
-      enterAgain = isReady();
+      requestInFlight = true;
+      currentClaim = claim;
+      mayReregister = isReady();
     } finally {
       lock.unlock();
     }
-    if (standing == null) {
-      take();
+    if (currentClaim == null) {
+      acquire();
     } else {
-      confirm(standing, enterAgain);
+      renew(currentClaim, mayReregister);
     }
   }
 
-  private void take() {
+  private void acquire() {
     RandomGenerator random = RandomGenerator.getDefault();
-    String mark = owner + " " + HexFormat.of().toHexDigits(random.nextLong());
+    String token = owner + " " + HexFormat.of().toHexDigits(random.nextLong());
     redis
         .run(
-            TAKE,
-            List.of(SINCE),
+            ACQUIRE,
+            List.of(SINCE_KEY),
             List.of(
-                mark,
-                timing.rest().toMillis(),
+                token,
+                timing.reservationTtl().toMillis(),
                 random.nextInt(MAX + 1),
                 MAX,
-                timing.settled().toMillis()))
+                timing.settleTime().toMillis()))
         .whenComplete(
-            (answer, failure) -> {
+            (response, failure) -> {
               boolean again = false;
               lock.lock();
               try {
-                asking = false;
-                again = failure == null && !closed && taken(mark, answer);
+                requestInFlight = false;
+                again = failure == null && !closed && onAcquired(token, response);
               } finally {
                 lock.unlock();
               }
               if (again) {
-                ask();
+                acquireOrRenew();
               }
             });
   }
@@ -288,8 +292,8 @@ public final class RedisNodeNumber implements NodeNumber {
    * Handles the response to an acquisition and returns true if the claim should be confirmed
    * immediately. Requires the lock.
    */
-  private boolean taken(String mark, List<Object> answer) {
-    int number = Math.toIntExact((Long) answer.getFirst());
+  private boolean onAcquired(String token, List<Object> response) {
+    int number = Math.toIntExact((Long) response.getFirst());
     boolean none = number < 0;
     if (none && !exhausted) {
       LOG.atError().log("all {} node numbers are taken; one is asked for until there is", MAX + 1);
@@ -298,39 +302,39 @@ public final class RedisNodeNumber implements NodeNumber {
     if (none) {
       return false;
     }
-    boolean isSettled = (Long) answer.get(1) == 1;
-    claim = claimed(number, mark, isSettled);
+    boolean isSettled = (Long) response.get(1) == 1;
+    claim = newClaim(number, token, isSettled);
     return isSettled;
   }
 
-  private Claim claimed(int number, String mark, boolean isSettled) {
+  private Claim newClaim(int number, String token, boolean isSettled) {
     long quarantine = isSettled ? 0 : timing.quarantine().toNanos();
-    return new Claim(number, mark, nanoTime.getAsLong() + quarantine);
+    return new Claim(number, token, nanoTime.getAsLong() + quarantine);
   }
 
-  private void confirm(Claim standing, boolean enterAgain) {
-    long askedNanos = nanoTime.getAsLong();
-    long askedMillis = clock.millis();
+  private void renew(Claim currentClaim, boolean mayReregister) {
+    long requestedNanos = nanoTime.getAsLong();
+    long requestedMillis = clock.millis();
     redis
         .run(
-            CONFIRM,
-            List.of(standing.key(), SINCE),
-            List.of(standing.mark(), timing.life().toMillis(), enterAgain ? 1 : 0))
+            RENEW,
+            List.of(currentClaim.key(), SINCE_KEY),
+            List.of(currentClaim.token(), timing.entryTtl().toMillis(), mayReregister ? 1 : 0))
         .whenComplete(
-            (answer, failure) -> {
+            (response, failure) -> {
               boolean again = false;
               lock.lock();
               try {
-                asking = false;
+                requestInFlight = false;
                 if (failure == null && !closed) {
-                  String found = RedisClients.text(answer.getFirst());
-                  again = confirmed(standing, found, askedNanos, askedMillis);
+                  String found = RedisClients.text(response.getFirst());
+                  again = onRenewed(currentClaim, found, requestedNanos, requestedMillis);
                 }
               } finally {
                 lock.unlock();
               }
               if (again) {
-                ask();
+                acquireOrRenew();
               }
             });
   }
@@ -339,26 +343,27 @@ public final class RedisNodeNumber implements NodeNumber {
    * Handles the response to a renewal and returns true if another number must be acquired. Requires
    * the lock.
    */
-  private boolean confirmed(Claim standing, String found, long askedNanos, long askedMillis) {
+  private boolean onRenewed(
+      Claim currentClaim, String found, long requestedNanos, long requestedMillis) {
     return switch (found) {
       case "stands" -> {
-        if (isReady() || askedNanos - standing.usableNanos() >= 0) {
-          hold(standing.number(), askedNanos, askedMillis);
+        if (isReady() || requestedNanos - currentClaim.usableNanos() >= 0) {
+          extendLease(currentClaim.number(), requestedNanos, requestedMillis);
         }
         yield false;
       }
       case "entered" -> {
         if (isReady()) {
-          LOG.atInfo().log("Redis did not know of node number {} any more", standing.number());
-          hold(standing.number(), askedNanos, askedMillis);
+          LOG.atInfo().log("Redis did not know of node number {} any more", currentClaim.number());
+          extendLease(currentClaim.number(), requestedNanos, requestedMillis);
         } else {
-          claim = claimed(standing.number(), standing.mark(), false);
+          claim = newClaim(currentClaim.number(), currentClaim.token(), false);
         }
         yield false;
       }
       default -> {
-        LOG.atWarn().log("node number {} is {}; taking another", standing.number(), found);
-        right = null;
+        LOG.atWarn().log("node number {} is {}; taking another", currentClaim.number(), found);
+        lease = null;
         claim = null;
         yield true;
       }
@@ -366,14 +371,15 @@ public final class RedisNodeNumber implements NodeNumber {
   }
 
   /** Extends the lease, or starts a new one if it has expired. */
-  private void hold(int number, long askedNanos, long askedMillis) {
-    Held now = right;
-    Held extended = now != null && now.isHeld() ? now : new Held(number);
-    extended.untilNanos = askedNanos + timing.validity().toNanos();
-    extended.untilMillis = askedMillis + timing.validity().toMillis();
-    if (!extended.equals(now)) {
+  private void extendLease(int number, long requestedNanos, long requestedMillis) {
+    RedisLease currentLease = lease;
+    RedisLease extended =
+        currentLease != null && currentLease.isHeld() ? currentLease : new RedisLease(number);
+    extended.untilNanos = requestedNanos + timing.validity().toNanos();
+    extended.untilMillis = requestedMillis + timing.validity().toMillis();
+    if (!extended.equals(currentLease)) {
       LOG.atInfo().log("this process makes ids under node number {}", number);
-      right = extended;
+      lease = extended;
     }
     granted.signalAll();
   }

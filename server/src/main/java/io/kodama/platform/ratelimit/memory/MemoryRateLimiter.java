@@ -44,7 +44,7 @@ public final class MemoryRateLimiter implements RateLimiter {
     return CompletableFuture.completedFuture(
         bucket.tryAcquire(permits, now)
             ? new Decision.Allowed()
-            : new Decision.Limited(atLeastAMillisecond(bucket.until(permits, now))));
+            : new Decision.Limited(atLeastAMillisecond(bucket.timeUntilAvailable(permits, now))));
   }
 
   private static Duration atLeastAMillisecond(Duration wait) {

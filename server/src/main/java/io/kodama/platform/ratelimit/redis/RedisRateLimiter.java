@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 public final class RedisRateLimiter implements RateLimiter {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisRateLimiter.class);
-  private static final LuaScript LIMIT = LuaScript.named("rate_limit");
+  private static final LuaScript LIMIT = LuaScript.load("rate_limit");
   private static final String PREFIX = "kodama:limit:";
 
   private final RedisClients redis;
-  private final AtomicBoolean away = new AtomicBoolean();
+  private final AtomicBoolean unavailable = new AtomicBoolean();
 
   /**
    * @param redis not closed by this class
@@ -52,9 +52,9 @@ public final class RedisRateLimiter implements RateLimiter {
                 rate.burst(),
                 permits))
         .handle(
-            (answer, failure) -> {
-              reached(failure == null);
-              return failure == null ? decision((Long) answer.getFirst()) : new Decision.Allowed();
+            (reply, failure) -> {
+              recordAvailability(failure == null);
+              return failure == null ? decision((Long) reply.getFirst()) : new Decision.Allowed();
             });
   }
 
@@ -64,8 +64,8 @@ public final class RedisRateLimiter implements RateLimiter {
         : new Decision.Limited(Duration.ofMillis(Math.ceilDiv(waitMicros, 1000)));
   }
 
-  private void reached(boolean reachable) {
-    if (away.compareAndSet(reachable, !reachable)) {
+  private void recordAvailability(boolean reachable) {
+    if (unavailable.compareAndSet(reachable, !reachable)) {
       if (reachable) {
         LOG.atInfo().log("rates are limited again");
       } else {

@@ -20,7 +20,7 @@ class MemoryDeliveryTest extends DeliveryContractTest {
 
   @AfterEach
   void close() {
-    receiver.goOn();
+    receiver.resume();
     delivery.close();
   }
 

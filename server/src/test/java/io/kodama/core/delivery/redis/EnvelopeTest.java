@@ -1,15 +1,15 @@
 package io.kodama.core.delivery.redis;
 
-import static io.kodama.core.delivery.Hints.COMMITTED;
-import static io.kodama.core.delivery.Hints.ROOM;
-import static io.kodama.core.delivery.Hints.USER;
-import static io.kodama.core.delivery.Hints.message;
-import static io.kodama.core.delivery.Hints.messages;
+import static io.kodama.core.delivery.TestHints.COMMITTED;
+import static io.kodama.core.delivery.TestHints.ROOM;
+import static io.kodama.core.delivery.TestHints.USER;
+import static io.kodama.core.delivery.TestHints.message;
+import static io.kodama.core.delivery.TestHints.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.delivery.Directive;
-import io.kodama.core.delivery.Hints;
+import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.TestHints;
 import io.kodama.model.Button;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
@@ -28,55 +28,56 @@ class EnvelopeTest {
   private static final RoomSignal SIGNAL = new RoomSignal.Typing(ROOM, USER, true);
 
   private final AtomicLong numbers = new AtomicLong();
-  private final Envelopes envelopes = new Envelopes(-7, numbers::incrementAndGet);
+  private final EnvelopeBuilder envelopes = new EnvelopeBuilder(-7, numbers::incrementAndGet);
 
   @Test
-  void shouldNumberEnvelopesThatAreCutAtTheirBound() {
+  void shouldSplitAtSizeLimitAndNumberEnvelopes() {
     List<Message> sent = new ArrayList<>();
-    for (RoomId room : Hints.rooms(1, 100)) {
+    for (RoomId room : TestHints.rooms(1, 100)) {
       for (int seq = 1; seq <= 10; seq++) {
         sent.add(message(room, seq, "木".repeat(1000)));
       }
     }
-    envelopes.add(Encoding.signal(SIGNAL));
+    envelopes.add(HintEncoder.signal(SIGNAL));
     envelopes.add(COMMITTED, encoded(sent));
-    envelopes.add(Encoding.signal(SIGNAL));
+    envelopes.add(HintEncoder.signal(SIGNAL));
 
     List<byte[]> full = envelopes.finish();
-    List<Envelope> read = full.stream().map(bytes -> Envelope.read(bytes).orElseThrow()).toList();
+    List<HintEnvelope> read =
+        full.stream().map(bytes -> HintEnvelope.decode(bytes).orElseThrow()).toList();
 
     assertThat(full).hasSizeBetween(3, 6);
     assertThat(full).allSatisfy(bytes -> assertThat(bytes.length).isLessThanOrEqualTo(1 << 20));
-    assertThat(read).allMatch(Envelope::isComplete).allMatch(one -> one.publisher() == -7);
-    assertThat(read).extracting(Envelope::number).startsWith(1L, 2L, 3L);
-    List<Hint> hints = read.stream().flatMap(one -> one.hints().stream()).toList();
-    assertThat(hints.getFirst()).isEqualTo(new Hint.Signal(SIGNAL));
-    assertThat(hints.getLast()).isEqualTo(new Hint.Signal(SIGNAL));
-    assertThat(hints.stream().filter(Hint.Committed.class::isInstance))
-        .flatMap(hint -> ((Hint.Committed) hint).messages())
+    assertThat(read).allMatch(HintEnvelope::isComplete).allMatch(one -> one.publisher() == -7);
+    assertThat(read).extracting(HintEnvelope::number).startsWith(1L, 2L, 3L);
+    List<ReceivedHint> hints = read.stream().flatMap(one -> one.hints().stream()).toList();
+    assertThat(hints.getFirst()).isEqualTo(new ReceivedHint.Signal(SIGNAL));
+    assertThat(hints.getLast()).isEqualTo(new ReceivedHint.Signal(SIGNAL));
+    assertThat(hints.stream().filter(ReceivedHint.Committed.class::isInstance))
+        .flatMap(hint -> ((ReceivedHint.Committed) hint).messages())
         .containsExactlyElementsOf(sent);
   }
 
   @Test
-  void shouldTellWhatMessagesAreBesidesTheirText() {
+  void shouldRoundTripMessageMetadata() {
     List<Message> sent = new ArrayList<>();
     RandomGenerator random = RandomGeneratorFactory.getDefault().create(42);
-    for (RoomId room : Hints.rooms(1, 20)) {
+    for (RoomId room : TestHints.rooms(1, 20)) {
       for (int seq = 1; seq <= 10; seq++) {
         Message plain = message(room, seq, "m" + seq);
-        sent.add(random.nextBoolean() ? plain : more(plain, random));
+        sent.add(random.nextBoolean() ? plain : withMetadata(plain, random));
       }
     }
 
     envelopes.add(COMMITTED, encoded(sent));
 
     assertThat(envelopes.finish())
-        .flatMap(bytes -> Envelope.read(bytes).orElseThrow().hints())
-        .flatMap(hint -> ((Hint.Committed) hint).messages())
+        .flatMap(bytes -> HintEnvelope.decode(bytes).orElseThrow().hints())
+        .flatMap(hint -> ((ReceivedHint.Committed) hint).messages())
         .containsExactlyElementsOf(sent);
   }
 
-  private static Message more(Message message, RandomGenerator random) {
+  private static Message withMetadata(Message message, RandomGenerator random) {
     Placement placement =
         new Placement(
             random.nextBoolean() ? null : random.nextLong(1, Long.MAX_VALUE),
@@ -98,7 +99,7 @@ class EnvelopeTest {
 
   /** The previous version reads only the room and the message count of each run. */
   @Test
-  void shouldHideItInRunsWithoutMessages() {
+  void shouldEncodeMetadataAsEmptyRunsForOlderReaders() {
     Message named = message(ROOM, 1, "").with(Placement.PLAIN, List.of(new Mention(0, 4, null)));
     byte[] plain = bytes(encoded(List.of(message(ROOM, 1, ""))).getFirst());
     byte[] run = bytes(encoded(List.of(named)).getFirst());
@@ -112,7 +113,7 @@ class EnvelopeTest {
   }
 
   @Test
-  void shouldCutTheMessagesOfOneRoom() {
+  void shouldSplitMessagesOfOneRoom() {
     List<Message> sent = new ArrayList<>();
     for (int seq = 1; seq <= 300; seq++) {
       sent.add(message(ROOM, seq, "🌲".repeat(4000)));
@@ -123,72 +124,79 @@ class EnvelopeTest {
 
     assertThat(full).allSatisfy(bytes -> assertThat(bytes.length).isLessThanOrEqualTo(1 << 20));
     assertThat(full)
-        .flatMap(bytes -> Envelope.read(bytes).orElseThrow().hints())
-        .flatMap(hint -> ((Hint.Committed) hint).messages())
+        .flatMap(bytes -> HintEnvelope.decode(bytes).orElseThrow().hints())
+        .flatMap(hint -> ((ReceivedHint.Committed) hint).messages())
         .containsExactlyElementsOf(sent);
   }
 
   @Test
-  void shouldBeSmall() {
+  void shouldEncodeCompactly() {
     envelopes.add(COMMITTED, encoded(messages(ROOM, 1, 101)));
 
     assertThat(envelopes.finish().getFirst().length).isLessThan(100 * 75);
   }
 
   @Test
-  void shouldSkipWhatANewerServerSays() {
+  void shouldSkipUnknownHintKind() {
     byte[] bytes =
-        Envelope.begin(3, 9)
+        HintEnvelope.writeHeader(3, 9)
             .octet(200)
             .varint(3)
             .raw(new byte[] {1, 2, 3})
-            .raw(bytes(Encoding.signal(SIGNAL)))
+            .raw(bytes(HintEncoder.signal(SIGNAL)))
             .toBytes();
 
-    Envelope read = Envelope.read(bytes).orElseThrow();
+    HintEnvelope read = HintEnvelope.decode(bytes).orElseThrow();
 
-    assertThat(read.hints()).containsExactly(new Hint.Signal(SIGNAL));
+    assertThat(read.hints()).containsExactly(new ReceivedHint.Signal(SIGNAL));
     assertThat(read.isComplete()).isFalse();
   }
 
   @Test
-  void shouldReadABodyThatHasGrown() {
+  void shouldIgnoreTrailingBytesInBody() {
     byte[] body = new WireWriter(9).fixed(17).octet(99).toBytes();
-    byte[] bytes = Envelope.begin(3, 9).octet(Kind.REPLACED.code()).varint(9).raw(body).toBytes();
+    byte[] bytes =
+        HintEnvelope.writeHeader(3, 9)
+            .octet(HintType.REPLACED.code())
+            .varint(9)
+            .raw(body)
+            .toBytes();
 
-    Envelope read = Envelope.read(bytes).orElseThrow();
+    HintEnvelope read = HintEnvelope.decode(bytes).orElseThrow();
 
-    assertThat(read.hints()).containsExactly(new Hint.Direct(new Directive.Replaced(17)));
+    assertThat(read.hints())
+        .containsExactly(new ReceivedHint.Direct(new ConnectionDirective.Replaced(17)));
     assertThat(read.isComplete()).isTrue();
   }
 
   @Test
-  void shouldReadNoOtherVersion() {
-    assertThat(Envelope.read(new WireWriter(20).octet(2).fixed(1).varint(1).toBytes())).isEmpty();
-    assertThat(Envelope.read(new byte[0])).isEmpty();
+  void shouldRejectOtherVersions() {
+    assertThat(HintEnvelope.decode(new WireWriter(20).octet(2).fixed(1).varint(1).toBytes()))
+        .isEmpty();
+    assertThat(HintEnvelope.decode(new byte[0])).isEmpty();
   }
 
   @Test
-  void shouldNeverThrowWhateverComes() {
+  void shouldNeverThrowOnCorruptInput() {
     RandomGenerator random = RandomGeneratorFactory.getDefault().create(42);
     envelopes.add(COMMITTED, encoded(messages(ROOM, 1, 20)));
-    envelopes.add(Encoding.signal(SIGNAL));
+    envelopes.add(HintEncoder.signal(SIGNAL));
     byte[] whole = envelopes.finish().getFirst();
     for (int i = 0; i < 20_000; i++) {
       byte[] broken = whole.clone();
       for (int bit = 0; bit < 3; bit++) {
         broken[1 + random.nextInt(broken.length - 1)] ^= (byte) (1 << random.nextInt(8));
       }
-      Envelope.read(Arrays.copyOf(broken, random.nextInt(broken.length)));
-      Envelope.read(broken);
+      HintEnvelope.decode(Arrays.copyOf(broken, random.nextInt(broken.length)));
+      HintEnvelope.decode(broken);
     }
   }
 
-  private static List<Encoded> encoded(List<Message> messages) {
-    return Encoding.runs(messages).stream().map(Encoding.Run::messages).toList();
+  private static List<EncodedBytes> encoded(List<Message> messages) {
+    return HintEncoder.runs(messages).stream().map(HintEncoder.MessageRun::messages).toList();
   }
 
-  private static byte[] bytes(Encoded encoded) {
+  private static byte[] bytes(EncodedBytes encoded) {
     WireWriter out = new WireWriter(64);
     encoded.writeTo(out);
     return out.toBytes();

@@ -1,11 +1,11 @@
 package io.kodama.core.delivery.redis;
 
-import static io.kodama.core.delivery.Hints.COMMITTED;
-import static io.kodama.core.delivery.Hints.ROOM;
-import static io.kodama.core.delivery.Hints.USER;
-import static io.kodama.core.delivery.Hints.messages;
-import static io.kodama.core.delivery.Hints.rooms;
-import static io.kodama.core.delivery.Soon.soon;
+import static io.kodama.core.delivery.Polling.eventually;
+import static io.kodama.core.delivery.TestHints.COMMITTED;
+import static io.kodama.core.delivery.TestHints.ROOM;
+import static io.kodama.core.delivery.TestHints.USER;
+import static io.kodama.core.delivery.TestHints.messages;
+import static io.kodama.core.delivery.TestHints.rooms;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,112 +99,119 @@ class RedisDeliveryFaultsIT {
   }
 
   @Test
-  void shouldRegisterEverythingAndTellOfALossAfterRedisRestarted() {
-    AtomicReference<Set<RoomId>> registeredBefore = registeredWhenLossIsTold();
+  void shouldReregisterAndReportLossAfterRedisRestart() {
+    AtomicReference<Set<RoomId>> registeredBefore = captureRoomsAtFirstLoss();
     List<CompletionStage<Void>> subscribed = new ArrayList<>();
 
     redis.time.whileKilled(
         redis.server,
         () -> {
-          soon().until(() -> !inbox.isReady() && !otherInbox.isReady());
+          eventually().until(() -> !inbox.isReady() && !otherInbox.isReady());
           subscribed.add(inbox.subscribe(List.of(OWN_ROOM)));
           inbox.unsubscribe(List.of(ROOMS.getFirst()));
-          assertThat(failed(delivery.committed(messages(ROOMS.getLast(), 1, 2), COMMITTED)))
+          assertThat(failed(delivery.publishMessages(messages(ROOMS.getLast(), 1, 2), COMMITTED)))
               .isTrue();
-          assertThat(failed(delivery.signal(new RoomSignal.Typing(ROOM, USER, true)))).isTrue();
-          assertThat(failed(delivery.changed(new RoomChange.Deleted(ROOM)))).isTrue();
+          assertThat(failed(delivery.publishSignal(new RoomSignal.Typing(ROOM, USER, true))))
+              .isTrue();
+          assertThat(failed(delivery.publishChange(new RoomChange.Deleted(ROOM)))).isTrue();
         });
 
     redis.time.runUntil(
         INBOX_PERIOD, () -> receiver.losses.get() > 0 && otherReceiver.losses.get() > 0);
     join(subscribed.getFirst());
-    Set<RoomId> wanted = new HashSet<>(ROOMS.subList(1, ROOMS.size()));
-    wanted.add(OWN_ROOM);
-    assertThat(registeredBefore).hasValue(wanted);
-    shouldHearAgain();
+    Set<RoomId> expected = new HashSet<>(ROOMS.subList(1, ROOMS.size()));
+    expected.add(OWN_ROOM);
+    assertThat(registeredBefore).hasValue(expected);
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldRegisterEverythingAndTellOfALossWithinSecondsWhenRedisWasEmptied() {
-    AtomicReference<Set<RoomId>> registeredBefore = registeredWhenLossIsTold();
+  void shouldReregisterAndReportLossAfterRedisFlush() {
+    AtomicReference<Set<RoomId>> registeredBefore = captureRoomsAtFirstLoss();
 
     redis.flush();
 
     redis.time.runUntil(
         INBOX_PERIOD, () -> receiver.losses.get() == 1 && otherReceiver.losses.get() == 1);
     assertThat(registeredBefore).hasValue(Set.copyOf(ROOMS));
-    shouldHearAgain();
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldRegisterEverythingAnewWhenItsLeaseEnded() {
+  void shouldReregisterWhenLeaseExpires() {
     redis
-        .own
+        .adminClients
         .send(
             commands ->
                 commands.zadd(
-                    Keys.GATEWAYS, 1, Address.of(inbox.gatewayId()).toString().getBytes(US_ASCII)))
+                    RedisDeliveryKeys.GATEWAYS,
+                    1,
+                    GatewayAddress.of(inbox.gatewayId()).toString().getBytes(US_ASCII)))
         .join();
-    join(otherDelivery.committed(messages(ROOMS.getFirst(), 1, 2), COMMITTED));
+    join(otherDelivery.publishMessages(messages(ROOMS.getFirst(), 1, 2), COMMITTED));
 
     redis.time.runUntil(INBOX_PERIOD, () -> receiver.losses.get() == 1);
-    assertThat(redis.holders(ROOMS.getFirst())).hasSize(2);
+    assertThat(redis.registeredGateways(ROOMS.getFirst())).hasSize(2);
     assertThat(otherReceiver.losses).hasValue(0);
-    shouldHearAgain();
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldCompleteWhatIsAskedWhileRedisStandsStillAndCatchUpAfterwards() {
+  void shouldCompleteCallsWhileRedisIsPausedAndCatchUp() {
     List<CompletionStage<Void>> subscribed = new ArrayList<>();
 
     redis.time.whilePaused(
         redis.server,
         () -> {
-          List<CompletableFuture<Void>> asked =
+          List<CompletableFuture<Void>> requested =
               List.of(
                   delivery
-                      .committed(messages(ROOMS.getLast(), 1, 2), COMMITTED)
+                      .publishMessages(messages(ROOMS.getLast(), 1, 2), COMMITTED)
                       .toCompletableFuture(),
-                  delivery.signal(new RoomSignal.Typing(ROOM, USER, true)).toCompletableFuture(),
-                  delivery.changed(new RoomChange.Deleted(ROOM)).toCompletableFuture());
+                  delivery
+                      .publishSignal(new RoomSignal.Typing(ROOM, USER, true))
+                      .toCompletableFuture(),
+                  delivery.publishChange(new RoomChange.Deleted(ROOM)).toCompletableFuture());
           subscribed.add(inbox.subscribe(List.of(OWN_ROOM)));
 
-          soon().until(() -> asked.stream().allMatch(CompletableFuture::isDone));
-          for (CompletableFuture<Void> stage : asked) {
+          eventually().until(() -> requested.stream().allMatch(CompletableFuture::isDone));
+          for (CompletableFuture<Void> stage : requested) {
             assertThatThrownBy(stage::join)
                 .hasRootCauseInstanceOf(RedisCommandTimeoutException.class);
           }
-          soon().until(() -> !inbox.isReady());
+          eventually().until(() -> !inbox.isReady());
         });
 
     redis.time.runUntil(() -> receiver.losses.get() > 0 && otherReceiver.losses.get() > 0);
     join(subscribed.getFirst());
-    shouldHearAgain();
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldTellOfALossOnlyOnceItListensAgain() {
-    AtomicReference<Long> listenersBefore = new AtomicReference<>();
-    receiver.onLoss = () -> listenersBefore.compareAndSet(null, redis.listeners(inbox.gatewayId()));
+  void shouldReportLossOnlyAfterResubscribing() {
+    AtomicReference<Long> subscribersBefore = new AtomicReference<>();
+    receiver.onLoss =
+        () -> subscribersBefore.compareAndSet(null, redis.subscriberCount(inbox.gatewayId()));
 
-    redis.own.send(commands -> commands.clientKill(KillArgs.Builder.typePubsub())).join();
+    redis.adminClients.send(commands -> commands.clientKill(KillArgs.Builder.typePubsub())).join();
 
     redis.time.runUntil(() -> receiver.losses.get() > 0 && otherReceiver.losses.get() > 0);
-    assertThat(listenersBefore).hasValue(1L);
-    shouldHearAgain();
+    assertThat(subscribersBefore).hasValue(1L);
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldSubscribeAgainWhenRedisRefusedItAtFirst() throws Exception {
+  void shouldRetrySubscriptionRejectedByRedis() throws Exception {
     AtomicBoolean allowed = new AtomicBoolean();
     AtomicBoolean reportedEarly = new AtomicBoolean();
     receiver.onLoss = () -> reportedEarly.compareAndSet(false, !allowed.get());
-    redis.own.send(commands -> commands.aclLogReset()).join();
+    redis.adminClients.send(commands -> commands.aclLogReset()).join();
 
     acl(AclSetuserArgs.Builder.resetChannels());
-    soon().until(() -> !inbox.isReady() && !otherInbox.isReady());
+    eventually().until(() -> !inbox.isReady() && !otherInbox.isReady());
     // The ACL log records the rejected subscriptions.
-    redis.time.runUntil(() -> !redis.own.send(commands -> commands.aclLog()).join().isEmpty());
+    redis.time.runUntil(
+        () -> !redis.adminClients.send(commands -> commands.aclLog()).join().isEmpty());
     redis.time.runOnce();
     redis.time.awaitReplies();
     allowed.set(true);
@@ -213,22 +220,22 @@ class RedisDeliveryFaultsIT {
 
     redis.time.runUntil(() -> receiver.losses.get() > 0 && otherReceiver.losses.get() > 0);
     assertThat(reportedEarly).isFalse();
-    shouldHearAgain();
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldListenOnANewConnectionWhenTheOldOneDiesWithoutAWord() throws Exception {
-    try (DeafProxy proxy = new DeafProxy(redis.server.port());
-        RedisClients pubSubThrough = redis.time.connect(proxy.instead(redis.server.uri()))) {
+  void shouldResubscribeWhenConnectionDiesSilently() throws Exception {
+    try (BlackholeProxy proxy = new BlackholeProxy(redis.server.port());
+        RedisClients pubSubThrough = redis.time.connect(proxy.proxiedUri(redis.server.uri()))) {
       AtomicInteger confirmations = new AtomicInteger();
-      List<byte[]> heard = new CopyOnWriteArrayList<>();
-      try (Subscription subscription =
-          new Subscription(
+      List<byte[]> received = new CopyOnWriteArrayList<>();
+      try (RedisChannelSubscription subscription =
+          new RedisChannelSubscription(
               pubSubThrough,
-              new Subscription.Listener() {
+              new RedisChannelSubscription.Listener() {
                 @Override
                 public void onMessage(String channel, byte[] message) {
-                  heard.add(message);
+                  received.add(message);
                 }
 
                 @Override
@@ -240,50 +247,56 @@ class RedisDeliveryFaultsIT {
                 public void onBroken() {}
               },
               "some-channel")) {
-        soon().until(subscription::isConfirmed);
-        proxy.loseAll();
-        subscription.broken();
+        eventually().until(subscription::isConfirmed);
+        proxy.dropAll();
+        subscription.markBroken();
 
         subscription.repair();
         assertThat(subscription.isConfirmed()).isFalse();
         redis.time.advance(Duration.ofMillis(3_001));
         subscription.repair();
 
-        soon().until(() -> confirmations.get() > 1);
+        eventually().until(() -> confirmations.get() > 1);
         assertThat(subscription.isConfirmed()).isTrue();
         assertThat(confirmations).hasValue(2);
-        redis.own.send(commands -> commands.publish("some-channel", new byte[] {1})).join();
-        soon().until(() -> heard.size() == 1);
+        redis
+            .adminClients
+            .send(commands -> commands.publish("some-channel", new byte[] {1}))
+            .join();
+        eventually().until(() -> received.size() == 1);
       }
     }
   }
 
   @Test
-  void shouldTellTheGatewaysWhatAPublisherCouldNotTell() {
+  void shouldReportLossToGatewaysAfterFailedPublish() {
     long connection = otherClients.send(commands -> commands.clientId()).join();
 
     // A disabled user keeps its connections but cannot reconnect.
     acl(AclSetuserArgs.Builder.off());
     try {
-      redis.own.send(commands -> commands.clientKill(KillArgs.Builder.id(connection))).join();
-      soon().until(() -> !otherClients.isReady());
-      assertThat(failed(otherDelivery.committed(messages(ROOMS.getLast(), 1, 2), COMMITTED)))
+      redis
+          .adminClients
+          .send(commands -> commands.clientKill(KillArgs.Builder.id(connection)))
+          .join();
+      eventually().until(() -> !otherClients.isReady());
+      assertThat(failed(otherDelivery.publishMessages(messages(ROOMS.getLast(), 1, 2), COMMITTED)))
           .isTrue();
     } finally {
       acl(AclSetuserArgs.Builder.on());
     }
 
     redis.time.runUntil(PUBLISHER_PERIOD, () -> receiver.losses.get() == 1);
-    shouldHearAgain();
+    assertDeliveryRecovered();
   }
 
   @Test
-  void shouldWaitForAGatewayThatDiedTwoSecondsAtMostAndThenForgetIt() {
+  void shouldWaitAtMostTwoSecondsForDeadGatewayAndRemoveIt() {
     otherClients.close();
-    soon().until(() -> redis.listeners(otherInbox.gatewayId()) == 0);
+    eventually().until(() -> redis.subscriberCount(otherInbox.gatewayId()) == 0);
 
-    CompletionStage<Void> changed = delivery.changed(new RoomChange.Deleted(ROOM));
-    soon().until(() -> receiver.heard.size() == 1);
+    CompletionStage<Void> changed = delivery.publishChange(new RoomChange.Deleted(ROOM));
+    eventually().until(() -> receiver.received.size() == 1);
     redis.time.advance(Duration.ofMillis(2_001));
     join(changed);
 
@@ -292,11 +305,13 @@ class RedisDeliveryFaultsIT {
       redis.time.awaitReplies();
       redis.time.runOnce();
       redis.time.awaitReplies();
-      RedisDeadlines.elapse(redis.own, Keys.GATEWAYS, TestRedis.LEASE.dividedBy(2));
+      RedisDeadlines.elapse(
+          redis.adminClients, RedisDeliveryKeys.GATEWAYS, TestRedis.LEASE.dividedBy(2));
     }
-    join(delivery.committed(messages(ROOMS.getFirst(), 1, 2), COMMITTED));
-    assertThat(redis.holders(ROOMS.getFirst())).containsExactly(Address.of(inbox.gatewayId()));
-    assertThat(redis.holders(ROOMS.getLast())).hasSize(2);
+    join(delivery.publishMessages(messages(ROOMS.getFirst(), 1, 2), COMMITTED));
+    assertThat(redis.registeredGateways(ROOMS.getFirst()))
+        .containsExactly(GatewayAddress.of(inbox.gatewayId()));
+    assertThat(redis.registeredGateways(ROOMS.getLast())).hasSize(2);
     assertThat(receiver.losses).hasValue(0);
   }
 
@@ -304,25 +319,27 @@ class RedisDeliveryFaultsIT {
    * Asserts that both gateways receive hints from both publishers in any room, and that changes are
    * applied.
    */
-  private void shouldHearAgain() {
+  private void assertDeliveryRecovered() {
     redis.awaitReady(inbox, otherInbox);
     redis.time.runUntil(() -> delivery.receivesReplies() && otherDelivery.receivesReplies());
     applyChange(delivery, new RoomChange.Deleted(ROOM));
     applyChange(otherDelivery, new RoomChange.Deleted(OWN_ROOM));
-    receiver.heard.clear();
-    otherReceiver.heard.clear();
+    receiver.received.clear();
+    otherReceiver.received.clear();
 
-    join(delivery.committed(messages(ROOMS.getLast(), 10, 12), COMMITTED));
-    join(otherDelivery.committed(messages(ROOMS.get(1), 20, 22), COMMITTED));
-    soon().until(() -> receiver.messages().size() == 4 && otherReceiver.messages().size() == 4);
+    join(delivery.publishMessages(messages(ROOMS.getLast(), 10, 12), COMMITTED));
+    join(otherDelivery.publishMessages(messages(ROOMS.get(1), 20, 22), COMMITTED));
+    eventually()
+        .until(() -> receiver.messages().size() == 4 && otherReceiver.messages().size() == 4);
   }
 
   /**
    * Waits until both gateways have received a change, and therefore everything published before it.
    */
   private void applyChange(RedisDelivery publisher, RoomChange change) {
-    CompletableFuture<Void> changed = publisher.changed(change).toCompletableFuture();
-    soon().until(() -> receiver.heard.contains(change) && otherReceiver.heard.contains(change));
+    CompletableFuture<Void> changed = publisher.publishChange(change).toCompletableFuture();
+    eventually()
+        .until(() -> receiver.received.contains(change) && otherReceiver.received.contains(change));
     ManualTime.repeatUntil(() -> redis.time.advance(PUBLISHER_PERIOD), changed::isDone);
     join(changed);
   }
@@ -330,22 +347,22 @@ class RedisDeliveryFaultsIT {
   /**
    * Captures the rooms registered in Redis for the first gateway when it reports its first loss.
    */
-  private AtomicReference<Set<RoomId>> registeredWhenLossIsTold() {
+  private AtomicReference<Set<RoomId>> captureRoomsAtFirstLoss() {
     AtomicReference<Set<RoomId>> registered = new AtomicReference<>();
-    List<RoomId> asked = new ArrayList<>(ROOMS);
-    asked.add(OWN_ROOM);
+    List<RoomId> requested = new ArrayList<>(ROOMS);
+    requested.add(OWN_ROOM);
     receiver.onLoss =
         () -> {
           if (registered.get() == null) {
-            soon().until(redis.own::isReady);
-            registered.set(redis.registered(asked, inbox.gatewayId()));
+            eventually().until(redis.adminClients::isReady);
+            registered.set(redis.registered(requested, inbox.gatewayId()));
           }
         };
     return registered;
   }
 
   private static void acl(AclSetuserArgs rule) {
-    redis.own.send(commands -> commands.aclSetuser("admin", rule)).join();
+    redis.adminClients.send(commands -> commands.aclSetuser("admin", rule)).join();
   }
 
   private static boolean failed(CompletionStage<Void> stage) {

@@ -1,20 +1,20 @@
 package io.kodama.core.delivery.redis;
 
-import static io.kodama.core.delivery.Hints.COMMITTED;
-import static io.kodama.core.delivery.Hints.OTHER_ROOM;
-import static io.kodama.core.delivery.Hints.ROOM;
-import static io.kodama.core.delivery.Hints.USER;
-import static io.kodama.core.delivery.Hints.message;
-import static io.kodama.core.delivery.Hints.messages;
-import static io.kodama.core.delivery.Hints.rooms;
-import static io.kodama.core.delivery.Soon.soon;
+import static io.kodama.core.delivery.Polling.eventually;
+import static io.kodama.core.delivery.TestHints.COMMITTED;
+import static io.kodama.core.delivery.TestHints.OTHER_ROOM;
+import static io.kodama.core.delivery.TestHints.ROOM;
+import static io.kodama.core.delivery.TestHints.USER;
+import static io.kodama.core.delivery.TestHints.message;
+import static io.kodama.core.delivery.TestHints.messages;
+import static io.kodama.core.delivery.TestHints.rooms;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryContractTest;
 import io.kodama.core.delivery.DeliveryInbox;
-import io.kodama.core.delivery.Directive;
 import io.kodama.core.delivery.RecordingReceiver;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
@@ -65,13 +65,13 @@ class RedisDeliveryIT extends DeliveryContractTest {
 
   @BeforeEach
   void connect() {
-    delivery = redis.delivery(redis.own);
-    inbox = redis.inbox(redis.own, GATEWAY);
+    delivery = redis.delivery(redis.adminClients);
+    inbox = redis.inbox(redis.adminClients, GATEWAY);
   }
 
   @AfterEach
   void reset() throws Exception {
-    receiver.goOn();
+    receiver.resume();
     redis.reset();
   }
 
@@ -86,14 +86,14 @@ class RedisDeliveryIT extends DeliveryContractTest {
   }
 
   @Override
-  protected void letPass(CompletableFuture<Void> told) {
-    join(told);
+  protected void awaitPublished(CompletableFuture<Void> published) {
+    join(published);
     // Redis must not buffer for the inbox, or the inbox would not overflow.
-    soon()
+    eventually()
         .until(
             () ->
                 redis
-                    .own
+                    .adminClients
                     .send(commands -> commands.clientList())
                     .join()
                     .lines()
@@ -108,51 +108,52 @@ class RedisDeliveryIT extends DeliveryContractTest {
 
   @Override
   protected void awaitInboxStopped() {
-    soon().until(() -> redis.listeners(GATEWAY) == 0);
+    eventually().until(() -> redis.subscriberCount(GATEWAY) == 0);
   }
 
   @Test
-  void shouldTellEachGatewayOfItsRoomsOnly() {
+  void shouldDeliverOnlySubscribedRoomsToEachGateway() {
     open(ROOM);
     RedisDeliveryInbox other = otherInbox(ROOM, OTHER_ROOM);
 
     List<Message> both = new ArrayList<>(messages(ROOM, 1, 4));
     both.addAll(messages(OTHER_ROOM, 1, 3));
-    join(delivery.committed(both, COMMITTED));
-    join(delivery.signal(new RoomSignal.Typing(OTHER_ROOM, USER, true)));
-    join(delivery.direct(other.gatewayId(), new Directive.Replaced(5)));
-    join(delivery.changed(new RoomChange.Deleted(ROOM)));
+    join(delivery.publishMessages(both, COMMITTED));
+    join(delivery.publishSignal(new RoomSignal.Typing(OTHER_ROOM, USER, true)));
+    join(delivery.sendDirective(other.gatewayId(), new ConnectionDirective.Replaced(5)));
+    join(delivery.publishChange(new RoomChange.Deleted(ROOM)));
 
-    assertThat(receiver.heard)
+    assertThat(receiver.received)
         .containsExactly(
-            new RecordingReceiver.Heard(messages(ROOM, 1, 4), COMMITTED),
+            new RecordingReceiver.MessageBatch(messages(ROOM, 1, 4), COMMITTED),
             new RoomChange.Deleted(ROOM));
-    assertThat(otherReceiver.heard)
+    assertThat(otherReceiver.received)
         .containsExactly(
-            new RecordingReceiver.Heard(both, COMMITTED),
+            new RecordingReceiver.MessageBatch(both, COMMITTED),
             new RoomSignal.Typing(OTHER_ROOM, USER, true),
-            new Directive.Replaced(5),
+            new ConnectionDirective.Replaced(5),
             new RoomChange.Deleted(ROOM));
   }
 
   @Test
-  void shouldTellAGatewayThatJoinsWhatIsCommittedFromThenOn() {
+  void shouldDeliverOnlyLaterCommitsToNewGateway() {
     open(ROOM);
-    join(delivery.committed(messages(ROOM, 1, 2), COMMITTED));
-    join(delivery.committed(messages(ROOM, 2, 3), COMMITTED));
+    join(delivery.publishMessages(messages(ROOM, 1, 2), COMMITTED));
+    join(delivery.publishMessages(messages(ROOM, 2, 3), COMMITTED));
     otherInbox(ROOM);
 
-    join(delivery.committed(messages(ROOM, 3, 4), COMMITTED));
-    join(delivery.committed(messages(ROOM, 4, 5), COMMITTED));
+    join(delivery.publishMessages(messages(ROOM, 3, 4), COMMITTED));
+    join(delivery.publishMessages(messages(ROOM, 4, 5), COMMITTED));
 
-    soon().until(() -> otherReceiver.messages().size() == 2 && receiver.messages().size() == 4);
+    eventually()
+        .until(() -> otherReceiver.messages().size() == 2 && receiver.messages().size() == 4);
     assertThat(otherReceiver.messages()).isEqualTo(messages(ROOM, 3, 5));
     assertThat(receiver.messages()).isEqualTo(messages(ROOM, 1, 5));
     assertThat(otherReceiver.losses).hasValue(0);
   }
 
   @Test
-  void shouldTellManyGatewaysOfTheirRoomsOnly() {
+  void shouldDeliverOnlySubscribedRoomsToManyGateways() {
     open(ROOM);
     List<RecordingReceiver> others = new ArrayList<>();
     for (int i = 1; i <= 5; i++) {
@@ -161,30 +162,30 @@ class RedisDeliveryIT extends DeliveryContractTest {
       RedisDeliveryInbox joined = redis.inbox(redis.clients(), "gateway-" + i);
       redis.open(joined, other);
       join(joined.subscribe(List.of(new RoomId(100 + i))));
-      join(delivery.committed(messages(ROOM, 2L * i - 1, 2L * i), COMMITTED));
-      join(delivery.committed(messages(new RoomId(100 + i), 1, 2), COMMITTED));
-      join(delivery.committed(messages(ROOM, 2L * i, 2L * i + 1), COMMITTED));
+      join(delivery.publishMessages(messages(ROOM, 2L * i - 1, 2L * i), COMMITTED));
+      join(delivery.publishMessages(messages(new RoomId(100 + i), 1, 2), COMMITTED));
+      join(delivery.publishMessages(messages(ROOM, 2L * i, 2L * i + 1), COMMITTED));
     }
 
-    soon().until(() -> receiver.messages().size() == 10);
+    eventually().until(() -> receiver.messages().size() == 10);
     assertThat(receiver.messages()).isEqualTo(messages(ROOM, 1, 11));
     for (int i = 1; i <= 5; i++) {
       RecordingReceiver other = others.get(i - 1);
-      soon().until(() -> !other.messages().isEmpty());
+      eventually().until(() -> !other.messages().isEmpty());
       assertThat(other.messages()).isEqualTo(messages(new RoomId(100 + i), 1, 2));
     }
   }
 
   @Test
-  void shouldHearTwoPublishersEachInItsOrder() {
+  void shouldPreserveOrderPerPublisher() {
     open(ROOM, OTHER_ROOM);
     RedisDelivery second = redis.delivery(redis.clients());
     for (int seq = 1; seq <= 200; seq++) {
-      delivery.committed(List.of(message(ROOM, seq)), COMMITTED);
-      second.committed(List.of(message(OTHER_ROOM, seq)), COMMITTED);
+      delivery.publishMessages(List.of(message(ROOM, seq)), COMMITTED);
+      second.publishMessages(List.of(message(OTHER_ROOM, seq)), COMMITTED);
     }
 
-    soon().until(() -> receiver.messages().size() == 400);
+    eventually().until(() -> receiver.messages().size() == 400);
     for (RoomId room : List.of(ROOM, OTHER_ROOM)) {
       assertThat(receiver.messages().stream().filter(m -> m.roomId().equals(room)))
           .containsExactlyElementsOf(messages(room, 1, 201));
@@ -200,9 +201,9 @@ class RedisDeliveryIT extends DeliveryContractTest {
     otherReceiver.applied = applied;
 
     CompletableFuture<Void> changed =
-        delivery.changed(new RoomChange.Deleted(ROOM)).toCompletableFuture();
+        delivery.publishChange(new RoomChange.Deleted(ROOM)).toCompletableFuture();
 
-    soon().until(() -> receiver.heard.size() == 1 && otherReceiver.heard.size() == 1);
+    eventually().until(() -> receiver.received.size() == 1 && otherReceiver.received.size() == 1);
     otherReceiver.applied = CompletableFuture.completedFuture(null);
     applyMarkerChange();
     assertThat(changed).isNotDone();
@@ -221,34 +222,37 @@ class RedisDeliveryIT extends DeliveryContractTest {
     assertThat(redis.registered(rooms(99_995, 100_005), GATEWAY)).hasSize(6);
     assertThat(inbox.isReady()).isTrue();
     inbox.unsubscribe(many.subList(0, 99_999));
-    soon().until(() -> redis.registered(rooms(99_995, 100_001), GATEWAY).size() == 1);
+    eventually().until(() -> redis.registered(rooms(99_995, 100_001), GATEWAY).size() == 1);
   }
 
   @Test
-  void shouldEndInTheRightStateHoweverOftenItChanges() throws Exception {
+  void shouldConvergeAfterConcurrentSubscriptionChanges() throws Exception {
     open();
     List<RoomId> all = rooms(1, 201);
     List<Thread> threads =
-        IntStream.range(0, 4).mapToObj(i -> Thread.ofVirtual().start(() -> flip(all, i))).toList();
+        IntStream.range(0, 4)
+            .mapToObj(i -> Thread.ofVirtual().start(() -> toggleSubscriptions(all, i)))
+            .toList();
     for (Thread thread : threads) {
       thread.join();
     }
     Set<RoomId> held = new HashSet<>(all.stream().filter(r -> r.value() % 3 == 0).toList());
 
-    soon().until(() -> redis.registered(all, GATEWAY).equals(held));
+    eventually().until(() -> redis.registered(all, GATEWAY).equals(held));
   }
 
   /**
    * Randomly subscribes to and unsubscribes from this thread's rooms. Every third room ends up
    * subscribed.
    */
-  private void flip(List<RoomId> all, int thread) {
+  private void toggleSubscriptions(List<RoomId> all, int thread) {
     RandomGenerator random = RandomGeneratorFactory.getDefault().create(thread);
     List<RoomId> mine = all.stream().filter(room -> room.value() % 4 == thread).toList();
     for (int i = 0; i < 500; i++) {
       RoomId room = mine.get(random.nextInt(mine.size()));
       if (i % 20 == 0) {
-        redis.own.send(commands -> commands.scriptFlush()); // Forces the next call to retry.
+        redis.adminClients.send(
+            commands -> commands.scriptFlush()); // Forces the next call to retry.
       }
       if (random.nextBoolean()) {
         inbox.subscribe(List.of(room));
@@ -261,115 +265,122 @@ class RedisDeliveryIT extends DeliveryContractTest {
   }
 
   @Test
-  void shouldForgetARoomThatIsNotHeldWhenAHintOfItComes() {
+  void shouldUnregisterUnsubscribedRoomWhenHintArrives() {
     open(ROOM);
-    redis.enter(OTHER_ROOM, Address.of(GATEWAY).value());
+    redis.register(OTHER_ROOM, GatewayAddress.of(GATEWAY).value());
 
-    join(delivery.committed(messages(OTHER_ROOM, 1, 2), COMMITTED));
+    join(delivery.publishMessages(messages(OTHER_ROOM, 1, 2), COMMITTED));
 
-    soon().until(() -> redis.holders(OTHER_ROOM).isEmpty());
-    assertThat(redis.holders(ROOM)).hasSize(1);
+    eventually().until(() -> redis.registeredGateways(OTHER_ROOM).isEmpty());
+    assertThat(redis.registeredGateways(ROOM)).hasSize(1);
   }
 
   @Test
-  void shouldTakeGatewaysWithoutALeaseOutOfARoom() {
+  void shouldRemoveGatewaysWithoutLeaseFromRoom() {
     open(ROOM);
-    redis.enter(ROOM, 1, 2, 3);
+    redis.register(ROOM, 1, 2, 3);
 
-    join(delivery.committed(messages(ROOM, 1, 2), COMMITTED));
+    join(delivery.publishMessages(messages(ROOM, 1, 2), COMMITTED));
 
-    assertThat(redis.holders(ROOM)).containsExactly(Address.of(GATEWAY));
-    soon().until(() -> receiver.messages().size() == 1);
+    assertThat(redis.registeredGateways(ROOM)).containsExactly(GatewayAddress.of(GATEWAY));
+    eventually().until(() -> receiver.messages().size() == 1);
   }
 
   @Test
-  void shouldLeaveNoLeaseBehindWhenClosed() {
+  void shouldRemoveLeaseOnClose() {
     open(ROOM);
     time().awaitReplies();
-    assertThat(leases()).isEqualTo(1);
+    assertThat(leaseCount()).isEqualTo(1);
 
     inbox.close();
 
-    soon().until(() -> leases() == 0);
-    join(delivery.changed(new RoomChange.Deleted(ROOM)));
+    eventually().until(() -> leaseCount() == 0);
+    join(delivery.publishChange(new RoomChange.Deleted(ROOM)));
   }
 
   @Test
-  void shouldKeepNothingThatNeverEnds() {
+  void shouldSetTtlOnRoomKeys() {
     open(ROOM);
 
-    long seconds = redis.own.send(commands -> commands.ttl(Keys.ROOM + ROOM)).join();
+    long seconds =
+        redis
+            .adminClients
+            .send(commands -> commands.ttl(RedisDeliveryKeys.ROOM_PREFIX + ROOM))
+            .join();
 
     assertThat(seconds).isBetween(1700L, 1800L);
   }
 
   @Test
-  void shouldProlongEachRoomNowAndThen() {
+  void shouldRenewRoomRegistrationsPeriodically() {
     open(ROOM);
-    redis.own.send(commands -> commands.del(Keys.ROOM + ROOM)).join();
+    redis.adminClients.send(commands -> commands.del(RedisDeliveryKeys.ROOM_PREFIX + ROOM)).join();
 
-    time().runUntil(() -> !redis.holders(ROOM).isEmpty());
+    time().runUntil(() -> !redis.registeredGateways(ROOM).isEmpty());
   }
 
   @Test
-  void shouldTellOfALossWhenAnEnvelopeIsMissing() {
+  void shouldReportLossWhenEnvelopeIsMissing() {
     open();
-    publish(Envelope.begin(77, 1).toBytes());
-    publish(Envelope.begin(77, 2).toBytes());
-    publish(Envelope.begin(78, 1).toBytes());
+    publish(HintEnvelope.writeHeader(77, 1).toBytes());
+    publish(HintEnvelope.writeHeader(77, 2).toBytes());
+    publish(HintEnvelope.writeHeader(78, 1).toBytes());
     assertNoLoss();
 
-    publish(Envelope.begin(77, 4).toBytes());
+    publish(HintEnvelope.writeHeader(77, 4).toBytes());
 
-    soon().until(() -> receiver.losses.get() == 1);
+    eventually().until(() -> receiver.losses.get() == 1);
   }
 
   @Test
-  void shouldTellOfALossWhenAPublisherDoesNotBeginAtOne() {
+  void shouldReportLossWhenFirstEnvelopeNumberIsNotOne() {
     open();
 
-    publish(Envelope.begin(77, 3).toBytes());
+    publish(HintEnvelope.writeHeader(77, 3).toBytes());
 
-    soon().until(() -> receiver.losses.get() == 1);
+    eventually().until(() -> receiver.losses.get() == 1);
   }
 
   @Test
-  void shouldTellOfALossWhenItCannotReadWhatANewerServerSays() {
+  void shouldReportLossForUnreadableNewerFormat() {
     open();
 
     publish(new byte[] {2, 0, 0});
 
-    soon().until(() -> receiver.losses.get() == 1);
+    eventually().until(() -> receiver.losses.get() == 1);
     time().advance(Duration.ofSeconds(1));
-    publish(Envelope.begin(77, 1).octet(99).varint(0).toBytes());
-    soon().until(() -> receiver.losses.get() == 2);
+    publish(HintEnvelope.writeHeader(77, 1).octet(99).varint(0).toBytes());
+    eventually().until(() -> receiver.losses.get() == 2);
   }
 
   @Test
-  void shouldFailWhenAGatewayWhoseLeaseStandsDoesNotListen() {
+  void shouldFailWhenLeasedGatewayIsNotSubscribed() {
     open(ROOM);
-    lease(4711);
-    redis.enter(ROOM, 4711);
+    addLease(4711);
+    redis.register(ROOM, 4711);
 
-    CompletableFuture<Void> told =
-        delivery.committed(messages(ROOM, 1, 2), COMMITTED).toCompletableFuture();
+    CompletableFuture<Void> published =
+        delivery.publishMessages(messages(ROOM, 1, 2), COMMITTED).toCompletableFuture();
 
-    soon().until(told::isCompletedExceptionally);
-    soon().until(() -> receiver.messages().size() == 1);
+    eventually().until(published::isCompletedExceptionally);
+    eventually().until(() -> receiver.messages().size() == 1);
   }
 
   @Test
-  void shouldNotWaitForAGatewayLongerThanItsLeaseLasts() {
+  void shouldStopWaitingForGatewayWhenLeaseEnds() {
     open();
-    lease(4711);
+    addLease(4711);
     CompletableFuture<Void> changed =
-        delivery.changed(new RoomChange.Deleted(ROOM)).toCompletableFuture();
-    soon().until(() -> receiver.heard.size() == 1);
+        delivery.publishChange(new RoomChange.Deleted(ROOM)).toCompletableFuture();
+    eventually().until(() -> receiver.received.size() == 1);
     time().advance(Duration.ofMillis(400));
     time().awaitReplies();
     assertThat(changed).isNotDone();
 
-    redis.own.send(commands -> commands.zrem(Keys.GATEWAYS, bytes("4711"))).join();
+    redis
+        .adminClients
+        .send(commands -> commands.zrem(RedisDeliveryKeys.GATEWAYS, bytes("4711")))
+        .join();
 
     time().runUntil(changed::isDone);
     join(changed);
@@ -384,20 +395,22 @@ class RedisDeliveryIT extends DeliveryContractTest {
   }
 
   /** Adds a lease that outlasts the test. */
-  private static void lease(long address) {
+  private static void addLease(long address) {
     redis
-        .own
-        .send(commands -> commands.zadd(Keys.GATEWAYS, 4e12, bytes(Long.toString(address))))
+        .adminClients
+        .send(
+            commands ->
+                commands.zadd(RedisDeliveryKeys.GATEWAYS, 4e12, bytes(Long.toString(address))))
         .join();
   }
 
-  private static long leases() {
-    return redis.own.send(commands -> commands.zcard(Keys.GATEWAYS)).join();
+  private static long leaseCount() {
+    return redis.adminClients.send(commands -> commands.zcard(RedisDeliveryKeys.GATEWAYS)).join();
   }
 
   private static void publish(byte[] envelope) {
-    String channel = Keys.gateway(Address.of(GATEWAY));
-    redis.own.send(commands -> commands.publish(channel, envelope)).join();
+    String channel = RedisDeliveryKeys.gatewayChannel(GatewayAddress.of(GATEWAY));
+    redis.adminClients.send(commands -> commands.publish(channel, envelope)).join();
   }
 
   private static byte[] bytes(String text) {

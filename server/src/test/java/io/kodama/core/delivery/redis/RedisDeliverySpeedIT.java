@@ -1,10 +1,10 @@
 package io.kodama.core.delivery.redis;
 
-import static io.kodama.core.delivery.Hints.COMMITTED;
-import static io.kodama.core.delivery.Hints.ROOM;
-import static io.kodama.core.delivery.Hints.USER;
-import static io.kodama.core.delivery.Hints.messages;
-import static io.kodama.core.delivery.Hints.rooms;
+import static io.kodama.core.delivery.TestHints.COMMITTED;
+import static io.kodama.core.delivery.TestHints.ROOM;
+import static io.kodama.core.delivery.TestHints.USER;
+import static io.kodama.core.delivery.TestHints.messages;
+import static io.kodama.core.delivery.TestHints.rooms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,9 +35,9 @@ class RedisDeliverySpeedIT {
 
   RedisDeliverySpeedIT(@TempDir Path folder) {
     redis = new TestRedis(folder);
-    RedisClients clients = redis.closing(RedisClients.connect(redis.server.uri()));
+    RedisClients clients = redis.closeAfterTest(RedisClients.connect(redis.server.uri()));
     delivery = redis.delivery(clients);
-    inbox = redis.closing(new RedisDeliveryInbox(clients, "gateway-1"));
+    inbox = redis.closeAfterTest(new RedisDeliveryInbox(clients, "gateway-1"));
     inbox.open(receiver).toCompletableFuture().join();
   }
 
@@ -74,9 +74,9 @@ class RedisDeliverySpeedIT {
 
     List<CompletableFuture<Void>> sent =
         List.of(
-            delivery.committed(messages(ROOM, 1, 2), COMMITTED).toCompletableFuture(),
-            delivery.signal(new RoomSignal.Typing(ROOM, USER, true)).toCompletableFuture(),
-            delivery.changed(new RoomChange.Deleted(ROOM)).toCompletableFuture());
+            delivery.publishMessages(messages(ROOM, 1, 2), COMMITTED).toCompletableFuture(),
+            delivery.publishSignal(new RoomSignal.Typing(ROOM, USER, true)).toCompletableFuture(),
+            delivery.publishChange(new RoomChange.Deleted(ROOM)).toCompletableFuture());
 
     await()
         .between(Duration.ofSeconds(1), Duration.ofMillis(4_500))
@@ -85,22 +85,25 @@ class RedisDeliverySpeedIT {
 
   @Test
   void shouldRemoveADeadGatewayWithinSeconds() {
-    RedisClients dying = redis.closing(RedisClients.connect(redis.server.uri()));
-    RedisDeliveryInbox other = redis.closing(new RedisDeliveryInbox(dying, "gateway-2"));
+    RedisClients dying = redis.closeAfterTest(RedisClients.connect(redis.server.uri()));
+    RedisDeliveryInbox other = redis.closeAfterTest(new RedisDeliveryInbox(dying, "gateway-2"));
     other.open(new RecordingReceiver()).toCompletableFuture().join();
     other.subscribe(List.of(ROOM)).toCompletableFuture().join();
 
     dying.close();
 
-    assertThat(delivery.changed(new RoomChange.Deleted(ROOM)))
+    assertThat(delivery.publishChange(new RoomChange.Deleted(ROOM)))
         .succeedsWithin(Duration.ofMillis(2_900));
     await()
         .atMost(Duration.ofSeconds(8))
         .ignoreExceptions()
         .untilAsserted(
             () -> {
-              delivery.committed(messages(ROOM, 1, 2), COMMITTED).toCompletableFuture().join();
-              assertThat(redis.holders(ROOM)).isEmpty();
+              delivery
+                  .publishMessages(messages(ROOM, 1, 2), COMMITTED)
+                  .toCompletableFuture()
+                  .join();
+              assertThat(redis.registeredGateways(ROOM)).isEmpty();
             });
   }
 }

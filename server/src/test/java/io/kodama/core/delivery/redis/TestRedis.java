@@ -1,6 +1,6 @@
 package io.kodama.core.delivery.redis;
 
-import static io.kodama.core.delivery.Soon.soon;
+import static io.kodama.core.delivery.Polling.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.kodama.core.delivery.DeliveryInbox;
@@ -27,28 +27,28 @@ final class TestRedis implements AutoCloseable {
 
   final ManualTime time = new ManualTime();
   final RedisServer server;
-  final RedisClients own;
+  final RedisClients adminClients;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
   TestRedis(Path folder) {
     server = RedisServer.temporary(folder);
     server.start();
-    own = time.connect(server.uri());
+    adminClients = time.connect(server.uri());
   }
 
   /** Returns new clients, as another process would have. They are closed at the end of the test. */
   RedisClients clients() {
-    return closing(time.connect(server.uri()));
+    return closeAfterTest(time.connect(server.uri()));
   }
 
   RedisDelivery delivery(RedisClients clients) {
-    RedisDelivery delivery = closing(new RedisDelivery(clients));
-    soon().until(delivery::receivesReplies);
+    RedisDelivery delivery = closeAfterTest(new RedisDelivery(clients));
+    eventually().until(delivery::receivesReplies);
     return delivery;
   }
 
   RedisDeliveryInbox inbox(RedisClients clients, String gatewayId) {
-    return closing(new RedisDeliveryInbox(clients, gatewayId, LEASE));
+    return closeAfterTest(new RedisDeliveryInbox(clients, gatewayId, LEASE));
   }
 
   void open(DeliveryInbox inbox, DeliveryInbox.Receiver receiver) {
@@ -58,12 +58,15 @@ final class TestRedis implements AutoCloseable {
   }
 
   /** Returns the number of connections that are subscribed to the channel of a gateway. */
-  long listeners(String gatewayId) {
-    String channel = Keys.gateway(Address.of(gatewayId));
-    return own.send(commands -> commands.pubsubNumsub(channel)).join().getOrDefault(channel, 0L);
+  long subscriberCount(String gatewayId) {
+    String channel = RedisDeliveryKeys.gatewayChannel(GatewayAddress.of(gatewayId));
+    return adminClients
+        .send(commands -> commands.pubsubNumsub(channel))
+        .join()
+        .getOrDefault(channel, 0L);
   }
 
-  <T extends AutoCloseable> T closing(T one) {
+  <T extends AutoCloseable> T closeAfterTest(T one) {
     open.push(one);
     return one;
   }
@@ -77,46 +80,56 @@ final class TestRedis implements AutoCloseable {
     if (!server.isRunning()) {
       server.start();
     }
-    time.runUntil(own::isReady);
+    time.runUntil(adminClients::isReady);
     time.awaitReplies();
-    soon().until(() -> own.send(commands -> commands.pubsubChannels()).join().isEmpty());
+    eventually()
+        .until(() -> adminClients.send(commands -> commands.pubsubChannels()).join().isEmpty());
     flush();
   }
 
   void flush() {
-    own.send(commands -> commands.flushall()).join();
+    adminClients.send(commands -> commands.flushall()).join();
   }
 
   /** Returns the gateways registered for a room, whether live or not. */
-  Set<Address> holders(RoomId room) {
-    return own.send(commands -> commands.smembers(Keys.ROOM + room)).join().stream()
+  Set<GatewayAddress> registeredGateways(RoomId room) {
+    return adminClients
+        .send(commands -> commands.smembers(RedisDeliveryKeys.ROOM_PREFIX + room))
+        .join()
+        .stream()
         .map(RedisClients::text)
-        .map(Address::parse)
+        .map(GatewayAddress::parse)
         .collect(Collectors.toSet());
   }
 
   /** Returns the subset of the rooms that is registered for the gateway. */
   Set<RoomId> registered(List<RoomId> rooms, String gatewayId) {
-    byte[] address = Address.of(gatewayId).toString().getBytes(US_ASCII);
-    var asked =
+    byte[] address = GatewayAddress.of(gatewayId).toString().getBytes(US_ASCII);
+    var replies =
         rooms.stream()
-            .map(room -> own.send(commands -> commands.sismember(Keys.ROOM + room, address)))
+            .map(
+                room ->
+                    adminClients.send(
+                        commands ->
+                            commands.sismember(RedisDeliveryKeys.ROOM_PREFIX + room, address)))
             .toList();
     Set<RoomId> registered = new HashSet<>();
     for (int i = 0; i < rooms.size(); i++) {
-      if (asked.get(i).join()) {
+      if (replies.get(i).join()) {
         registered.add(rooms.get(i));
       }
     }
     return registered;
   }
 
-  void enter(RoomId room, long... addresses) {
+  void register(RoomId room, long... addresses) {
     byte[][] members =
         Arrays.stream(addresses)
             .mapToObj(address -> Long.toString(address).getBytes(US_ASCII))
             .toArray(byte[][]::new);
-    own.send(commands -> commands.sadd(Keys.ROOM + room, members)).join();
+    adminClients
+        .send(commands -> commands.sadd(RedisDeliveryKeys.ROOM_PREFIX + room, members))
+        .join();
   }
 
   /** Waits until all the inboxes are ready. */
@@ -126,7 +139,7 @@ final class TestRedis implements AutoCloseable {
 
   @Override
   public void close() {
-    own.close();
+    adminClients.close();
     server.close();
   }
 }

@@ -74,7 +74,7 @@ class SocketWriterIT {
   }
 
   @Test
-  void shouldGiveASingleBufferStraightToTheSocket() throws IOException {
+  void shouldWriteSingleBufferDirectlyToSocket() throws IOException {
     onLoop(() -> writer.writeAndFlush(bytes(200)));
 
     readAll();
@@ -102,11 +102,11 @@ class SocketWriterIT {
   }
 
   @Test
-  void shouldEndBehindWhatItHolds() throws IOException {
+  void shouldWriteBufferedDataBeforeFinalFrame() throws IOException {
     onLoop(
         () -> {
           writer.write(bytes(200));
-          writer.end(bytes(4).duplicate());
+          writer.writeLast(bytes(4).duplicate());
         });
 
     readAll();
@@ -126,7 +126,7 @@ class SocketWriterIT {
   }
 
   @Test
-  void shouldHaveTheChannelClosedWhenTheClientResetsBeforeAFlush() {
+  void shouldCloseChannelWhenClientResetsBeforeFlush() {
     loop.submit(
             () -> {
               writer.write(bytes(200));

@@ -1,6 +1,6 @@
 package io.kodama.core.ingest.memory;
 
-import static io.kodama.core.ingest.Drafts.drafts;
+import static io.kodama.core.ingest.TestDrafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.ingest.IngestBatch;
@@ -9,7 +9,7 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
-import io.kodama.model.Refusal;
+import io.kodama.model.DraftRejection;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.Metrics;
 import java.util.List;
@@ -50,18 +50,22 @@ class MemoryIngestTest extends IngestContractTest {
   }
 
   @Test
-  void shouldAckOnlyWhatIsCommitted() throws Exception {
+  void shouldAckOnlyCommittedDrafts() throws Exception {
     var receipts = append(drafts(ROOM, 0, 3));
     try (PartitionReader reader = source().open(0)) {
-      IngestBatch batch = takeSome(reader, 10);
+      IngestBatch batch = takeBatch(reader, 10);
       assertThat(receipts).allSatisfy(receipt -> assertThat(receipt).isNotDone());
 
       batch.settle(
-          List.of(new IngestBatch.Refused(batch.drafts().get(1), Refusal.NOT_MEMBER, "no member")));
+          List.of(
+              new IngestBatch.RejectedDraft(
+                  batch.drafts().get(1), DraftRejection.NOT_MEMBER, "no member")));
     }
     assertThat(receipts.stream().map(r -> r.getNow(null)))
         .containsExactly(
-            new Receipt.Durable(), new Receipt.Refused(Refusal.NOT_MEMBER), new Receipt.Durable());
+            new Receipt.Durable(),
+            new Receipt.Refused(DraftRejection.NOT_MEMBER),
+            new Receipt.Durable());
   }
 
   @Test

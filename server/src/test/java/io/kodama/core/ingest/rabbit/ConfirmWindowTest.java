@@ -2,7 +2,7 @@ package io.kodama.core.ingest.rabbit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.Seeds;
+import io.kodama.SeededProperty;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.rabbit.ConfirmWindow.Frame;
 import io.kodama.platform.config.IngestConfig;
@@ -36,7 +36,7 @@ class ConfirmWindowTest {
   }
 
   @Test
-  void shouldSendTheFirstDraftAtOnceAndGatherWhatComesMeanwhile() {
+  void shouldSendFirstDraftImmediatelyAndBatchTheRest() {
     append(0);
     assertThat(wakes).isEqualTo(1);
     Frame first = next();
@@ -44,7 +44,7 @@ class ConfirmWindowTest {
     assertThat(wakes).isEqualTo(1);
     assertThat(window.next()).isNull();
 
-    window.confirmed(first);
+    window.onConfirmed(first);
 
     assertThat(numbers(first)).containsExactly(0);
     assertThat(wakes).isEqualTo(2);
@@ -52,19 +52,19 @@ class ConfirmWindowTest {
   }
 
   @Test
-  void shouldCloseAFrameAtItsBoundOfDrafts() {
+  void shouldCloseFrameAtDraftLimit() {
     append(0, 1, 2, 3, 4, 5);
-    assertThat(window.fillsFrame()).isTrue();
+    assertThat(window.hasFullFrame()).isTrue();
     Frame first = next();
-    window.confirmed(first);
+    window.onConfirmed(first);
 
     assertThat(numbers(first)).containsExactly(0, 1, 2, 3);
-    assertThat(window.fillsFrame()).isFalse();
+    assertThat(window.hasFullFrame()).isFalse();
     assertThat(numbers(next())).containsExactly(4, 5);
   }
 
   @Test
-  void shouldCloseAFrameAtItsBoundOfBytesButSendALargeDraftAlone() {
+  void shouldCloseFrameAtByteLimitButSendLargeDraftAlone() {
     IngestConfig small = new IngestConfig(1, 100, 10_000, 100, 20, TIMEOUT);
     ConfirmWindow narrow = new ConfirmWindow(small, metrics, () -> {}, () -> nanos);
     List<Integer> sizes = new ArrayList<>();
@@ -73,18 +73,18 @@ class ConfirmWindowTest {
     }
     for (Frame frame = narrow.next(); frame != null; frame = narrow.next()) {
       sizes.add(frame.body().length - 1);
-      narrow.confirmed(frame);
+      narrow.onConfirmed(frame);
     }
     assertThat(sizes).containsExactly(16, 8, 500, 8);
   }
 
   @Test
-  void shouldAnswerDurableWhenConfirmedAndNotBefore() {
+  void shouldReturnDurableOnlyAfterConfirm() {
     var receipts = append(0, 1);
     Frame frame = next();
     assertThat(receipts).allSatisfy(receipt -> assertThat(receipt).isNotDone());
 
-    window.confirmed(frame);
+    window.onConfirmed(frame);
 
     assertThat(receipts)
         .allSatisfy(receipt -> assertThat(receipt.join()).isEqualTo(new Receipt.Durable()));
@@ -92,24 +92,24 @@ class ConfirmWindowTest {
   }
 
   @Test
-  void shouldSendTheSameFrameAgainAfterALostConnection() {
+  void shouldResendFrameAfterLostConnection() {
     append(0, 1);
     Frame first = next();
     append(2);
 
-    window.lost();
+    window.onConnectionLost();
 
     assertThat(window.next()).isSameAs(first);
     assertThat(window.next()).isNull();
   }
 
   @Test
-  void shouldSendARefusedFrameAgainAfterAPauseAndNothingBeforeIt() {
+  void shouldResendRejectedFrameFirstAfterPause() {
     append(0);
     Frame first = next();
     append(1);
 
-    window.refused(first);
+    window.onRejected(first);
 
     assertThat(window.next()).isNull();
     nanos += Duration.ofMillis(51).toNanos();
@@ -117,18 +117,18 @@ class ConfirmWindowTest {
   }
 
   @Test
-  void shouldNotTakeALateConfirmForThatOfTheNextFrame() {
+  void shouldNotApplyLateConfirmToNextFrame() {
     append(0);
     Frame first = next();
     append(1);
-    window.lost();
+    window.onConnectionLost();
     assertThat(window.next()).isSameAs(first);
-    window.confirmed(first);
+    window.onConfirmed(first);
     var second = append(2).getFirst();
     assertThat(numbers(next())).containsExactly(1, 2);
 
-    window.confirmed(first);
-    window.refused(first);
+    window.onConfirmed(first);
+    window.onRejected(first);
 
     assertThat(second).isNotDone();
     assertThat(window.next()).isNull();
@@ -143,7 +143,7 @@ class ConfirmWindowTest {
             receipt ->
                 assertThat(receipt.join()).isEqualTo(new Receipt.Busy(Duration.ofSeconds(2))));
 
-    window.confirmed(next());
+    window.onConfirmed(next());
 
     assertThat(append(12).getFirst()).isNotDone();
   }
@@ -156,20 +156,20 @@ class ConfirmWindowTest {
   }
 
   @Test
-  void shouldTakeInNothingWhileWhatWaitsIsOldAndRecoverAtOnce() {
+  void shouldShedLoadWhilePendingDraftsAreOldAndRecover() {
     append(0);
     Frame frame = next();
     nanos += CONFIG.shedAfter().toNanos() + 1;
 
     assertThat(append(1).getFirst().getNow(null))
         .isEqualTo(new Receipt.Busy(Duration.ofSeconds(2)));
-    window.confirmed(frame);
+    window.onConfirmed(frame);
 
     assertThat(append(1).getFirst()).isNotDone();
   }
 
   @Test
-  void shouldBeBusyAfterTheTimeoutButKeepTheDraftInItsPlace() {
+  void shouldReturnBusyAfterTimeoutButKeepDraftQueued() {
     var early = append(0).getFirst();
     Frame first = next();
     nanos += TIMEOUT.toNanos() / 4;
@@ -181,12 +181,12 @@ class ConfirmWindowTest {
     assertThat(early.getNow(null)).isInstanceOf(Receipt.Busy.class);
     assertThat(later).isNotDone();
     assertThat(window.depth()).isEqualTo(2);
-    window.lost();
+    window.onConnectionLost();
     assertThat(window.next()).isSameAs(first);
   }
 
   @Test
-  void shouldTellWhenAConfirmTakesTooLong() {
+  void shouldDetectOverdueConfirm() {
     append(0);
     Frame frame = next();
     nanos += TIMEOUT.toNanos();
@@ -194,13 +194,13 @@ class ConfirmWindowTest {
     nanos++;
     assertThat(window.isStuck(TIMEOUT)).isTrue();
 
-    window.confirmed(frame);
+    window.onConfirmed(frame);
 
     assertThat(window.isStuck(TIMEOUT)).isFalse();
   }
 
   @Test
-  void shouldTellItsAge() {
+  void shouldReportAgeOfOldestDraft() {
     assertThat(window.ageSeconds()).isZero();
     append(0);
     nanos += Duration.ofMillis(1500).toNanos();
@@ -209,12 +209,12 @@ class ConfirmWindowTest {
   }
 
   @Test
-  void shouldAnswerEverythingWhenAbandoned() {
+  void shouldCompleteAllReceiptsWhenAbandoned() {
     var receipts = append(0, 1, 2, 3, 4, 5);
     Frame frame = next();
 
     window.abandon();
-    window.confirmed(frame);
+    window.onConfirmed(frame);
 
     assertThat(receipts)
         .allSatisfy(r -> assertThat(r.getNow(null)).isInstanceOf(Receipt.Busy.class));
@@ -237,12 +237,12 @@ class ConfirmWindowTest {
   private static final List<Step> STEPS = List.of(Step.values());
 
   @Test
-  void shouldKeepTheOrderWhateverHappens() {
-    Seeds.each(
+  void shouldPreserveOrderUnderRandomEvents() {
+    SeededProperty.check(
         random -> {
           window = open();
           Set<Integer> log = new LinkedHashSet<>();
-          List<Integer> taken = new ArrayList<>();
+          List<Integer> accepted = new ArrayList<>();
           List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
           Frame sent = null;
           Frame before = null;
@@ -254,7 +254,7 @@ class ConfirmWindowTest {
                 int number = numbers++;
                 var receipt = append(number).getFirst();
                 if (!receipt.isDone()) {
-                  taken.add(number);
+                  accepted.add(number);
                   receipts.add(receipt);
                 }
               }
@@ -271,18 +271,18 @@ class ConfirmWindowTest {
               }
               case CONFIRM -> {
                 if (sent != null && arrived) {
-                  window.confirmed(sent);
+                  window.onConfirmed(sent);
                 }
               }
               case REFUSE -> {
                 if (sent != null) {
-                  window.refused(sent);
+                  window.onRejected(sent);
                 }
               }
-              case LOSE_CONNECTION -> window.lost();
+              case LOSE_CONNECTION -> window.onConnectionLost();
               case CONFIRM_LATE -> {
                 if (before != null && log.containsAll(numbers(before))) {
-                  window.confirmed(before);
+                  window.onConfirmed(before);
                 }
               }
               case TIME_PASSES -> {
@@ -291,10 +291,10 @@ class ConfirmWindowTest {
               }
             }
           }
-          assertThat(log).containsExactlyElementsOf(taken.subList(0, log.size()));
-          for (int i = 0; i < taken.size(); i++) {
+          assertThat(log).containsExactlyElementsOf(accepted.subList(0, log.size()));
+          for (int i = 0; i < accepted.size(); i++) {
             if (receipts.get(i).getNow(null) instanceof Receipt.Durable) {
-              assertThat(log).contains(taken.get(i));
+              assertThat(log).contains(accepted.get(i));
             }
           }
         });

@@ -1,12 +1,12 @@
 package io.kodama.core.ingest.rabbit;
 
-import static io.kodama.core.ingest.Drafts.ROOM;
-import static io.kodama.core.ingest.Drafts.draft;
+import static io.kodama.core.ingest.TestDrafts.ROOM;
+import static io.kodama.core.ingest.TestDrafts.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.Seeds;
-import io.kodama.core.ingest.Drafts;
-import io.kodama.core.ingest.rabbit.FrameCodec.Decoded;
+import io.kodama.SeededProperty;
+import io.kodama.core.ingest.TestDrafts;
+import io.kodama.core.ingest.rabbit.IngestFrameCodec.Decoded;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
@@ -26,23 +26,23 @@ import org.junit.jupiter.api.Test;
 class FrameCodecTest {
 
   @Test
-  void shouldReadWhatItWrote() {
-    Seeds.each(
+  void shouldRoundTripDrafts() {
+    SeededProperty.check(
         random -> {
-          List<Draft> drafts = someDrafts(random);
-          assertThat(FrameCodec.decode(frame(drafts))).isEqualTo(new Decoded.Drafts(drafts));
+          List<Draft> drafts = randomDrafts(random);
+          assertThat(IngestFrameCodec.decode(frame(drafts))).isEqualTo(new Decoded.Drafts(drafts));
         });
   }
 
   @Test
-  void shouldReadNothingFromAFrameThatIsCutShort() {
-    Seeds.each(
+  void shouldNotDecodePartialDraftFromTruncatedFrame() {
+    SeededProperty.check(
         random -> {
-          List<Draft> drafts = someDrafts(random);
+          List<Draft> drafts = randomDrafts(random);
           byte[] frame = frame(drafts);
           byte[] part = Arrays.copyOf(frame, random.nextInt(frame.length));
 
-          Decoded decoded = FrameCodec.decode(part);
+          Decoded decoded = IngestFrameCodec.decode(part);
 
           if (decoded instanceof Decoded.Drafts(List<Draft> read)) {
             assertThat(read).isEqualTo(drafts.subList(0, read.size()));
@@ -53,40 +53,41 @@ class FrameCodecTest {
 
   @Test
   void shouldNeverThrow() {
-    Seeds.each(
+    SeededProperty.check(
         random -> {
           byte[] frame = new byte[random.nextInt(300)];
           random.nextBytes(frame);
           if (random.nextBoolean() && frame.length > 0) {
-            frame[0] = FrameCodec.VERSION;
+            frame[0] = IngestFrameCodec.VERSION;
           }
-          assertThat(FrameCodec.decode(frame)).isNotNull();
+          assertThat(IngestFrameCodec.decode(frame)).isNotNull();
         });
   }
 
   @Test
-  void shouldNeverThrowWhateverByteOfAFrameIsWrong() {
-    Seeds.each(
+  void shouldNeverThrowOnCorruptedByte() {
+    SeededProperty.check(
         random -> {
-          byte[] frame = frame(someDrafts(random));
+          byte[] frame = frame(randomDrafts(random));
           for (int i = 0; i < 10; i++) {
             byte[] damaged = frame.clone();
             damaged[random.nextInt(frame.length)] = (byte) random.nextInt();
-            assertThat(FrameCodec.decode(damaged)).isNotNull();
+            assertThat(IngestFrameCodec.decode(damaged)).isNotNull();
           }
         });
   }
 
   @Test
-  void shouldNotReadAnotherVersion() {
-    byte[] frame = frame(Drafts.drafts(ROOM, 0, 3));
+  void shouldRejectOtherVersion() {
+    byte[] frame = frame(TestDrafts.drafts(ROOM, 0, 3));
     frame[0] = 2;
-    assertThat(FrameCodec.decode(frame)).isEqualTo(new Decoded.Unreadable("unknown version 2"));
+    assertThat(IngestFrameCodec.decode(frame))
+        .isEqualTo(new Decoded.Unreadable("unknown version 2"));
   }
 
   /** Servers of other versions and frames already in the queues depend on these exact bytes. */
   @Test
-  void shouldKeepItsForm() {
+  void shouldKeepWireFormatStable() {
     Draft withOrigin =
         new Draft(
             new RoomId(1),
@@ -112,7 +113,7 @@ class FrameCodecTest {
                     + "0000000000000006");
 
     assertThat(frame(List.of(withOrigin))).isEqualTo(frame);
-    assertThat(FrameCodec.decode(frame)).isEqualTo(new Decoded.Drafts(List.of(withOrigin)));
+    assertThat(IngestFrameCodec.decode(frame)).isEqualTo(new Decoded.Drafts(List.of(withOrigin)));
   }
 
   /**
@@ -120,10 +121,10 @@ class FrameCodecTest {
    * message.
    */
   @Test
-  void shouldSayBehindTheOriginWhatAMessageAnswers() {
+  void shouldEncodePlacementAfterOrigin() {
     Draft plain = draft(ROOM, 1);
     Placement placement = new Placement(7L, 258L, true, true);
-    Draft answer =
+    Draft reply =
         new Draft(
             plain.roomId(),
             plain.userId(),
@@ -133,33 +134,34 @@ class FrameCodecTest {
             plain.acceptedAt(),
             plain.origin(),
             placement);
-    byte[] before = FrameCodec.encode(plain);
+    byte[] before = IngestFrameCodec.encode(plain);
     byte[] added = HexFormat.of().parseHex("0f" + "0000000000000007" + "0000000000000102");
     byte[] expected = Arrays.copyOf(before, before.length + added.length);
     expected[0] = (byte) (before[0] + added.length);
     System.arraycopy(added, 0, expected, before.length, added.length);
 
-    assertThat(FrameCodec.encode(answer)).isEqualTo(expected);
-    assertThat(FrameCodec.decode(frame(List.of(answer))))
-        .isEqualTo(new Decoded.Drafts(List.of(answer)));
+    assertThat(IngestFrameCodec.encode(reply)).isEqualTo(expected);
+    assertThat(IngestFrameCodec.decode(frame(List.of(reply))))
+        .isEqualTo(new Decoded.Drafts(List.of(reply)));
   }
 
   @Test
-  void shouldIgnoreWhatALaterServerAddsToADraft() {
-    byte[] draft = FrameCodec.encode(draft(ROOM, 1));
+  void shouldIgnoreFieldsAddedByNewerVersion() {
+    byte[] draft = IngestFrameCodec.encode(draft(ROOM, 1));
     byte[] extended = Arrays.copyOf(draft, draft.length + 3);
     extended[0] = (byte) (draft[0] + 3);
-    byte[] frame = FrameCodec.frame(List.of(extended, FrameCodec.encode(draft(ROOM, 2))));
+    byte[] frame =
+        IngestFrameCodec.frame(List.of(extended, IngestFrameCodec.encode(draft(ROOM, 2))));
 
-    assertThat(FrameCodec.decode(frame))
+    assertThat(IngestFrameCodec.decode(frame))
         .isEqualTo(new Decoded.Drafts(List.of(draft(ROOM, 1), draft(ROOM, 2))));
   }
 
   /** A server without button support reads only the fields before them. */
   @Test
-  void shouldSayLastWhichButtonsAMessageHas() {
+  void shouldEncodeButtonsLast() {
     Draft plain = draft(ROOM, 1);
-    Draft pressable =
+    Draft withButtons =
         new Draft(
             plain.roomId(),
             plain.userId(),
@@ -171,16 +173,16 @@ class FrameCodecTest {
             Placement.PLAIN,
             List.of(),
             List.of(new Button("a", "木", Button.Style.DANGER)));
-    byte[] before = FrameCodec.encode(plain);
+    byte[] before = IngestFrameCodec.encode(plain);
     byte[] added = HexFormat.of().parseHex("20" + "01" + "02" + "0161" + "03e69ca8");
     byte[] expected = Arrays.copyOf(before, before.length + added.length);
     expected[0] = (byte) (before[0] + added.length);
     System.arraycopy(added, 0, expected, before.length, added.length);
 
-    assertThat(FrameCodec.encode(pressable)).isEqualTo(expected);
+    assertThat(IngestFrameCodec.encode(withButtons)).isEqualTo(expected);
   }
 
-  private static List<Draft> someDrafts(Random random) {
+  private static List<Draft> randomDrafts(Random random) {
     return Stream.generate(() -> someDraft(random)).limit(random.nextInt(1, 11)).toList();
   }
 
@@ -189,10 +191,10 @@ class FrameCodecTest {
         new RoomId(random.nextLong(1, Long.MAX_VALUE)),
         new UserId(random.nextLong(1, Long.MAX_VALUE)),
         new UUID(random.nextLong(), random.nextLong()),
-        someText(random),
-        someText(random),
+        randomText(random),
+        randomText(random),
         Instant.ofEpochMilli(random.nextLong()),
-        random.nextInt(3) == 0 ? null : new Draft.Origin(someText(random), random.nextLong()),
+        random.nextInt(3) == 0 ? null : new Draft.Origin(randomText(random), random.nextLong()),
         random.nextBoolean() ? Placement.PLAIN : somePlacement(random),
         random.nextBoolean() ? List.of() : List.of(new FileId(random.nextLong(1, Long.MAX_VALUE))),
         random.nextBoolean() ? List.of() : List.of(someButton(random), someButton(random)));
@@ -200,8 +202,8 @@ class FrameCodecTest {
 
   private static Button someButton(Random random) {
     return new Button(
-        someText(random),
-        someText(random),
+        randomText(random),
+        randomText(random),
         random.nextBoolean()
             ? null
             : random.nextBoolean() ? Button.Style.PRIMARY : Button.Style.DANGER);
@@ -216,7 +218,7 @@ class FrameCodecTest {
   }
 
   /** Returns random, often empty, text with characters of one to four bytes. */
-  private static String someText(Random random) {
+  private static String randomText(Random random) {
     List<String> characters = List.of("a", "é", "木", "😀", "\u0000", "\n");
     return Stream.generate(() -> characters.get(random.nextInt(characters.size())))
         .limit(random.nextInt(5) == 0 ? 0 : random.nextInt(300))
@@ -224,6 +226,6 @@ class FrameCodecTest {
   }
 
   private static byte[] frame(List<Draft> drafts) {
-    return FrameCodec.frame(drafts.stream().map(FrameCodec::encode).toList());
+    return IngestFrameCodec.frame(drafts.stream().map(IngestFrameCodec::encode).toList());
   }
 }

@@ -7,29 +7,33 @@ import org.junit.jupiter.api.Test;
 
 class PublishingSessionTest {
 
-  private static final Duration TOOK = Duration.ofMillis(4);
+  private static final Duration ROUND_DURATION = Duration.ofMillis(4);
 
   @Test
-  void shouldNotKeepTheNextRoundWaitingAfterASingleDraft() {
-    assertThat(PublishingSession.pause(1, TOOK)).isZero();
+  void shouldNotPauseAfterSingleDraft() {
+    assertThat(RabbitPublishingSession.lingerTime(1, ROUND_DURATION)).isZero();
   }
 
   @Test
-  void shouldGatherForAMomentAfterAFewDrafts() {
-    assertThat(PublishingSession.pause(2, TOOK)).isEqualTo(Duration.ofMillis(3));
-    assertThat(PublishingSession.pause(7, TOOK)).isEqualTo(Duration.ofMillis(3));
+  void shouldPauseBrieflyAfterFewDrafts() {
+    assertThat(RabbitPublishingSession.lingerTime(2, ROUND_DURATION))
+        .isEqualTo(Duration.ofMillis(3));
+    assertThat(RabbitPublishingSession.lingerTime(7, ROUND_DURATION))
+        .isEqualTo(Duration.ofMillis(3));
   }
 
   @Test
-  void shouldGatherTheLongerTheMoreThereWas() {
-    assertThat(PublishingSession.pause(8, TOOK)).isEqualTo(TOOK);
-    assertThat(PublishingSession.pause(16, TOOK)).isEqualTo(TOOK.multipliedBy(2));
-    assertThat(PublishingSession.pause(5000, TOOK)).isEqualTo(TOOK.multipliedBy(3));
+  void shouldScalePauseWithDraftCount() {
+    assertThat(RabbitPublishingSession.lingerTime(8, ROUND_DURATION)).isEqualTo(ROUND_DURATION);
+    assertThat(RabbitPublishingSession.lingerTime(16, ROUND_DURATION))
+        .isEqualTo(ROUND_DURATION.multipliedBy(2));
+    assertThat(RabbitPublishingSession.lingerTime(5000, ROUND_DURATION))
+        .isEqualTo(ROUND_DURATION.multipliedBy(3));
   }
 
   @Test
-  void shouldNotWaitLongForASlowBroker() {
-    assertThat(PublishingSession.pause(5000, Duration.ofSeconds(1)))
+  void shouldCapPauseForSlowBroker() {
+    assertThat(RabbitPublishingSession.lingerTime(5000, Duration.ofSeconds(1)))
         .isEqualTo(Duration.ofMillis(50));
   }
 }

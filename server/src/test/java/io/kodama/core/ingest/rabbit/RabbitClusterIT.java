@@ -60,12 +60,12 @@ class RabbitClusterIT {
   void shouldLoseNothingAndKeepOrderWhenANodeIsKilled() throws Exception {
     List<String> urls = nodes.stream().map(RabbitNode::uri).toList();
     RabbitIngestLog log = RabbitIngestLog.connect(urls, CONFIG, 8, "test", _ -> {}, metrics);
-    try (Traffic traffic = new Traffic(log, 6)) {
+    try (IngestTraffic traffic = new IngestTraffic(log, 6)) {
       traffic.work();
-      traffic.flow(1000);
+      traffic.awaitDurable(1000);
       nodes.get(0).kill();
-      traffic.flow(1000);
-      traffic.endAndCheck();
+      traffic.awaitDurable(1000);
+      traffic.stopAndVerify();
       assertThat(log.isReady()).isTrue();
     } finally {
       log.close();

@@ -1,16 +1,16 @@
 package io.kodama.core.ingest.rabbit;
 
-import static io.kodama.core.ingest.Drafts.draft;
-import static io.kodama.core.ingest.Drafts.drafts;
+import static io.kodama.core.ingest.TestDrafts.draft;
+import static io.kodama.core.ingest.TestDrafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.ingest.Drafts;
 import io.kodama.core.ingest.IngestBatch;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.core.ingest.TestDrafts;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.IngestConfig;
@@ -36,23 +36,23 @@ import org.junit.jupiter.api.Test;
 class RabbitFaultsIT {
 
   private static final int PARTITIONS = 2;
-  private static final RoomId ROOM = Drafts.roomOf(0, PARTITIONS);
+  private static final RoomId ROOM = TestDrafts.roomOf(0, PARTITIONS);
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
   private final TestBroker broker = TestBroker.shared();
 
   /** How far the clock of the log is ahead of the system clock. */
   private final AtomicLong skippedNanos = new AtomicLong();
 
-  private Relay relay;
+  private FaultyAmqpProxy relay;
   private Metrics metrics;
   private RabbitIngestLog log;
 
   @BeforeEach
   void prepare() throws Exception {
-    broker.empty(PARTITIONS);
-    relay = new Relay(broker.port());
+    broker.reset(PARTITIONS);
+    relay = new FaultyAmqpProxy(broker.port());
     metrics = new Metrics();
     log = connect(TIMEOUT);
   }
@@ -67,19 +67,19 @@ class RabbitFaultsIT {
   }
 
   @Test
-  void shouldLoseNothingAndKeepOrderWhileTheNetworkBreaksAgainAndAgain() throws Exception {
-    try (Traffic traffic = new Traffic(log, 4)) {
+  void shouldLoseNothingAndKeepOrderUnderRepeatedNetworkFaults() throws Exception {
+    try (IngestTraffic traffic = new IngestTraffic(log, 4)) {
       traffic.work();
       for (int i = 0; i < 6; i++) {
-        traffic.flow(200);
+        traffic.awaitDurable(200);
         relay.cut();
-        traffic.flow(200);
+        traffic.awaitDurable(200);
         int dropped = relay.droppedConfirms();
-        relay.loseAnswers();
+        relay.dropResponses();
         await().until(() -> relay.droppedConfirms() > dropped);
         relay.restore();
       }
-      traffic.endAndCheck();
+      traffic.stopAndVerify();
       assertThat(traffic.read()).as("some were sent twice").isGreaterThan(traffic.durable());
     }
   }
@@ -87,22 +87,22 @@ class RabbitFaultsIT {
   @Test
   void shouldLoseNothingAndKeepOrderWhenTheBrokerIsKilled() throws Exception {
     broker.flushQueueDirectory();
-    try (Traffic traffic = new Traffic(log, 4)) {
-      traffic.flow(1000);
+    try (IngestTraffic traffic = new IngestTraffic(log, 4)) {
+      traffic.awaitDurable(1000);
       broker.node().kill();
       await().until(() -> !log.isReady());
 
       broker.node().start();
       traffic.work();
 
-      traffic.flow(500);
-      traffic.endAndCheck();
+      traffic.awaitDurable(500);
+      traffic.stopAndVerify();
       assertThat(log.isReady()).isTrue();
     }
   }
 
   @Test
-  void shouldAnswerBusyInTimeWhileTheBrokerIsAwayAndKeepTheOrderOfWhatItTook() throws Exception {
+  void shouldReturnBusyDuringBrokerOutageAndKeepOrder() throws Exception {
     broker.node().pause();
     List<CompletableFuture<Receipt>> busy = append(0, 50);
     assertThat(busy).noneMatch(CompletableFuture::isDone);
@@ -123,12 +123,12 @@ class RabbitFaultsIT {
     awaitEmptyWindow();
     CompletableFuture<Receipt> later = append(50, 51).getFirst();
     assertThat(join(later)).isEqualTo(new Receipt.Durable());
-    assertThat(firstReadings(51)).isEqualTo(drafts(ROOM, 0, 51));
+    assertThat(readDistinct(51)).isEqualTo(drafts(ROOM, 0, 51));
   }
 
   @Test
   @Tag("long")
-  void shouldAnswerBusyWithinASecondOfTheReceiptTimeout() {
+  void shouldReturnBusyWithinSecondOfReceiptTimeout() {
     reconnect(Duration.ofSeconds(1));
     broker.node().pause();
     long began = System.nanoTime();
@@ -139,14 +139,14 @@ class RabbitFaultsIT {
   }
 
   @Test
-  void shouldGiveBackInOrderWhatAReaderHeldWhenItsConnectionIsLost() throws Exception {
+  void shouldRedeliverUnsettledDraftsInOrderAfterConnectionLoss() throws Exception {
     for (int i = 0; i < 20; i++) {
       join(append(i, i + 1).getFirst());
     }
     try (PartitionReader reader = log.open(0)) {
-      IngestBatch settled = reader.take(3, PATIENCE);
+      IngestBatch settled = reader.poll(3, READ_TIMEOUT);
       settled.settle(List.of());
-      IngestBatch held = reader.take(3, PATIENCE);
+      IngestBatch held = reader.poll(3, READ_TIMEOUT);
       relay.cut();
 
       // Prefetched frames can still be taken until the reader notices the loss.
@@ -154,29 +154,29 @@ class RabbitFaultsIT {
           .pollInSameThread()
           .untilAsserted(
               () ->
-                  assertThatThrownBy(() -> reader.take(1, Duration.ZERO))
+                  assertThatThrownBy(() -> reader.poll(1, Duration.ZERO))
                       .isInstanceOf(ReaderClosedException.class));
       assertThatThrownBy(() -> held.settle(List.of())).isInstanceOf(ReaderClosedException.class);
       assertThat(settled.drafts()).isEqualTo(drafts(ROOM, 0, settled.drafts().size()));
     }
-    List<Draft> rest = firstReadings(20);
+    List<Draft> rest = readDistinct(20);
     assertThat(rest.getLast()).isEqualTo(draft(ROOM, 19));
     assertThat(number(rest.getFirst())).isLessThanOrEqualTo(3);
     assertThat(rest).isEqualTo(drafts(ROOM, number(rest.getFirst()), 20));
   }
 
   @Test
-  void shouldGiveBackInOrderWhatAReaderHeldAgainAndAgain() throws Exception {
+  void shouldRedeliverUnsettledDraftsInOrderRepeatedly() throws Exception {
     for (int i = 0; i < 30; i++) {
       join(append(i, i + 1).getFirst());
     }
     for (int attempt = 0; attempt < 30; attempt++) {
       try (PartitionReader reader = log.open(0)) {
-        assertThat(reader.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 0, 1));
-        reader.take(attempt % 5, Duration.ZERO);
+        assertThat(reader.poll(1, READ_TIMEOUT).drafts()).isEqualTo(drafts(ROOM, 0, 1));
+        reader.poll(attempt % 5, Duration.ZERO);
       }
     }
-    assertThat(firstReadings(30)).isEqualTo(drafts(ROOM, 0, 30));
+    assertThat(readDistinct(30)).isEqualTo(drafts(ROOM, 0, 30));
   }
 
   @Test
@@ -188,15 +188,15 @@ class RabbitFaultsIT {
     PartitionReader first = log.open(0);
     try (PartitionReader second = other.open(0)) {
       join(append(0, 1).getFirst());
-      assertThat(first.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 0, 1));
+      assertThat(first.poll(1, READ_TIMEOUT).drafts()).isEqualTo(drafts(ROOM, 0, 1));
       join(append(1, 2).getFirst());
-      assertThat(first.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 1, 2));
-      assertThat(second.take(1, Duration.ZERO).drafts()).isEmpty();
+      assertThat(first.poll(1, READ_TIMEOUT).drafts()).isEqualTo(drafts(ROOM, 1, 2));
+      assertThat(second.poll(1, Duration.ZERO).drafts()).isEmpty();
 
       first.close();
 
-      assertThat(second.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 0, 1));
-      assertThat(second.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 1, 2));
+      assertThat(second.poll(1, READ_TIMEOUT).drafts()).isEqualTo(drafts(ROOM, 0, 1));
+      assertThat(second.poll(1, READ_TIMEOUT).drafts()).isEqualTo(drafts(ROOM, 1, 2));
     } finally {
       first.close();
       other.close();
@@ -205,8 +205,8 @@ class RabbitFaultsIT {
   }
 
   @Test
-  void shouldBeBusyWhileTheBrokerIsShortOfMemory() throws Exception {
-    broker.node().control("set_vm_memory_high_watermark", "absolute", "1");
+  void shouldReturnBusyDuringBrokerMemoryAlarm() throws Exception {
+    broker.node().rabbitmqctl("set_vm_memory_high_watermark", "absolute", "1");
     try {
       List<CompletableFuture<Receipt>> receipts = append(0, 5);
       await().until(() -> !log.isReady());
@@ -215,38 +215,38 @@ class RabbitFaultsIT {
       assertThat(receipts).allSatisfy(r -> assertThat(join(r)).isInstanceOf(Receipt.Busy.class));
       assertThat(log.isReady()).isFalse();
     } finally {
-      broker.node().control("set_vm_memory_high_watermark", "absolute", "1GB");
+      broker.node().rabbitmqctl("set_vm_memory_high_watermark", "absolute", "1GB");
     }
 
     await().until(log::isReady);
     awaitEmptyWindow();
     assertThat(join(append(5, 6).getFirst())).isEqualTo(new Receipt.Durable());
-    assertThat(firstReadings(6)).isEqualTo(drafts(ROOM, 0, 6));
+    assertThat(readDistinct(6)).isEqualTo(drafts(ROOM, 0, 6));
   }
 
   @Test
-  void shouldKeepTheOrderWhenTheBrokerRefusesFrames() throws Exception {
-    broker.node().control("set_policy", "narrow", "^kodama", "{\"max-length\":2}");
+  void shouldKeepOrderWhenBrokerRejectsFrames() throws Exception {
+    broker.node().rabbitmqctl("set_policy", "narrow", "^kodama", "{\"max-length\":2}");
     try {
       List<CompletableFuture<Receipt>> receipts = append(0, 500);
       await().until(() -> receipts.getFirst().isDone() && relay.hasSeenRejection());
       assertThat(receipts.getLast()).isNotDone();
 
-      assertThat(firstReadings(500)).isEqualTo(drafts(ROOM, 0, 500));
+      assertThat(readDistinct(500)).isEqualTo(drafts(ROOM, 0, 500));
       assertThat(receipts).allSatisfy(r -> assertThat(join(r)).isEqualTo(new Receipt.Durable()));
     } finally {
-      broker.node().control("clear_policy", "narrow");
+      broker.node().rabbitmqctl("clear_policy", "narrow");
     }
   }
 
   @Test
-  void shouldFurnishABrokerThatCameBackEmpty() throws Exception {
+  void shouldRedeclareTopologyOnEmptyBroker() throws Exception {
     join(append(0, 1).getFirst());
-    broker.empty(PARTITIONS);
+    broker.reset(PARTITIONS);
     relay.cut();
 
     assertThat(join(append(1, 2).getFirst())).isEqualTo(new Receipt.Durable());
-    assertThat(firstReadings(1)).isEqualTo(drafts(ROOM, 1, 2));
+    assertThat(readDistinct(1)).isEqualTo(drafts(ROOM, 1, 2));
     assertThatThrownBy(
             () ->
                 RabbitIngestLog.connect(
@@ -260,7 +260,7 @@ class RabbitFaultsIT {
   }
 
   @Test
-  void shouldGoOnPublishingAfterAFaultOfItsOwn() throws Exception {
+  void shouldKeepPublishingAfterInternalError() throws Exception {
     AtomicBoolean faulty = new AtomicBoolean(true);
     LongSupplier clock =
         () -> {
@@ -270,16 +270,16 @@ class RabbitFaultsIT {
           }
           return System.nanoTime();
         };
-    try (Publisher publisher =
-        new Publisher(
-            new Broker(List.of(broker.uri()), "faulty"),
-            new Topology(PARTITIONS),
+    try (RabbitPublisher publisher =
+        new RabbitPublisher(
+            new RabbitConnector(List.of(broker.uri()), "faulty"),
+            new RabbitTopology(PARTITIONS),
             config(TIMEOUT),
             metrics,
             clock)) {
       publisher.start();
 
-      var receipt = publisher.append(0, FrameCodec.encode(drafts(ROOM, 0, 1).getFirst()));
+      var receipt = publisher.append(0, IngestFrameCodec.encode(drafts(ROOM, 0, 1).getFirst()));
 
       assertThat(join(receipt)).isEqualTo(new Receipt.Durable());
       assertThat(faulty).isFalse();
@@ -295,7 +295,7 @@ class RabbitFaultsIT {
 
   private RabbitIngestLog connect(Duration receiptTimeout) {
     return RabbitIngestLog.connect(
-        List.of(relay.via(broker.uri())),
+        List.of(relay.proxiedUri(broker.uri())),
         config(receiptTimeout),
         4,
         "test",
@@ -323,13 +323,13 @@ class RabbitFaultsIT {
    * Reads partition 0 up to the draft numbered {@code end}, exclusive, reopening lost readers.
    * Returns each draft once.
    */
-  private List<Draft> firstReadings(int end) throws InterruptedException {
+  private List<Draft> readDistinct(int end) throws InterruptedException {
     List<Draft> read = new ArrayList<>();
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       try (PartitionReader reader = log.open(0)) {
         while (System.nanoTime() < deadline) {
-          IngestBatch batch = reader.take(100, Duration.ofMillis(200));
+          IngestBatch batch = reader.poll(100, Duration.ofMillis(200));
           batch.drafts().stream().filter(draft -> !read.contains(draft)).forEach(read::add);
           batch.settle(List.of());
           if (!read.isEmpty() && number(read.getLast()) >= end - 1) {
@@ -348,6 +348,6 @@ class RabbitFaultsIT {
   }
 
   private static Receipt join(CompletableFuture<Receipt> receipt) {
-    return receipt.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return receipt.orTimeout(READ_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 }

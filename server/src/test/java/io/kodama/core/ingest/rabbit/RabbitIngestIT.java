@@ -1,22 +1,22 @@
 package io.kodama.core.ingest.rabbit;
 
-import static io.kodama.core.ingest.Drafts.draft;
-import static io.kodama.core.ingest.Drafts.drafts;
+import static io.kodama.core.ingest.TestDrafts.draft;
+import static io.kodama.core.ingest.TestDrafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.GetResponse;
-import io.kodama.core.ingest.Drafts;
 import io.kodama.core.ingest.IngestBatch;
-import io.kodama.core.ingest.IngestBatch.Refused;
+import io.kodama.core.ingest.IngestBatch.RejectedDraft;
 import io.kodama.core.ingest.IngestContractTest;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.core.ingest.TestDrafts;
 import io.kodama.model.Draft;
-import io.kodama.model.Refusal;
+import io.kodama.model.DraftRejection;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.Metrics;
@@ -34,18 +34,18 @@ import org.junit.jupiter.api.Test;
 class RabbitIngestIT extends IngestContractTest {
 
   /** A thread of the in-memory log, which another test class in this JVM may keep running. */
-  private static final String OF_THE_MEMORY_LOG = "ingest-timeouts";
+  private static final String MEMORY_LOG_THREAD = "ingest-timeouts";
 
   private static final int PREFETCH = 64;
 
   private final TestBroker broker = TestBroker.shared();
   private Metrics metrics;
   private RabbitIngestLog log;
-  private final List<Refused> told = new CopyOnWriteArrayList<>();
+  private final List<RejectedDraft> notified = new CopyOnWriteArrayList<>();
 
   @BeforeEach
   void connect() throws Exception {
-    broker.empty(PARTITIONS);
+    broker.reset(PARTITIONS);
 
     metrics = new Metrics();
     log = connect(CONFIG, metrics);
@@ -71,7 +71,7 @@ class RabbitIngestIT extends IngestContractTest {
   @Override
   protected void reopen(IngestConfig config) {
     log.close();
-    log = connect(config, metrics());
+    log = connect(config, freshMetrics());
   }
 
   @Override
@@ -80,19 +80,19 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldBeDurableBeforeAnybodyReads() {
+  void shouldBeDurableWithoutReader() {
     var receipts = append(drafts(ROOM, 0, 500));
     assertThat(receipts).allSatisfy(receipt -> assertThat(join(receipt)).isEqualTo(durable()));
     assertThat(log.isReady()).isTrue();
   }
 
   @Test
-  void shouldTakeWholeFramesUpToABound() throws Exception {
+  void shouldTakeWholeFramesUpToLimit() throws Exception {
     append(drafts(ROOM, 0, 900)).forEach(IngestContractTest::join);
     try (PartitionReader reader = log.open(0)) {
       int taken = 0;
       while (taken < 900) {
-        IngestBatch batch = takeSome(reader, 50);
+        IngestBatch batch = takeBatch(reader, 50);
         assertThat(batch.drafts()).hasSizeLessThan(50 + CONFIG.frameDrafts());
         taken += batch.drafts().size();
         batch.settle(List.of());
@@ -101,20 +101,22 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldParkWhatTheStoreRefusesAndTellItsSender() throws Exception {
+  void shouldDeadLetterRejectedDraftAndNotifySender() throws Exception {
     append(drafts(ROOM, 0, 4)).forEach(IngestContractTest::join);
-    Refused unstorable = new Refused(draft(ROOM, 1), Refusal.UNSTORABLE, "bad byte");
-    Refused notMember = new Refused(draft(ROOM, 2), Refusal.NOT_MEMBER, "not a member");
+    RejectedDraft unstorable =
+        new RejectedDraft(draft(ROOM, 1), DraftRejection.UNSTORABLE, "bad byte");
+    RejectedDraft notMember =
+        new RejectedDraft(draft(ROOM, 2), DraftRejection.NOT_MEMBER, "not a member");
     try (PartitionReader reader = log.open(0)) {
       settle(reader, 4, List.of(unstorable, notMember));
     }
-    assertThat(told).containsExactly(unstorable, notMember);
-    assertThat(broker.dead())
+    assertThat(notified).containsExactly(unstorable, notMember);
+    assertThat(broker.deadLetters())
         .singleElement()
         .satisfies(
             dead -> {
-              assertThat(FrameCodec.decode(dead.getBody()))
-                  .isEqualTo(new FrameCodec.Decoded.Drafts(List.of(draft(ROOM, 1))));
+              assertThat(IngestFrameCodec.decode(dead.getBody()))
+                  .isEqualTo(new IngestFrameCodec.Decoded.Drafts(List.of(draft(ROOM, 1))));
               assertThat(header(dead, "reason")).isEqualTo("UNSTORABLE");
               assertThat(header(dead, "detail")).isEqualTo("bad byte");
               assertThat(header(dead, "queue")).isEqualTo("kodama.ingest.0");
@@ -126,7 +128,7 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldSettleWhenASenderCannotBeTold() throws Exception {
+  void shouldSettleWhenNotifyingSenderFails() throws Exception {
     log.close();
     log =
         RabbitIngestLog.connect(
@@ -137,29 +139,29 @@ class RabbitIngestIT extends IngestContractTest {
             _ -> {
               throw new IllegalStateException("nobody there");
             },
-            metrics());
+            freshMetrics());
     append(drafts(ROOM, 0, 2)).forEach(IngestContractTest::join);
     try (PartitionReader reader = log.open(0)) {
-      settle(reader, 2, List.of(new Refused(draft(ROOM, 0), Refusal.NOT_MEMBER, "")));
+      settle(reader, 2, List.of(new RejectedDraft(draft(ROOM, 0), DraftRejection.NOT_MEMBER, "")));
     }
     assertNothingLeft();
   }
 
   @Test
-  void shouldParkAFrameThatItCannotReadAndGoOn() throws Exception {
-    byte[] fromTheFuture = {99, 1, 2, 3};
+  void shouldDeadLetterUnreadableFrameAndContinue() throws Exception {
+    byte[] newerVersionFrame = {99, 1, 2, 3};
     append(drafts(ROOM, 0, 1)).forEach(IngestContractTest::join);
-    broker.publish("kodama.ingest.0", fromTheFuture);
+    broker.publish("kodama.ingest.0", newerVersionFrame);
     append(drafts(ROOM, 1, 2)).forEach(IngestContractTest::join);
 
     try (PartitionReader reader = log.open(0)) {
       assertThat(takeAndSettle(reader, 2)).isEqualTo(drafts(ROOM, 0, 2));
     }
-    assertThat(broker.dead())
+    assertThat(broker.deadLetters())
         .singleElement()
         .satisfies(
             dead -> {
-              assertThat(dead.getBody()).isEqualTo(fromTheFuture);
+              assertThat(dead.getBody()).isEqualTo(newerVersionFrame);
               assertThat(header(dead, "reason")).isEqualTo("UNREADABLE");
               assertThat(header(dead, "detail")).isEqualTo("unknown version 99");
             });
@@ -167,28 +169,28 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldParkAnUnreadableFrameThatComesAlone() throws Exception {
-    broker.publish("kodama.ingest.0", new byte[] {FrameCodec.VERSION, 50, 1});
+  void shouldDeadLetterSingleUnreadableFrame() throws Exception {
+    broker.publish("kodama.ingest.0", new byte[] {IngestFrameCodec.VERSION, 50, 1});
     try (PartitionReader reader = log.open(0)) {
       await()
           .pollInSameThread()
           .until(
               () -> {
-                assertThat(reader.take(10, Duration.ZERO).drafts()).isEmpty();
+                assertThat(reader.poll(10, Duration.ZERO).drafts()).isEmpty();
                 return metrics.scrape().contains("kodama_messages_parked_total 1.0");
               });
-      assertThat(broker.dead()).hasSize(1);
+      assertThat(broker.deadLetters()).hasSize(1);
     }
     assertNothingLeft();
   }
 
   @Test
-  void shouldRefuseToSettleOutOfOrderOrTwice() throws Exception {
+  void shouldRejectOutOfOrderOrRepeatedSettle() throws Exception {
     append(drafts(ROOM, 0, 1)).forEach(IngestContractTest::join);
     append(drafts(ROOM, 1, 2)).forEach(IngestContractTest::join);
     try (PartitionReader reader = log.open(0)) {
-      IngestBatch first = takeSome(reader, 1);
-      IngestBatch second = takeSome(reader, 1);
+      IngestBatch first = takeBatch(reader, 1);
+      IngestBatch second = takeBatch(reader, 1);
       assertThatThrownBy(() -> second.settle(List.of())).isInstanceOf(IllegalStateException.class);
       first.settle(List.of());
       assertThatThrownBy(() -> first.settle(List.of())).isInstanceOf(IllegalStateException.class);
@@ -210,7 +212,7 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldNotCallDurableWhatReachesNoQueue() throws Exception {
+  void shouldNotReportUnroutedDraftAsDurable() throws Exception {
     join(append(drafts(ROOM, 0, 1)).getFirst());
     broker.call(channel -> channel.queueDelete("kodama.ingest.0"));
 
@@ -223,17 +225,17 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldRefuseToStartWithAnotherNumberOfPartitions() {
+  void shouldFailToStartWithDifferentPartitionCount() {
     IngestConfig other =
         new IngestConfig(3, WINDOW, 1 << 20, 100, 64 * 1024, Duration.ofSeconds(2));
-    assertThatThrownBy(() -> connect(other, metrics()))
+    assertThatThrownBy(() -> connect(other, freshMetrics()))
         .isInstanceOf(UnusableBrokerException.class)
         .hasMessageContaining("ingest.partitions is 3 here")
         .hasMessageContaining("made with 2");
   }
 
   @Test
-  void shouldRefuseAWrongPasswordAtOnceAndNotTellIt() {
+  void shouldFailFastOnWrongPasswordWithoutLeakingIt() {
     String wrong = broker.uri().replace("kodama:kodama@", "kodama:sesame@");
     assertThatThrownBy(() -> connect(List.of(wrong)))
         .isInstanceOf(UnusableBrokerException.class)
@@ -243,7 +245,7 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldRefuseAnAddressThatIsNoneAndNotTellIt() {
+  void shouldRejectInvalidUrlWithoutLeakingIt() {
     assertThatThrownBy(() -> connect(List.of("amqp://kodama:sesame@:x")))
         .isInstanceOf(UnusableBrokerException.class)
         .message()
@@ -252,7 +254,7 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   @Test
-  void shouldTryTheNextNodeWhenOneIsAway() {
+  void shouldTryNextNodeWhenOneIsDown() {
     RabbitIngestLog other = connect(List.of("amqp://kodama:kodama@127.0.0.1:1", broker.uri()));
     assertThat(other.isReady()).isTrue();
     other.close();
@@ -262,18 +264,20 @@ class RabbitIngestIT extends IngestContractTest {
   void shouldLetAReaderFinishAfterClosing() throws Exception {
     append(drafts(ROOM, 0, 3)).forEach(IngestContractTest::join);
     try (PartitionReader reader = log.open(0)) {
-      IngestBatch batch = takeSome(reader, 10);
+      IngestBatch batch = takeBatch(reader, 10);
       log.close();
-      batch.settle(List.of(new Refused(batch.drafts().getFirst(), Refusal.UNSTORABLE, "bad byte")));
+      batch.settle(
+          List.of(
+              new RejectedDraft(batch.drafts().getFirst(), DraftRejection.UNSTORABLE, "bad byte")));
       int left = 3 - batch.drafts().size();
       if (left > 0) {
         takeAndSettle(reader, left);
       }
     }
-    assertThat(broker.dead()).hasSize(1);
+    assertThat(broker.deadLetters()).hasSize(1);
     assertThatThrownBy(() -> log.open(0))
         .isInstanceOf(io.kodama.core.ingest.ReaderClosedException.class);
-    log = connect(CONFIG, metrics());
+    log = connect(CONFIG, freshMetrics());
     assertNothingLeft();
   }
 
@@ -292,15 +296,15 @@ class RabbitIngestIT extends IngestContractTest {
                     .extracting(Thread::getName)
                     .noneMatch(
                         name ->
-                            (name.startsWith("ingest-") && !name.equals(OF_THE_MEMORY_LOG))
+                            (name.startsWith("ingest-") && !name.equals(MEMORY_LOG_THREAD))
                                 || name.startsWith("rabbit-")
                                 || name.startsWith("AMQP")));
   }
 
   @Test
-  void shouldMeasureWhatWaits() throws Exception {
+  void shouldExportQueueMetrics() throws Exception {
     append(drafts(ROOM, 0, 3)).forEach(IngestContractTest::join);
-    append(drafts(Drafts.roomOf(1, PARTITIONS), 3, 4)).forEach(IngestContractTest::join);
+    append(drafts(TestDrafts.roomOf(1, PARTITIONS), 3, 4)).forEach(IngestContractTest::join);
 
     // A log samples the queue depth when it connects, and then every two seconds.
     try (Metrics sampled = new Metrics();
@@ -322,7 +326,7 @@ class RabbitIngestIT extends IngestContractTest {
 
   @Test
   void shouldSpreadManyThreadsOverThePartitions() throws Exception {
-    List<RoomId> rooms = List.of(ROOM, Drafts.roomOf(1, PARTITIONS), new RoomId(4711));
+    List<RoomId> rooms = List.of(ROOM, TestDrafts.roomOf(1, PARTITIONS), new RoomId(4711));
     List<CompletableFuture<Receipt>> receipts = new CopyOnWriteArrayList<>();
     List<Thread> threads =
         rooms.stream()
@@ -347,32 +351,32 @@ class RabbitIngestIT extends IngestContractTest {
   }
 
   private static int partition(RoomId room) {
-    return io.kodama.core.ingest.Partitions.of(room, PARTITIONS);
+    return io.kodama.core.ingest.RoomPartitioner.partitionOf(room, PARTITIONS);
   }
 
   private RabbitIngestLog connect(IngestConfig config, Metrics into) {
     return RabbitIngestLog.connect(
-        List.of(broker.uri()), config, PREFETCH, "test", told::add, into);
+        List.of(broker.uri()), config, PREFETCH, "test", notified::add, into);
   }
 
   private RabbitIngestLog connect(List<String> urls) {
-    return RabbitIngestLog.connect(urls, CONFIG, PREFETCH, "test", told::add, metrics());
+    return RabbitIngestLog.connect(urls, CONFIG, PREFETCH, "test", notified::add, freshMetrics());
   }
 
   /** Replaces the metrics registry, because each log registers its own gauges. */
-  private Metrics metrics() {
+  private Metrics freshMetrics() {
     metrics.close();
     metrics = new Metrics();
     return metrics;
   }
 
-  private static void settle(PartitionReader reader, int drafts, List<Refused> refused)
+  private static void settle(PartitionReader reader, int drafts, List<RejectedDraft> rejected)
       throws InterruptedException {
     int taken = 0;
     while (taken < drafts) {
-      IngestBatch batch = takeSome(reader, drafts);
+      IngestBatch batch = takeBatch(reader, drafts);
       taken += batch.drafts().size();
-      batch.settle(refused.stream().filter(r -> batch.drafts().contains(r.draft())).toList());
+      batch.settle(rejected.stream().filter(r -> batch.drafts().contains(r.draft())).toList());
     }
   }
 

@@ -21,8 +21,8 @@ import java.util.List;
 public final class TestBroker {
 
   /** An operation that runs on a separate channel. */
-  interface Step<T> {
-    T on(Channel channel) throws Exception;
+  interface ChannelOperation<T> {
+    T apply(Channel channel) throws Exception;
   }
 
   private final RabbitNode node;
@@ -67,7 +67,7 @@ public final class TestBroker {
    * (ra_directory) only after half a second without changes.
    */
   public void flushQueueDirectory() {
-    node.control("eval", "[dets:sync(Table) || Table <- dets:all()].");
+    node.rabbitmqctl("eval", "[dets:sync(Table) || Table <- dets:all()].");
   }
 
   /** Deletes a queue if it exists. */
@@ -88,7 +88,7 @@ public final class TestBroker {
   }
 
   /** Deletes the ingest queues, the dead-letter queue and the exchange. */
-  void empty(int partitions) throws Exception {
+  void reset(int partitions) throws Exception {
     call(
         channel -> {
           for (int partition = 0; partition < partitions; partition++) {
@@ -101,7 +101,7 @@ public final class TestBroker {
   }
 
   /** Removes and returns all messages in the dead-letter queue. */
-  List<GetResponse> dead() throws Exception {
+  List<GetResponse> deadLetters() throws Exception {
     return call(
         channel -> {
           List<GetResponse> dead = new ArrayList<>();
@@ -121,12 +121,12 @@ public final class TestBroker {
         });
   }
 
-  <T> T call(Step<T> step) throws Exception {
+  <T> T call(ChannelOperation<T> operation) throws Exception {
     ConnectionFactory factory = new ConnectionFactory();
     factory.setUri(uri());
     try (Connection connection = factory.newConnection();
         Channel channel = connection.createChannel()) {
-      return step.on(channel);
+      return operation.apply(channel);
     }
   }
 

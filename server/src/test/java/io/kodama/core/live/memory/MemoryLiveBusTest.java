@@ -1,13 +1,13 @@
 package io.kodama.core.live.memory;
 
-import static io.kodama.core.live.Events.last;
+import static io.kodama.core.live.TestLiveEvents.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.live.Events;
-import io.kodama.core.live.KeptValues;
-import io.kodama.core.live.LiveBus;
 import io.kodama.core.live.LiveBusContractTest;
-import io.kodama.core.live.Watching;
+import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.RecordingLiveReceiver;
+import io.kodama.core.live.RetainedValues;
+import io.kodama.core.live.TestLiveEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,22 +16,22 @@ import org.junit.jupiter.api.Test;
 class MemoryLiveBusTest extends LiveBusContractTest {
 
   private final AtomicLong now = new AtomicLong();
-  private final MemoryLiveBus bus = new MemoryLiveBus(MOST_NAMES, MOST_BYTES, now::get);
+  private final MemoryLiveEventBus bus = new MemoryLiveEventBus(MAX_NAMES, MAX_BYTES, now::get);
 
   @Override
-  protected LiveBus bus() {
+  protected LiveEventBus bus() {
     return bus;
   }
 
   @Test
-  void shouldForgetAValueAfterADay() {
-    Watching watching = new Watching();
-    bus.open(watching);
+  void shouldExpireValueAfterOneDay() {
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
     bus.publish(List.of(last("old", "1")));
-    now.addAndGet(KeptValues.LIFE.toNanos());
+    now.addAndGet(RetainedValues.TTL.toNanos());
     bus.publish(List.of(last("new", "1")));
     now.addAndGet(Duration.ofSeconds(1).toNanos());
-    bus.watch(Events.ROOM, 1);
-    assertThat(watching.heard()).endsWith("state [new=1] 0");
+    bus.watch(TestLiveEvents.ROOM, 1);
+    assertThat(receiver.received()).endsWith("state [new=1] 0");
   }
 }

@@ -1,16 +1,16 @@
 package io.kodama.core.live.redis;
 
-import static io.kodama.core.delivery.Soon.soon;
-import static io.kodama.core.live.Events.ROOM;
-import static io.kodama.core.live.Events.event;
-import static io.kodama.core.live.Events.last;
+import static io.kodama.core.delivery.Polling.eventually;
+import static io.kodama.core.live.TestLiveEvents.ROOM;
+import static io.kodama.core.live.TestLiveEvents.event;
+import static io.kodama.core.live.TestLiveEvents.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.live.Events;
-import io.kodama.core.live.Keep;
-import io.kodama.core.live.LiveBus;
 import io.kodama.core.live.LiveBusContractTest;
-import io.kodama.core.live.Watching;
+import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.RecordingLiveReceiver;
+import io.kodama.core.live.RetainMode;
+import io.kodama.core.live.TestLiveEvents;
 import io.kodama.local.RedisServer;
 import io.kodama.platform.redis.ManualTime;
 import io.kodama.platform.redis.RedisClients;
@@ -38,8 +38,8 @@ class RedisLiveBusIT extends LiveBusContractTest {
 
   private static RedisClients admin;
 
-  private RedisLiveBus bus;
-  private RedisLiveBus other;
+  private RedisLiveEventBus bus;
+  private RedisLiveEventBus other;
 
   @BeforeAll
   static void start() {
@@ -59,8 +59,8 @@ class RedisLiveBusIT extends LiveBusContractTest {
   @BeforeEach
   void open() {
     admin.send(commands -> commands.flushall()).join();
-    bus = new RedisLiveBus(redis, "here", MOST_NAMES, MOST_BYTES);
-    other = new RedisLiveBus(redis, "there", MOST_NAMES, MOST_BYTES);
+    bus = new RedisLiveEventBus(redis, "here", MAX_NAMES, MAX_BYTES);
+    other = new RedisLiveEventBus(redis, "there", MAX_NAMES, MAX_BYTES);
   }
 
   @AfterEach
@@ -71,99 +71,103 @@ class RedisLiveBusIT extends LiveBusContractTest {
   }
 
   @Override
-  protected LiveBus bus() {
+  protected LiveEventBus bus() {
     return bus;
   }
 
   @Test
-  void shouldTellOtherServersAndCountWhoWatchesThere() {
-    Watching there = new Watching();
+  void shouldDeliverToOtherServersAndCountRemoteWatchers() {
+    RecordingLiveReceiver there = new RecordingLiveReceiver();
     other.open(there);
     other.watch(ROOM, 3);
-    soon().until(() -> there.heard().contains("state [] 0"));
-    Watching here = new Watching();
+    eventually().until(() -> there.received().contains("state [] 0"));
+    RecordingLiveReceiver here = new RecordingLiveReceiver();
     bus.open(here);
     bus.watch(ROOM, 2);
-    soon().until(() -> here.heard().contains("state [] 3"));
-    bus.count(ROOM, 5);
+    eventually().until(() -> here.received().contains("state [] 3"));
+    bus.setSubscriberCount(ROOM, 5);
     TIME.awaitReplies();
     bus.publish(List.of(event("heart", "1")));
-    soon()
+    eventually()
         .untilAsserted(
-            () -> assertThat(there.heard()).containsExactly("state [] 0", "watchers 5", "heart=1"));
+            () ->
+                assertThat(there.received())
+                    .containsExactly("state [] 0", "watchers 5", "heart=1"));
     bus.unwatch(ROOM);
-    soon().until(() -> there.heard().contains("watchers 0"));
+    eventually().until(() -> there.received().contains("watchers 0"));
   }
 
   @Test
-  void shouldSayAnewHowARoomStandsWhenRedisWasAway() {
-    Watching watching = new Watching();
-    bus.open(watching);
+  void shouldResendSnapshotAfterRedisOutage() {
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
     bus.watch(ROOM, 1);
-    soon().until(() -> watching.heard().size() == 1);
+    eventually().until(() -> receiver.received().size() == 1);
     TIME.whileKilled(server, () -> {});
-    TIME.runUntil(() -> watching.heard().size() >= 2);
+    TIME.runUntil(() -> receiver.received().size() >= 2);
     TIME.awaitReplies();
     bus.publish(List.of(last("price", "1")));
-    soon().until(() -> watching.heard().contains("price=1"));
+    eventually().until(() -> receiver.received().contains("price=1"));
   }
 
   @Test
-  void shouldSayAnewHowARoomStandsWhenRedisWasEmptied() {
-    Watching watching = new Watching();
-    bus.open(watching);
+  void shouldResendSnapshotAfterRedisFlush() {
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
     bus.watch(ROOM, 1);
-    soon().until(() -> watching.heard().size() == 1);
+    eventually().until(() -> receiver.received().size() == 1);
     bus.publish(List.of(last("price", "1")));
-    soon().until(() -> watching.heard().contains("price=1"));
+    eventually().until(() -> receiver.received().contains("price=1"));
     admin.send(commands -> commands.flushall()).join();
     // Set by the other server, so that this one finds the key present and containing a value it has
     // not seen.
     other.publish(List.of(last("other", "2"))).toCompletableFuture().join();
-    TIME.runUntil(() -> watching.heard().contains("state [other=2] 0"));
+    TIME.runUntil(() -> receiver.received().contains("state [other=2] 0"));
   }
 
   @Test
-  void shouldTakeAwayWhatConnectionsLeftWhoseServerIsGone() {
-    other.open(new Watching());
+  void shouldRemoveConnectionValuesOfDeadServer() {
+    other.open(new RecordingLiveReceiver());
     other
         .publish(
-            List.of(Events.event(ROOM, "cursor", "1", Keep.HERE, "there:1"), last("price", "2")))
+            List.of(
+                TestLiveEvents.event(ROOM, "cursor", "1", RetainMode.HERE, "there:1"),
+                last("price", "2")))
         .toCompletableFuture()
         .join();
     admin.send(commands -> commands.del("kodama:live:server:there")).join();
-    Watching watching = new Watching();
-    bus.open(watching);
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
     bus.watch(ROOM, 1);
-    soon().until(() -> watching.heard().contains("state [price=2] 0"));
+    eventually().until(() -> receiver.received().contains("state [price=2] 0"));
   }
 
   @Test
-  void shouldKeepTheOrderOfAPublisherWhenRedisHasForgottenEveryScript() {
-    Watching watching = new Watching();
-    bus.open(watching);
+  void shouldPreservePublisherOrderAfterScriptFlush() {
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
     bus.watch(ROOM, 1);
-    soon().until(() -> watching.heard().size() == 1);
+    eventually().until(() -> receiver.received().size() == 1);
     admin.send(commands -> commands.scriptFlush()).join();
     bus.publish(List.of(last("price", "1")));
     bus.publish(List.of(event("heart", "2")));
-    soon().until(() -> watching.heard().size() == 3);
-    assertThat(watching.heard()).endsWith("price=1", "heart=2");
+    eventually().until(() -> receiver.received().size() == 3);
+    assertThat(receiver.received()).endsWith("price=1", "heart=2");
   }
 
   @Test
-  void shouldKeepWhatAConnectionPublishesRightAfterRedisWasEmptied() {
-    other.open(new Watching());
+  void shouldRetainValuePublishedRightAfterRedisFlush() {
+    other.open(new RecordingLiveReceiver());
     TIME.awaitReplies();
     admin.send(commands -> commands.flushall()).join();
     other
-        .publish(List.of(Events.event(ROOM, "cursor", "1", Keep.HERE, "there:1")))
+        .publish(List.of(TestLiveEvents.event(ROOM, "cursor", "1", RetainMode.HERE, "there:1")))
         .toCompletableFuture()
         .join();
-    Watching watching = new Watching();
-    bus.open(watching);
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
     bus.watch(ROOM, 1);
-    soon().until(() -> watching.heard().size() == 1);
-    assertThat(watching.heard()).containsExactly("state [cursor=1] 0");
+    eventually().until(() -> receiver.received().size() == 1);
+    assertThat(receiver.received()).containsExactly("state [cursor=1] 0");
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.presence.Presence;
-import io.kodama.core.presence.Presence.Connected;
+import io.kodama.core.presence.Presence.ConnectResult;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.presence.PresenceContractTest;
@@ -102,7 +102,7 @@ class RedisPresenceIT extends PresenceContractTest {
   @Override
   protected void elapse(Duration elapsed) {
     beat();
-    RedisDeadlines.elapse(observer, Keys.ONLINE, elapsed);
+    RedisDeadlines.elapse(observer, PresenceKeys.ONLINE, elapsed);
     beat();
   }
 
@@ -120,7 +120,7 @@ class RedisPresenceIT extends PresenceContractTest {
   /** Lets one lease period elapse, during which only running processes renew their lease. */
   private void elapseLease() {
     for (int half = 0; half < 2; half++) {
-      RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.dividedBy(2));
+      RedisDeadlines.elapse(observer, PresenceKeys.LEASES, LEASE.dividedBy(2));
       beat();
     }
   }
@@ -151,7 +151,7 @@ class RedisPresenceIT extends PresenceContractTest {
     return node(new PresenceConfig(LEASE, GRACE), MAX_DEVICES);
   }
 
-  private static Session at(String gateway, UserId user, String device, long connection) {
+  private static Session sessionAt(String gateway, UserId user, String device, long connection) {
     return new Session(user, new DeviceId(device), gateway, connection);
   }
 
@@ -160,13 +160,13 @@ class RedisPresenceIT extends PresenceContractTest {
     RedisPresence one = node().presence();
     RedisPresence two = node().presence();
     RedisPresence watcher = node().presence();
-    Changes changes = watching(watcher, ALICE);
-    Session before = at("g-1", ALICE, "phone", 7);
-    Session after = at("g-2", ALICE, "phone", 7);
+    RecordedChanges changes = watchUsers(watcher, ALICE);
+    Session before = sessionAt("g-1", ALICE, "phone", 7);
+    Session after = sessionAt("g-2", ALICE, "phone", 7);
     get(one.connect(before));
     changes.await(true);
 
-    assertThat(get(two.connect(after))).isEqualTo(new Connected.Live(before));
+    assertThat(get(two.connect(after))).isEqualTo(new ConnectResult.Live(before));
     one.disconnect(before);
     awaitStore();
     assertThat(keys("kodama:presence:lease:*")).as("one has none left").hasSize(1);
@@ -185,31 +185,31 @@ class RedisPresenceIT extends PresenceContractTest {
     PresenceConfig config = new PresenceConfig(LEASE, GRACE);
     Node one = node(config, 2);
     RedisPresence two = node(config, 2).presence();
-    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
-    get(two.connect(at("g-2", ALICE, "laptop", 1)));
-    assertThat(get(two.connect(at("g-2", ALICE, "tablet", 2))))
-        .isEqualTo(new Connected.TooManyDevices(2));
+    get(one.presence().connect(sessionAt("g-1", ALICE, "phone", 1)));
+    get(two.connect(sessionAt("g-2", ALICE, "laptop", 1)));
+    assertThat(get(two.connect(sessionAt("g-2", ALICE, "tablet", 2))))
+        .isEqualTo(new ConnectResult.TooManyDevices(2));
 
     one.die();
     elapseLease();
 
-    assertThat(get(two.connect(at("g-2", ALICE, "tablet", 3)))).isEqualTo(live());
+    assertThat(get(two.connect(sessionAt("g-2", ALICE, "tablet", 3)))).isEqualTo(live());
   }
 
   @Test
-  void shouldNotNameTheSessionOfADeadGatewayAsReplaced() {
+  void shouldNotReportSessionOfDeadGatewayAsReplaced() {
     PresenceConfig config = new PresenceConfig(LEASE, GRACE);
     Node one = node(config, 1);
     RedisPresence two = node(config, 1).presence();
-    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
-    get(one.presence().connect(at("g-1", BOB, "phone", 2)));
-    get(two.connect(at("g-2", CAROL, "phone", 1)));
+    get(one.presence().connect(sessionAt("g-1", ALICE, "phone", 1)));
+    get(one.presence().connect(sessionAt("g-1", BOB, "phone", 2)));
+    get(two.connect(sessionAt("g-2", CAROL, "phone", 1)));
 
     one.die();
     elapseLease();
 
     eventually(() -> leases() == 1);
-    assertThat(get(two.connect(at("g-2", ALICE, "phone", 3)))).isEqualTo(live());
+    assertThat(get(two.connect(sessionAt("g-2", ALICE, "phone", 3)))).isEqualTo(live());
     assertThat(status(two, BOB).online()).as("within the grace").isTrue();
   }
 
@@ -220,9 +220,9 @@ class RedisPresenceIT extends PresenceContractTest {
     RedisPresence living = node(config, MAX_DEVICES).presence();
     List<UserId> users = LongStream.range(1, 1001).mapToObj(UserId::new).toList();
     connectAll(dying.presence(), "g-1", users);
-    get(living.connect(at("g-2", BOB, "phone", 1)));
-    get(living.connect(at("g-2", new UserId(1), "laptop", 1)));
-    Changes changes = watching(living, users.toArray(UserId[]::new));
+    get(living.connect(sessionAt("g-2", BOB, "phone", 1)));
+    get(living.connect(sessionAt("g-2", new UserId(1), "laptop", 1)));
+    RecordedChanges changes = watchUsers(living, users.toArray(UserId[]::new));
     assertThat(get(living.onlineUsers())).isEqualTo(1001);
 
     dying.die();
@@ -242,14 +242,14 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   @Test
-  void shouldMakeAUserOfflineThoughTheGatewayThatSawTheEndIsGone() {
+  void shouldGoOfflineAfterDisconnectingGatewayStops() {
     Node one = node();
     RedisPresence two = node().presence();
-    Changes changes = watching(two, ALICE);
-    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
+    RecordedChanges changes = watchUsers(two, ALICE);
+    get(one.presence().connect(sessionAt("g-1", ALICE, "phone", 1)));
     changes.await(true);
 
-    one.presence().disconnect(at("g-1", ALICE, "phone", 1));
+    one.presence().disconnect(sessionAt("g-1", ALICE, "phone", 1));
     one.close();
 
     elapse(GRACE);
@@ -257,11 +257,11 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   @Test
-  void shouldLeaveSessionsToTheirGraceWhenClosed() {
+  void shouldApplyGracePeriodToSessionsOnClose() {
     Node one = node();
     RedisPresence two = node().presence();
-    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
-    Changes changes = watching(two, ALICE);
+    get(one.presence().connect(sessionAt("g-1", ALICE, "phone", 1)));
+    RecordedChanges changes = watchUsers(two, ALICE);
 
     one.presence().close();
 
@@ -271,16 +271,16 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   @Test
-  void shouldRegisterAnewWhenItsLeaseEnded() {
+  void shouldReregisterWhenLeaseExpires() {
     Node one = node();
     RedisPresence two = node().presence();
-    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
-    get(one.presence().connect(at("g-1", ALICE, "laptop", 2)));
-    get(two.connect(at("g-2", BOB, "phone", 1)));
-    Changes changes = watching(two, ALICE, BOB);
+    get(one.presence().connect(sessionAt("g-1", ALICE, "phone", 1)));
+    get(one.presence().connect(sessionAt("g-1", ALICE, "laptop", 2)));
+    get(two.connect(sessionAt("g-2", BOB, "phone", 1)));
+    RecordedChanges changes = watchUsers(two, ALICE, BOB);
     String before = lease(ALICE, "phone");
 
-    observer.send(commands -> commands.zadd(Keys.LEASES, 1, bytes(before))).join();
+    observer.send(commands -> commands.zadd(PresenceKeys.LEASES, 1, bytes(before))).join();
 
     time.runUntil(() -> !List.of("", before).contains(lease(ALICE, "laptop")));
     eventually(() -> leases() == 2);
@@ -294,36 +294,36 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   @Test
-  void shouldForgetTheLastSeenTimesOfThoseGoneLongest() {
+  void shouldEvictOldestLastSeenTimes() {
     for (int i = 1; i <= 9; i++) {
       double score = i;
       byte[] user = bytes("10" + i);
-      observer.send(c -> c.zadd(Keys.SEEN, score, user)).join();
+      observer.send(c -> c.zadd(PresenceKeys.SEEN, score, user)).join();
     }
 
     observer
         .run(
-            LuaScript.named("presence_beat"),
-            List.of(Keys.LEASES, Keys.ONLINE, Keys.SEEN),
+            LuaScript.load("presence_beat"),
+            List.of(PresenceKeys.LEASES, PresenceKeys.ONLINE, PresenceKeys.SEEN),
             List.of("none", 1000, 1000, 5, 6))
         .join();
 
-    assertThat(observer.send(c -> c.zrange(Keys.SEEN, 0, -1)).join())
+    assertThat(observer.send(c -> c.zrange(PresenceKeys.SEEN, 0, -1)).join())
         .extracting(RedisClients::text)
         .containsExactly("104", "105", "106", "107", "108", "109");
   }
 
   @Test
-  void shouldForgetNobodyWhenRedisForgetsEverything() {
+  void shouldKeepUsersOnlineAfterRedisFlush() {
     ManualTime timeOfOne = new ManualTime();
     RedisPresence one = node(timeOfOne, new PresenceConfig(LEASE, GRACE), MAX_DEVICES).presence();
     RedisPresence two = node().presence();
     List<UserId> users = LongStream.range(1, 1001).mapToObj(UserId::new).toList();
     connectAll(one, "g-1", users);
-    get(two.connect(at("g-2", ALICE, "phone", 1)));
-    get(two.connect(at("g-2", BOB, "phone", 2)));
-    Changes changes = watching(two, with(users, ALICE, BOB, CAROL));
-    two.disconnect(at("g-2", BOB, "phone", 2));
+    get(two.connect(sessionAt("g-2", ALICE, "phone", 1)));
+    get(two.connect(sessionAt("g-2", BOB, "phone", 2)));
+    RecordedChanges changes = watchUsers(two, with(users, ALICE, BOB, CAROL));
+    two.disconnect(sessionAt("g-2", BOB, "phone", 2));
     // Handles the announcements of the connects, so that none is pending during the loss.
     changes.awaitPending();
 
@@ -340,20 +340,20 @@ class RedisPresenceIT extends PresenceContractTest {
     elapse(GRACE);
     changes.awaitPending();
     assertThat(changes.all()).hasSize(1);
-    assertThat(get(one.connect(at("g-1", ALICE, "phone", 9))))
-        .isEqualTo(new Connected.Live(at("g-2", ALICE, "phone", 1)));
+    assertThat(get(one.connect(sessionAt("g-1", ALICE, "phone", 9))))
+        .isEqualTo(new ConnectResult.Live(sessionAt("g-2", ALICE, "phone", 1)));
   }
 
   @Test
-  void shouldGoOnAfterARestartOfRedis() {
+  void shouldRecoverAfterRedisRestart() {
     RedisPresence one = node().presence();
     RedisPresence two = node().presence();
-    Session staying = at("g-1", ALICE, "phone", 1);
-    Session leaving = at("g-1", BOB, "phone", 2);
-    Session coming = at("g-1", CAROL, "phone", 3);
+    Session staying = sessionAt("g-1", ALICE, "phone", 1);
+    Session leaving = sessionAt("g-1", BOB, "phone", 2);
+    Session coming = sessionAt("g-1", CAROL, "phone", 3);
     get(one.connect(staying));
     get(one.connect(leaving));
-    Changes changes = watching(two, ALICE, BOB, CAROL);
+    RecordedChanges changes = watchUsers(two, ALICE, BOB, CAROL);
 
     UserId dave = new UserId(44);
     changes.awaitPending();
@@ -362,13 +362,13 @@ class RedisPresenceIT extends PresenceContractTest {
         server,
         () -> {
           assertThat(get(one.connect(coming))).isEqualTo(live());
-          assertThat(get(one.connect(at("g-1", ALICE, "phone", 4))))
+          assertThat(get(one.connect(sessionAt("g-1", ALICE, "phone", 4))))
               .as("what this process knows")
-              .isEqualTo(new Connected.Live(staying));
+              .isEqualTo(new ConnectResult.Live(staying));
           one.disconnect(leaving);
 
           get(two.watch(List.of(dave)));
-          get(one.connect(at("g-1", dave, "phone", 5)));
+          get(one.connect(sessionAt("g-1", dave, "phone", 5)));
           assertThat(two.statuses(List.of(ALICE)).toCompletableFuture())
               .failsWithin(Duration.ofSeconds(60))
               .withThrowableOfType(ExecutionException.class);
@@ -380,33 +380,34 @@ class RedisPresenceIT extends PresenceContractTest {
     await()
         .untilAsserted(
             () -> {
-              advance(COALESCED);
+              advance(COALESCE_INTERVAL);
               assertThat(changes.of(CAROL)).extracting(Status::online).containsExactly(true);
               assertThat(changes.of(BOB)).extracting(Status::online).containsExactly(false);
               assertThat(changes.of(dave)).extracting(Status::online).endsWith(true);
             });
     assertThat(changes.of(ALICE)).as("does not blink").isEmpty();
     eventually(two::isReady);
-    one.disconnect(at("g-1", ALICE, "phone", 4));
+    one.disconnect(sessionAt("g-1", ALICE, "phone", 4));
     endGraceUntil(() -> !changes.of(ALICE).isEmpty());
     assertThat(changes.of(ALICE)).extracting(Status::online).containsExactly(false);
   }
 
   @Test
-  void shouldCompleteWhenRedisStandsStill() {
+  void shouldCompleteCallsWhileRedisIsPaused() {
     RedisPresence presence = node().presence();
-    get(presence.connect(at("g-1", ALICE, "phone", 1)));
-    get(presence.connect(at("g-1", CAROL, "phone", 3)));
+    get(presence.connect(sessionAt("g-1", ALICE, "phone", 1)));
+    get(presence.connect(sessionAt("g-1", CAROL, "phone", 3)));
     String before = lease(CAROL, "phone");
     List<CompletionStage<?>> stages = new ArrayList<>();
 
     time.whilePaused(
         server,
         () -> {
-          CompletionStage<Connected> connecting = presence.connect(at("g-1", BOB, "phone", 2));
+          CompletionStage<ConnectResult> connecting =
+              presence.connect(sessionAt("g-1", BOB, "phone", 2));
           stages.add(presence.statuses(List.of(ALICE)));
           stages.add(presence.onlineUsers());
-          presence.disconnect(at("g-1", ALICE, "phone", 1));
+          presence.disconnect(sessionAt("g-1", ALICE, "phone", 1));
           assertThat(get(presence.watch(List.of(CAROL, BOB)))).isNull();
           assertThat(get(connecting)).isEqualTo(live());
           assertThat(stages)
@@ -427,21 +428,21 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   @Test
-  void shouldLetTheDeviceStayWhereItWasConnectedLast() {
+  void shouldKeepDeviceOnMostRecentGateway() {
     RedisPresence one = node().presence();
     RedisPresence two = node().presence();
-    Session first = at("g-1", ALICE, "phone", 1);
-    Session second = at("g-2", ALICE, "phone", 2);
+    Session first = sessionAt("g-1", ALICE, "phone", 1);
+    Session second = sessionAt("g-2", ALICE, "phone", 2);
     get(one.connect(first));
 
     time.whileKilled(server, () -> get(two.connect(second)));
 
     time.runUntil(() -> unexpiredLeases() == 2);
     elapse(GRACE);
-    assertThat(holder(ALICE, "phone")).endsWith(" g-2");
+    assertThat(storedSession(ALICE, "phone")).endsWith(" g-2");
     one.disconnect(first);
-    assertThat(get(two.connect(at("g-2", ALICE, "phone", 3))))
-        .isEqualTo(new Connected.Live(second));
+    assertThat(get(two.connect(sessionAt("g-2", ALICE, "phone", 3))))
+        .isEqualTo(new ConnectResult.Live(second));
   }
 
   /**
@@ -449,22 +450,22 @@ class RedisPresenceIT extends PresenceContractTest {
    * all data.
    */
   @Test
-  void shouldEndUpWithTheTruthWhateverRedisForgot() {
+  void shouldConvergeAfterAnyRedisDataLoss() {
     PresenceConfig config = new PresenceConfig(LEASE, Duration.ZERO);
     List<RedisPresence> gateways =
         List.of(node(config, 100).presence(), node(config, 100).presence());
     Map<String, Session> truth = new TreeMap<>();
     Random random = new Random(42);
     for (int round = 0; round < 6; round++) {
-      comeAndGo(gateways, truth, random, 4000);
+      connectAndDisconnect(gateways, truth, random, 4000);
       switch (round % 3) {
         case 0 -> observer.send(commands -> commands.flushall()).join();
-        case 1 -> observer.send(commands -> commands.del(Keys.LEASES)).join();
+        case 1 -> observer.send(commands -> commands.del(PresenceKeys.LEASES)).join();
         default -> observer.send(commands -> commands.scriptFlush()).join();
       }
       for (int step = 0; step < 25; step++) {
         advance(Duration.ofMillis(50));
-        comeAndGo(gateways, truth, random, 20);
+        connectAndDisconnect(gateways, truth, random, 20);
       }
 
       Map<String, String> expected = new TreeMap<>();
@@ -477,22 +478,23 @@ class RedisPresenceIT extends PresenceContractTest {
     eventually(() -> leases() == 2 && keys("kodama:presence:lease:*").size() == 2);
   }
 
-  private void comeAndGo(
-      List<RedisPresence> gateways, Map<String, Session> truth, Random random, int times) {
-    CompletionStage<Connected> last = gateways.getFirst().connect(at("g-0", BOB, "d", times));
-    truth.put(BOB + " d", at("g-0", BOB, "d", times));
+  private void connectAndDisconnect(
+      List<RedisPresence> gateways, Map<String, Session> expected, Random random, int times) {
+    CompletionStage<ConnectResult> last =
+        gateways.getFirst().connect(sessionAt("g-0", BOB, "d", times));
+    expected.put(BOB + " d", sessionAt("g-0", BOB, "d", times));
     for (int i = 0; i < times; i++) {
       int gateway = random.nextInt(2);
       Session session =
-          at(
+          sessionAt(
               "g-" + gateway,
               new UserId(1 + random.nextInt(2000)),
               "g" + gateway + "-d" + random.nextInt(2),
               random.nextLong(Long.MAX_VALUE));
       String device = session.userId() + " " + session.deviceId();
-      Session connected = truth.remove(device);
+      Session connected = expected.remove(device);
       if (connected == null || random.nextInt(4) == 0) {
-        truth.put(device, session);
+        expected.put(device, session);
         last = gateways.get(gateway).connect(session);
       } else {
         gateways.get(gateway).disconnect(connected);
@@ -504,7 +506,7 @@ class RedisPresenceIT extends PresenceContractTest {
   /** Returns the sessions in Redis, mapping user and device to connection and gateway. */
   private Map<String, String> registered() {
     Map<String, String> sessions = new ConcurrentSkipListMap<>();
-    CompletableFuture<?>[] asked =
+    CompletableFuture<?>[] replies =
         keys("kodama:presence:user:*").stream()
             .map(
                 key ->
@@ -519,7 +521,7 @@ class RedisPresenceIT extends PresenceContractTest {
                                             RedisClients.text(session)
                                                 .replaceAll("^\\d+ (\\d+) \\w+ ", "$1 ")))))
             .toArray(CompletableFuture[]::new);
-    get(CompletableFuture.allOf(asked));
+    get(CompletableFuture.allOf(replies));
     return sessions;
   }
 
@@ -534,12 +536,12 @@ class RedisPresenceIT extends PresenceContractTest {
     int beats = 5 * seconds;
     long commands = 0;
     for (int i = 0; i < beats; i++) {
-      RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.multipliedBy(2).dividedBy(beats));
-      long before = fact("stats", "total_commands_processed");
+      RedisDeadlines.elapse(observer, PresenceKeys.LEASES, LEASE.multipliedBy(2).dividedBy(beats));
+      long before = infoValue("stats", "total_commands_processed");
       advance(Duration.ofSeconds(seconds).dividedBy(beats));
       assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
       // Minus the two commands of this test.
-      commands += fact("stats", "total_commands_processed") - before - 2;
+      commands += infoValue("stats", "total_commands_processed") - before - 2;
     }
 
     assertThat(presence.isReady()).isTrue();
@@ -569,7 +571,7 @@ class RedisPresenceIT extends PresenceContractTest {
   /** Returns the used memory without client buffers and the slow log, which grow with the load. */
   private long dataBytes() {
     observer.send(commands -> commands.slowlogReset()).join();
-    return fact("memory", "used_memory") - fact("memory", "mem_clients_normal");
+    return infoValue("memory", "used_memory") - infoValue("memory", "mem_clients_normal");
   }
 
   private void connectTwentyThousand(Presence presence) {
@@ -582,12 +584,14 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   @Test
-  void shouldFindAChangeThatNobodyAnnounced() {
+  void shouldDetectUnannouncedChange() {
     PresenceConfig config = new PresenceConfig(LEASE, GRACE);
-    Changes changes = watching(node(config, MAX_DEVICES).presence(), ALICE, BOB);
+    RecordedChanges changes = watchUsers(node(config, MAX_DEVICES).presence(), ALICE, BOB);
 
     observer
-        .send(commands -> commands.zadd(Keys.ONLINE, Double.MAX_VALUE, bytes(ALICE.toString())))
+        .send(
+            commands ->
+                commands.zadd(PresenceKeys.ONLINE, Double.MAX_VALUE, bytes(ALICE.toString())))
         .join();
     advance(LEASE);
 
@@ -598,7 +602,7 @@ class RedisPresenceIT extends PresenceContractTest {
   private void connectAll(Presence presence, String gateway, List<UserId> users) {
     CompletableFuture<?>[] connecting =
         users.stream()
-            .map(user -> presence.connect(at(gateway, user, "phone", user.value())))
+            .map(user -> presence.connect(sessionAt(gateway, user, "phone", user.value())))
             .map(CompletionStage::toCompletableFuture)
             .toArray(CompletableFuture[]::new);
     get(CompletableFuture.allOf(connecting));
@@ -612,11 +616,13 @@ class RedisPresenceIT extends PresenceContractTest {
 
   private long unexpiredLeases() {
     long soon = System.currentTimeMillis() + LEASE.toMillis() / 2;
-    return observer.send(c -> c.zcount(Keys.LEASES, Range.create(soon, Long.MAX_VALUE))).join();
+    return observer
+        .send(c -> c.zcount(PresenceKeys.LEASES, Range.create(soon, Long.MAX_VALUE)))
+        .join();
   }
 
   private long leases() {
-    return observer.send(commands -> commands.zcard(Keys.LEASES)).join();
+    return observer.send(commands -> commands.zcard(PresenceKeys.LEASES)).join();
   }
 
   private List<String> keys(String pattern) {
@@ -625,7 +631,7 @@ class RedisPresenceIT extends PresenceContractTest {
 
   /** Returns the lease that a session belongs to. */
   private String lease(UserId user, String device) {
-    Matcher session = Pattern.compile("\\d+ \\d+ (\\w+) .+").matcher(holder(user, device));
+    Matcher session = Pattern.compile("\\d+ \\d+ (\\w+) .+").matcher(storedSession(user, device));
     return session.matches() ? session.group(1) : "";
   }
 
@@ -633,18 +639,18 @@ class RedisPresenceIT extends PresenceContractTest {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  private String holder(UserId user, String device) {
+  private String storedSession(UserId user, String device) {
     byte[] held =
         observer
-            .send(commands -> commands.hget(Keys.sessions(user), device))
-            .exceptionally(away -> null)
+            .send(commands -> commands.hget(PresenceKeys.sessions(user), device))
+            .exceptionally(failure -> null)
             .join();
     return held == null ? "" : RedisClients.text(held);
   }
 
-  private long fact(String section, String name) {
-    String facts = observer.send(commands -> commands.info(section)).join();
-    Matcher value = Pattern.compile(name + ":(\\d+)").matcher(facts);
+  private long infoValue(String section, String name) {
+    String info = observer.send(commands -> commands.info(section)).join();
+    Matcher value = Pattern.compile(name + ":(\\d+)").matcher(info);
     assertThat(value).matches(Matcher::find);
     return Long.parseLong(value.group(1));
   }

@@ -16,67 +16,67 @@ class WatchlistTest {
   private static final Status OFFLINE = new Status(ALICE, false, null);
   private static final Duration DELAY = Duration.ofMillis(200);
 
-  private final Watchlist list = new Watchlist();
+  private final PresenceWatchlist list = new PresenceWatchlist();
 
   @Test
-  void shouldFindNoNewsInWhatAllWereTold() {
+  void shouldNotReportStatusThatWatchersAlreadyHave() {
     list.add(List.of(ALICE));
-    assertThat(list.isNews(ONLINE)).isTrue();
-    assertThat(list.isNews(ONLINE)).isFalse();
-    list.answered(List.of(ONLINE));
-    assertThat(list.isNews(ONLINE)).isFalse();
-    assertThat(list.isNews(OFFLINE)).isTrue();
+    assertThat(list.update(ONLINE)).isTrue();
+    assertThat(list.update(ONLINE)).isFalse();
+    list.recordReturned(List.of(ONLINE));
+    assertThat(list.update(ONLINE)).isFalse();
+    assertThat(list.update(OFFLINE)).isTrue();
   }
 
   @Test
-  void shouldFindNewsForOneWhoWasAnsweredSomethingElseMeanwhile() {
+  void shouldReportStatusWhenWatcherReceivedDifferentOne() {
     list.add(List.of(ALICE));
-    list.isNews(ONLINE);
-    list.answered(List.of(OFFLINE));
+    list.update(ONLINE);
+    list.recordReturned(List.of(OFFLINE));
 
-    assertThat(list.isNews(ONLINE)).as("there and back again").isTrue();
-    assertThat(list.isNews(ONLINE)).isFalse();
+    assertThat(list.update(ONLINE)).as("there and back again").isTrue();
+    assertThat(list.update(ONLINE)).isFalse();
   }
 
   @Test
-  void shouldBeginInSilenceUnlessSomethingElseWasAnswered() {
+  void shouldNotReportInitialStatusUnlessItDiffers() {
     list.add(List.of(ALICE, BOB));
-    assertThat(list.isNewsAtBeginning(OFFLINE)).isFalse();
-    assertThat(list.isNews(OFFLINE)).isFalse();
+    assertThat(list.updateBaseline(OFFLINE)).isFalse();
+    assertThat(list.update(OFFLINE)).isFalse();
 
-    list.answered(List.of(new Status(BOB, true, null)));
-    assertThat(list.isNewsAtBeginning(new Status(BOB, false, null))).isTrue();
+    list.recordReturned(List.of(new Status(BOB, true, null)));
+    assertThat(list.updateBaseline(new Status(BOB, false, null))).isTrue();
   }
 
   @Test
-  void shouldFindNoNewsAboutThoseNotWatched() {
+  void shouldNotReportUnwatchedUsers() {
     list.add(List.of(ALICE));
     list.remove(List.of(ALICE));
-    list.answered(List.of(ONLINE));
+    list.recordReturned(List.of(ONLINE));
 
-    assertThat(list.isNews(OFFLINE)).isFalse();
-    assertThat(list.isNewsAtBeginning(OFFLINE)).isFalse();
+    assertThat(list.update(OFFLINE)).isFalse();
+    assertThat(list.updateBaseline(OFFLINE)).isFalse();
   }
 
   @Test
-  void shouldLookOnceAfterTheDelayOfTheFirstHint() {
+  void shouldCheckOnceAfterDelayFromFirstHint() {
     list.add(List.of(ALICE));
-    list.lookAt(ALICE, 0, DELAY);
-    list.lookAt(ALICE, DELAY.toNanos() / 2, DELAY);
-    list.lookAt(BOB, 0, DELAY);
+    list.scheduleRefresh(ALICE, 0, DELAY);
+    list.scheduleRefresh(ALICE, DELAY.toNanos() / 2, DELAY);
+    list.scheduleRefresh(BOB, 0, DELAY);
 
-    assertThat(list.takeDue(10, DELAY.toNanos() - 1)).isEmpty();
-    assertThat(list.takeDue(10, DELAY.toNanos())).containsExactly(ALICE);
-    assertThat(list.takeDue(10, 10 * DELAY.toNanos())).isEmpty();
+    assertThat(list.pollDue(10, DELAY.toNanos() - 1)).isEmpty();
+    assertThat(list.pollDue(10, DELAY.toNanos())).containsExactly(ALICE);
+    assertThat(list.pollDue(10, 10 * DELAY.toNanos())).isEmpty();
   }
 
   @Test
-  void shouldTakeNoMoreThanAskedFor() {
+  void shouldLimitNumberOfDueUsers() {
     list.add(List.of(ALICE, BOB));
     assertThat(list.add(List.of(BOB, new UserId(3)))).containsExactly(new UserId(3));
-    list.lookAtAll(5);
+    list.scheduleRefreshAll(5);
 
-    assertThat(list.takeDue(2, 5)).hasSize(2);
-    assertThat(list.takeDue(2, 5)).hasSize(1);
+    assertThat(list.pollDue(2, 5)).hasSize(2);
+    assertThat(list.pollDue(2, 5)).hasSize(1);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class MemoryReceiptsTest extends DeliveryReceiptsContractTest {
 
   private final AtomicLong clock = new AtomicLong();
-  private final MemoryReceipts receipts = new MemoryReceipts(clock::get);
+  private final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(clock::get);
 
   @Override
   protected DeliveryReceipts receipts() {
@@ -22,15 +22,15 @@ class MemoryReceiptsTest extends DeliveryReceiptsContractTest {
   }
 
   @Test
-  void shouldForgetWhatCannotMatterAnyMore() {
+  void shouldExpireOldReceipts() {
     RoomId room = new RoomId(1);
     UserId ann = new UserId(2);
     receipts.delivered(room, ann, 3);
 
-    clock.addAndGet(DeliveryReceipts.KEPT.toNanos());
+    clock.addAndGet(DeliveryReceipts.RETENTION.toNanos());
     assertThat(receipts.delivered(Map.of(room, List.of(ann))).toCompletableFuture().join())
         .containsEntry(room, List.of(3L));
-    clock.addAndGet(DeliveryReceipts.KEPT.toNanos());
+    clock.addAndGet(DeliveryReceipts.RETENTION.toNanos());
     assertThat(receipts.delivered(Map.of(room, List.of(ann))).toCompletableFuture().join())
         .containsEntry(room, List.of(0L));
   }

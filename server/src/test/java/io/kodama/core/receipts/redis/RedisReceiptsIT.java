@@ -20,11 +20,11 @@ class RedisReceiptsIT extends DeliveryReceiptsContractTest {
   private static RedisServer server;
   private final ManualTime time = new ManualTime();
   private final RedisClients redis;
-  private final RedisReceipts receipts;
+  private final RedisDeliveryReceipts receipts;
 
   RedisReceiptsIT() {
     redis = time.connect(server.uri());
-    receipts = new RedisReceipts(redis);
+    receipts = new RedisDeliveryReceipts(redis);
   }
 
   @BeforeAll

@@ -1,7 +1,7 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.GivenReaction;
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MemberReaction;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
@@ -16,7 +16,7 @@ import java.util.Map;
 /** An external message store whose writes can be made to fail or to arrive late. */
 final class FailingRemoteMessageStore implements RemoteMessageStore {
 
-  private enum Next {
+  private enum WriteBehavior {
     WORKS,
     FAILS_AFTERWARDS,
     HANGS,
@@ -24,12 +24,12 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   }
 
   private final RemoteMessageStore store;
-  private Next next = Next.WORKS;
-  private Runnable held = () -> {};
+  private WriteBehavior next = WriteBehavior.WORKS;
+  private Runnable delayedWrite = () -> {};
   private Runnable beforeRead = () -> {};
-  private boolean holdsErasure;
-  private int changesAsked;
-  private int most = Integer.MAX_VALUE;
+  private boolean delaysErasure;
+  private int changeQueries;
+  private int maxBatchSize = Integer.MAX_VALUE;
 
   FailingRemoteMessageStore(RemoteMessageStore store) {
     this.store = store;
@@ -37,22 +37,22 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
 
   /** Makes the next write succeed but report a failure. */
   void failAfterPut() {
-    next = Next.FAILS_AFTERWARDS;
+    next = WriteBehavior.FAILS_AFTERWARDS;
   }
 
   /** Makes the next write succeed but never return. */
   void hangAfterPut() {
-    next = Next.HANGS;
+    next = WriteBehavior.HANGS;
   }
 
-  /** Makes the next write report a failure, and delays it until {@link #letArrive}. */
-  void holdPut() {
-    next = Next.IS_HELD;
+  /** Makes the next write report a failure, and delays it until {@link #applyDelayedWrite}. */
+  void delayPut() {
+    next = WriteBehavior.IS_HELD;
   }
 
   /** Does the same for the next erasure. */
-  void holdErasure() {
-    holdsErasure = true;
+  void delayErasure() {
+    delaysErasure = true;
   }
 
   /** Runs the action once, before the next read by position. */
@@ -60,36 +60,36 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
     beforeRead = event;
   }
 
-  int changesAsked() {
-    return changesAsked;
+  int changeQueries() {
+    return changeQueries;
   }
 
-  void letArrive() {
-    held.run();
+  void applyDelayedWrite() {
+    delayedWrite.run();
   }
 
   /** Makes writes of more than this many messages fail. */
-  void takeAtMost(int messages) {
-    most = messages;
+  void limitBatchSize(int messages) {
+    maxBatchSize = messages;
   }
 
   @Override
   public void put(
-      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
-    if (messages.size() > most) {
+      long number, List<Message> messages, Map<MessagePosition, List<MemberReaction>> reactions) {
+    if (messages.size() > maxBatchSize) {
       throw new StoreUnavailableException("too much at once", new IllegalStateException());
     }
-    Next now = next;
-    next = Next.WORKS;
-    if (now == Next.IS_HELD) {
-      held = () -> store.put(number, messages, reactions);
+    WriteBehavior now = next;
+    next = WriteBehavior.WORKS;
+    if (now == WriteBehavior.IS_HELD) {
+      delayedWrite = () -> store.put(number, messages, reactions);
     } else {
       store.put(number, messages, reactions);
     }
-    if (now == Next.HANGS) {
+    if (now == WriteBehavior.HANGS) {
       hang();
     }
-    if (now != Next.WORKS) {
+    if (now != WriteBehavior.WORKS) {
       throw new StoreUnavailableException("no answer", new IllegalStateException());
     }
   }
@@ -103,27 +103,28 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   }
 
   @Override
-  public List<Message> run(RoomId room, long fromSeq, long toSeq) {
-    return store.run(room, fromSeq, toSeq);
+  public List<Message> readRange(RoomId room, long fromSeq, long toSeq) {
+    return store.readRange(room, fromSeq, toSeq);
   }
 
   @Override
-  public List<Message> at(Collection<MessagePlace> places) {
+  public List<Message> readAt(Collection<MessagePosition> places) {
     Runnable event = beforeRead;
     beforeRead = () -> {};
     event.run();
-    return store.at(places);
+    return store.readAt(places);
   }
 
   @Override
-  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
-    return store.reactions(places);
+  public Map<MessagePosition, List<MemberReaction>> readReactions(
+      Collection<MessagePosition> places) {
+    return store.readReactions(places);
   }
 
   @Override
-  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
-    changesAsked++;
-    return store.changes(room, afterRev, toRev);
+  public List<ChangeEntry> readChanges(RoomId room, long afterRev, long toRev) {
+    changeQueries++;
+    return store.readChanges(room, afterRev, toRev);
   }
 
   @Override
@@ -132,18 +133,18 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   }
 
   @Override
-  public void erase(long number, Collection<MessagePlace> places) {
-    if (holdsErasure) {
-      holdsErasure = false;
-      held = () -> store.erase(number, places);
+  public void erase(long number, Collection<MessagePosition> places) {
+    if (delaysErasure) {
+      delaysErasure = false;
+      delayedWrite = () -> store.erase(number, places);
       throw new StoreUnavailableException("no answer", new IllegalStateException());
     }
     store.erase(number, places);
   }
 
   @Override
-  public void forget(long number, RoomId room, RoomHead end) {
-    store.forget(number, room, end);
+  public void deleteRoom(long number, RoomId room, RoomHead end) {
+    store.deleteRoom(number, room, end);
   }
 
   @Override

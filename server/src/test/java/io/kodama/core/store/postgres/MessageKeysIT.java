@@ -31,7 +31,7 @@ class MessageKeysIT {
   }
 
   @BeforeEach
-  void makeRoom() {
+  void createRoom() {
     room = store.group(List.of(ann));
   }
 
@@ -41,24 +41,24 @@ class MessageKeysIT {
   }
 
   @Test
-  void shouldTakeAnotherIdWhenAMessageIdIsTaken() {
-    Message standing = store.send(room, ann, "first");
+  void shouldRetryWithNewIdWhenMessageIdCollides() {
+    Message existing = store.send(room, ann, "first");
     PrimitiveIterator.OfLong repeating =
         LongStream.of(
-                standing.messageId().value(),
+                existing.messageId().value(),
                 store.ids.incrementAndGet(),
                 store.ids.incrementAndGet())
             .iterator();
-    PostgresMessageStore clumsy = new PostgresMessageStore(store.database, repeating::nextLong);
+    PostgresMessageStore colliding = new PostgresMessageStore(store.database, repeating::nextLong);
 
-    Message message = stored(clumsy.append(List.of(draft(room, ann, "second"))).getFirst());
+    Message message = stored(colliding.append(List.of(draft(room, ann, "second"))).getFirst());
 
     assertThat(message.seq()).isEqualTo(2);
-    assertThat(message.messageId()).isNotEqualTo(standing.messageId());
+    assertThat(message.messageId()).isNotEqualTo(existing.messageId());
   }
 
   @Test
-  void shouldNotCallAMessageBadWhenTheOrderOfItsRoomIsBroken() throws Exception {
+  void shouldNotReportUnstorableWhenRoomSeqIsCorrupt() throws Exception {
     store.send(room, ann, "first");
     store.database.transact(
         "break the order",

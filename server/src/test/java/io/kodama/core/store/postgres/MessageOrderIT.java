@@ -48,7 +48,7 @@ class MessageOrderIT {
   }
 
   @Test
-  void shouldKeepOneGaplessOrderWhateverIsRepeatedAtOnce() throws Exception {
+  void shouldKeepOneGaplessOrderUnderConcurrentDuplicates() throws Exception {
     UserId ann = store.user();
     List<RoomId> rooms = IntStream.range(0, 5).mapToObj(i -> store.group(List.of(ann))).toList();
     // Few enough that most drafts are sent by several appenders at the same moment.
@@ -67,14 +67,14 @@ class MessageOrderIT {
         appenders.add(threads.submit(() -> appendAtRandom(drafts, random, seen)));
       }
       for (RoomId room : rooms) {
-        readers.add(threads.submit(() -> follow(room, writing)));
+        readers.add(threads.submit(() -> readForward(room, writing)));
       }
       for (Future<?> appender : appenders) {
         appender.get();
       }
       writing.set(false);
       for (int i = 0; i < rooms.size(); i++) {
-        assertThat(store.messages.heads(List.of(rooms.get(i))))
+        assertThat(store.messages.findHeads(List.of(rooms.get(i))))
             .containsEntry(rooms.get(i), new RoomHead(readers.get(i).get(), 0));
       }
     }
@@ -82,7 +82,7 @@ class MessageOrderIT {
     Map<UUID, Message> history = new HashMap<>();
     for (RoomId room : rooms) {
       List<Message> all =
-          store.messages.page(room, new PageRange.After(0), 10_000, RoomHead.START).messages();
+          store.messages.readPage(room, new PageRange.After(0), 10_000, RoomHead.START).messages();
       assertThat(all.stream().map(Message::seq))
           .containsExactlyElementsOf(LongStream.rangeClosed(1, all.size()).boxed().toList());
       all.forEach(message -> assertThat(history.put(message.clientId(), message)).isNull());
@@ -98,8 +98,8 @@ class MessageOrderIT {
         Message message =
             switch (outcome) {
               case AppendOutcome.Stored(Message stored, _) -> stored;
-              case AppendOutcome.Duplicate(Message standing) -> standing;
-              case AppendOutcome.NotMember refused -> throw new AssertionError(refused);
+              case AppendOutcome.Duplicate(Message existing) -> existing;
+              case AppendOutcome.NotMember rejected -> throw new AssertionError(rejected);
             };
         Message before = seen.putIfAbsent(message.clientId(), message);
         assertThat(before == null || before.equals(message)).isTrue();
@@ -108,19 +108,22 @@ class MessageOrderIT {
   }
 
   /** Reads forward from the last seq, failing on any gap, and returns the final seq. */
-  private static long follow(RoomId room, AtomicBoolean writing) {
+  private static long readForward(RoomId room, AtomicBoolean writing) {
     long cursor = 0;
     boolean last = false;
     while (true) {
       for (Message message :
-          store.messages.page(room, new PageRange.After(cursor), 7, RoomHead.START).messages()) {
+          store
+              .messages
+              .readPage(room, new PageRange.After(cursor), 7, RoomHead.START)
+              .messages()) {
         assertThat(message.seq()).isEqualTo(cursor + 1);
         cursor = message.seq();
       }
       if (last
           && store
               .messages
-              .page(room, new PageRange.After(cursor), 1, RoomHead.START)
+              .readPage(room, new PageRange.After(cursor), 1, RoomHead.START)
               .messages()
               .isEmpty()) {
         return cursor;

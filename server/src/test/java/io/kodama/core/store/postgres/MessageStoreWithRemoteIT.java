@@ -9,14 +9,14 @@ import org.junit.jupiter.api.BeforeAll;
 class MessageStoreWithRemoteIT extends PostgresMessageStoreIT {
 
   @BeforeAll
-  static void keepMessagesElsewhere() {
+  static void useRemoteStore() {
     store.close();
     store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
   }
 
   @Override
   protected boolean sweep() {
-    Remote remote = requireNonNull(store.database.remote());
-    return new RemoteSweep(store.database, remote).step();
+    RemoteTier remote = requireNonNull(store.database.remote());
+    return new RemoteStoreCleanup(store.database, remote).step();
   }
 }

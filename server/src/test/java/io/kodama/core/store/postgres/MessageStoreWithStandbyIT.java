@@ -23,7 +23,7 @@ class MessageStoreWithStandbyIT extends PostgresMessageStoreIT {
 
   /** Retries, because a standby lags briefly. Read permission is checked on the primary. */
   @Override
-  protected void soon(ThrowingRunnable assertion) {
+  protected void eventually(ThrowingRunnable assertion) {
     await().untilAsserted(assertion);
   }
 }

@@ -37,9 +37,9 @@ class PostgresDatabaseIT {
       String partitions = String.valueOf(i);
       servers.add(
           () -> {
-            try (PostgresDatabase database = new PostgresDatabase(config)) {
+            try (ChatDatabase database = new ChatDatabase(config)) {
               database.migrate();
-              return database.installationFact("ingest.partitions", partitions);
+              return database.getOrSetInstallationValue("ingest.partitions", partitions);
             }
           });
     }
@@ -54,8 +54,8 @@ class PostgresDatabaseIT {
   }
 
   @Test
-  void shouldRefuseASchemaThatIsNewerThanItKnows() {
-    try (PostgresDatabase database = TestPostgres.migrated()) {
+  void shouldRejectNewerSchema() {
+    try (ChatDatabase database = TestPostgres.migrated()) {
       execute(
           database,
           """
@@ -71,12 +71,12 @@ class PostgresDatabaseIT {
   }
 
   @Test
-  void shouldSayWhetherTheDatabaseAnswers() {
+  void shouldReportReadiness() {
     DbConfig good = TestPostgres.emptyDatabase();
-    DbConfig nowhere =
+    DbConfig unreachable =
         new DbConfig("jdbc:postgresql://127.0.0.1:1/none", "x", "x", 2, Duration.ofMillis(250));
-    try (PostgresDatabase up = new PostgresDatabase(good);
-        PostgresDatabase down = new PostgresDatabase(nowhere)) {
+    try (ChatDatabase up = new ChatDatabase(good);
+        ChatDatabase down = new ChatDatabase(unreachable)) {
       await().until(up::isReady);
       assertThat(down.isReady()).isFalse();
       assertThatThrownBy(() -> execute(down, "SELECT 1"))
@@ -90,7 +90,7 @@ class PostgresDatabaseIT {
     try (PostgresServer server = PostgresServer.temporary(folder)) {
       server.start();
       DbConfig config = new DbConfig(server.jdbcUrl(), server.user(), "", 2, Duration.ofSeconds(1));
-      try (PostgresDatabase database = new PostgresDatabase(config)) {
+      try (ChatDatabase database = new ChatDatabase(config)) {
         await().ignoreExceptions().untilAsserted(() -> execute(database, "SELECT 1"));
         server.kill();
         assertThatThrownBy(() -> execute(database, "SELECT 1"))
@@ -107,11 +107,11 @@ class PostgresDatabaseIT {
   @Test
   @Tag("long")
   @Requires(Program.POSTGRESQL)
-  void shouldAnswerAsSoonAsTheDatabaseIsBackAlsoAfterLong(@TempDir Path folder) {
+  void shouldRecoverPromptlyAfterLongOutage(@TempDir Path folder) {
     try (PostgresServer server = PostgresServer.temporary(folder)) {
       server.start();
       DbConfig config = new DbConfig(server.jdbcUrl(), server.user(), "", 2, Duration.ofSeconds(1));
-      try (PostgresDatabase database = new PostgresDatabase(config)) {
+      try (ChatDatabase database = new ChatDatabase(config)) {
         execute(database, "SELECT 1");
         server.kill();
         for (int second = 0; second < 7; second++) {
@@ -132,32 +132,32 @@ class PostgresDatabaseIT {
   @ParameterizedTest
   @ValueSource(
       strings = {"08006", "57P01", "57014", "53300", "55P03", "25P03", "25006", "40001", "40P01"})
-  void shouldCallLostConnectionsAndTimeoutsUnavailable(String state) {
-    try (PostgresDatabase database = new PostgresDatabase(TestPostgres.emptyDatabase())) {
+  void shouldMapConnectionErrorsAndTimeoutsToUnavailable(String state) {
+    try (ChatDatabase database = new ChatDatabase(TestPostgres.emptyDatabase())) {
       assertThatThrownBy(() -> fail(database, state)).isInstanceOf(StoreUnavailableException.class);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"22021", "22001", "23514", "23502"})
-  void shouldCallBadDataUnstorable(String state) {
-    try (PostgresDatabase database = new PostgresDatabase(TestPostgres.emptyDatabase())) {
+  void shouldMapDataErrorsToUnstorable(String state) {
+    try (ChatDatabase database = new ChatDatabase(TestPostgres.emptyDatabase())) {
       assertThatThrownBy(() -> fail(database, state)).isInstanceOf(UnstorableException.class);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"42601", "42P01", "0A000"})
-  void shouldNotTakeAMistakeOfOursForBadData(String state) {
-    try (PostgresDatabase database = new PostgresDatabase(TestPostgres.emptyDatabase())) {
+  void shouldMapProgrammingErrorsToIllegalState(String state) {
+    try (ChatDatabase database = new ChatDatabase(TestPostgres.emptyDatabase())) {
       assertThatThrownBy(() -> fail(database, state)).isInstanceOf(IllegalStateException.class);
     }
   }
 
   @Test
-  void shouldRunADeadlockedTransactionAgain() {
+  void shouldRetryDeadlockedTransaction() {
     AtomicInteger attempts = new AtomicInteger();
-    try (PostgresDatabase database = new PostgresDatabase(TestPostgres.emptyDatabase())) {
+    try (ChatDatabase database = new ChatDatabase(TestPostgres.emptyDatabase())) {
       int needed =
           database.transact(
               "race",
@@ -172,7 +172,7 @@ class PostgresDatabaseIT {
     }
   }
 
-  private static void fail(PostgresDatabase database, String state) {
+  private static void fail(ChatDatabase database, String state) {
     database.transact(
         "fail",
         connection -> {
@@ -180,7 +180,7 @@ class PostgresDatabaseIT {
         });
   }
 
-  private static void execute(PostgresDatabase database, String sql) {
+  private static void execute(ChatDatabase database, String sql) {
     database.transact(
         "execute",
         connection -> {

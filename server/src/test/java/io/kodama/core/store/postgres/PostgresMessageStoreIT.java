@@ -46,14 +46,14 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
   }
 
   @Test
-  void shouldCallDataUnstorableThatTheDatabaseItselfRefuses() {
+  void shouldThrowUnstorableWhenDatabaseRejectsData() {
     NewUser nul = new NewUser(new UserId(5), "nul\0", "x", null, NOW);
 
     assertThatThrownBy(() -> store.register(nul)).isInstanceOf(UnstorableException.class);
   }
 
   @Test
-  void shouldSweepTheMessagesOfDeletedRoomsAway() {
+  void shouldPurgeMessagesOfDeletedRooms() {
     List<Draft> many = IntStream.range(0, 2500).mapToObj(i -> draft(room, ann, "m" + i)).toList();
     store.messages.append(many);
     store.rooms.delete(room, Actor.OPERATOR, NOW);
@@ -64,7 +64,7 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
     }
 
     assertThat(steps).isLessThanOrEqualTo(10);
-    long left =
+    long remaining =
         store.database.transact(
             "count",
             connection -> {
@@ -74,55 +74,55 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
                 return count.one(row -> row.getLong(1)).orElseThrow();
               }
             });
-    assertThat(left).isZero();
+    assertThat(remaining).isZero();
   }
 
   /** Runs one purge step and returns whether work remains. */
   protected boolean sweep() {
-    return store.database.transact("sweep", Sweeper::sweepRoom);
+    return store.database.transact("sweep", DatabaseSweeper::sweepRoom);
   }
 
   @Test
-  void shouldEndATransactionWhoseWorkerFellSilent() throws InterruptedException {
+  void shouldTerminateTransactionOfStalledWorker() throws InterruptedException {
     assertThat(
             store.count(
                 "SELECT setting::bigint FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'"))
         .isEqualTo(5_000);
     CountDownLatch locked = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch proceed = new CountDownLatch(1);
     FutureTask<Boolean> worker =
-        new FutureTask<>(() -> holdRoom(Duration.ofMillis(100), locked, goOn));
+        new FutureTask<>(() -> lockRoom(Duration.ofMillis(100), locked, proceed));
     Thread.ofVirtual().start(worker);
     assertThat(locked.await(1, TimeUnit.MINUTES)).isTrue();
 
     assertThat(store.send(room, ann, "through").seq()).isEqualTo(1);
 
-    goOn.countDown();
+    proceed.countDown();
     assertThatThrownBy(worker::get).hasCauseInstanceOf(StoreUnavailableException.class);
   }
 
   @Test
-  void shouldNotWaitForARoomThatAnotherHoldsWhenToldNotTo() throws Exception {
+  void shouldFailFastWhenRoomIsLocked() throws Exception {
     CountDownLatch locked = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
-    FutureTask<Boolean> holder = new FutureTask<>(() -> holdRoom(Duration.ZERO, locked, goOn));
+    CountDownLatch proceed = new CountDownLatch(1);
+    FutureTask<Boolean> holder = new FutureTask<>(() -> lockRoom(Duration.ZERO, locked, proceed));
     Thread.ofVirtual().start(holder);
     assertThat(locked.await(1, TimeUnit.MINUTES)).isTrue();
     RoomId free = store.group(List.of(ann));
     List<Draft> drafts = List.of(draft(free, ann, "free"), draft(room, ann, "held"));
 
-    assertThatThrownBy(() -> store.messages.appendUnlessHeld(drafts))
+    assertThatThrownBy(() -> store.messages.appendUnlessLocked(drafts))
         .isInstanceOf(StoreUnavailableException.class);
 
-    assertThat(store.messages.appendUnlessHeld(drafts.subList(0, 1)))
+    assertThat(store.messages.appendUnlessLocked(drafts.subList(0, 1)))
         .hasOnlyElementsOfType(AppendOutcome.Stored.class);
-    goOn.countDown();
+    proceed.countDown();
     assertThat(holder.get()).isTrue();
-    assertThat(store.messages.appendUnlessHeld(drafts))
+    assertThat(store.messages.appendUnlessLocked(drafts))
         .hasExactlyElementsOfTypes(AppendOutcome.Duplicate.class, AppendOutcome.Stored.class);
   }
 
-  private boolean holdRoom(Duration idleTimeout, CountDownLatch locked, CountDownLatch goOn) {
+  private boolean lockRoom(Duration idleTimeout, CountDownLatch locked, CountDownLatch proceed) {
     return store.database.transact(
         "hold the room",
         connection -> {
@@ -131,7 +131,7 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
             statement.one(row -> row.getLong(1));
             StoreFixture.setIdleTimeout(connection, idleTimeout);
             locked.countDown();
-            goOn.await();
+            proceed.await();
             return true;
           } catch (InterruptedException e) {
             throw new IllegalStateException(e);

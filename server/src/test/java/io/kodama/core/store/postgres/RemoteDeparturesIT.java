@@ -6,12 +6,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
 import io.kodama.core.store.MemoryRemoteMessageStore;
-import io.kodama.core.store.RemoteMoves.Way;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.TierMigration.Direction;
 import io.kodama.feature.compliance.PostgresRetentionStore;
-import io.kodama.feature.compliance.RetentionStore.Step;
+import io.kodama.feature.compliance.RetentionStore.ExpiryResult;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -35,7 +35,7 @@ class RemoteDeparturesIT {
 
   @BeforeEach
   void open() {
-    store.database.keepMessagesIn(failing, true, Duration.ofMinutes(1));
+    store.database.useRemoteStore(failing, true, Duration.ofMinutes(1));
   }
 
   @AfterEach
@@ -44,20 +44,22 @@ class RemoteDeparturesIT {
   }
 
   private void change(long seq, UserId by, Change change) {
-    store.changes.apply(List.of(new Wanted(room, seq, by, change, false, Instant.EPOCH, NOW)));
+    store.changes.apply(
+        List.of(new ChangeRequest(room, seq, by, change, false, Instant.EPOCH, NOW)));
   }
 
   private List<Message> history() {
-    return store.messages.run(room, 1, 1_000, 1_000);
+    return store.messages.readRange(room, 1, 1_000, 1_000);
   }
 
   private void sweep() {
-    RemoteSweep sweep = new RemoteSweep(store.database, requireNonNull(store.database.remote()));
+    RemoteStoreCleanup sweep =
+        new RemoteStoreCleanup(store.database, requireNonNull(store.database.remote()));
     while (sweep.step()) {}
   }
 
   private void sweepAfter(Duration time) {
-    store.letPass(time);
+    store.elapse(time);
     sweep();
   }
 
@@ -68,7 +70,7 @@ class RemoteDeparturesIT {
   }
 
   @Test
-  void shouldMoveAChangedMessageOnceItsStayIsOver() {
+  void shouldMoveChangedMessageAfterDelay() {
     store.send(room, ann, "secret");
     change(1, ann, new Change.Edit("harmless", null));
     change(1, ann, new Change.React("👍", true));
@@ -85,48 +87,50 @@ class RemoteDeparturesIT {
 
   /** Otherwise expiry would eventually create a database row for every message. */
   @Test
-  void shouldKeepNoRowOfWhatExpired() {
+  void shouldKeepNoRowsForExpiredMessages() {
     store.messages.append(
         IntStream.range(0, 450).mapToObj(i -> draft(room, ann, "m" + i)).toList());
     PostgresRetentionStore retention = new PostgresRetentionStore(store.database);
-    while (retention.expire(room, 1, NOW.plus(Duration.ofDays(2))) == Step.MORE) {}
+    while (retention.expire(room, 1, NOW.plus(Duration.ofDays(2))) == ExpiryResult.MORE) {}
     Message newest = store.send(room, ann, "new");
     change(newest.seq(), ann, new Change.React("👍", true));
 
     sweepAfter(Duration.ofMinutes(1));
 
     assertThat(rows()).isZero();
-    assertThat(store.changes.after(room, 0, 0, 1_000).messages()).hasSize(451).isEqualTo(history());
+    assertThat(store.changes.listChangesAfter(room, 0, 0, 1_000).messages())
+        .hasSize(451)
+        .isEqualTo(history());
     assertThat(history().subList(0, 450)).allMatch(Message::isDeleted);
-    int asked = failing.changesAsked();
-    assertThat(store.changes.after(room, 0, newest.seq(), 10).messages())
+    int queriesBefore = failing.changeQueries();
+    assertThat(store.changes.listChangesAfter(room, 0, newest.seq(), 10).messages())
         .containsExactly(history().getLast());
-    assertThat(failing.changesAsked())
+    assertThat(failing.changeQueries())
         .as("who holds the newest is not led past the others")
-        .isEqualTo(asked);
+        .isEqualTo(queriesBefore);
   }
 
   @Test
-  void shouldNotAskTheRemoteStoreForChangesOfThoseWhoKeepUp() {
+  void shouldNotQueryRemoteChangesForCurrentClients() {
     store.send(room, ann, "m");
     change(1, ann, new Change.React("👍", true));
     sweepAfter(Duration.ofMinutes(1));
     change(1, ann, new Change.React("🌲", true));
 
-    assertThat(store.changes.after(room, 1, 0, 10).messages()).isEqualTo(history());
-    assertThat(store.changes.ownReactions(room, 1, 2)).hasSize(1);
-    assertThat(failing.changesAsked()).isZero();
+    assertThat(store.changes.listChangesAfter(room, 1, 0, 10).messages()).isEqualTo(history());
+    assertThat(store.changes.listReactionChanges(room, 1, 2)).hasSize(1);
+    assertThat(failing.changeQueries()).isZero();
   }
 
   @Test
-  void shouldKeepWhatIsPinnedOrMuchReactedToUntilItIsNoMore() {
+  void shouldKeepPinnedAndHeavilyReactedMessagesInDatabase() {
     store.send(room, ann, "pinned");
     store.send(room, ann, "popular");
     change(1, ann, new Change.Pin(true));
     Change like = new Change.React("👍", true);
     store.changes.apply(
         store.users(201).stream()
-            .map(user -> new Wanted(room, 2, user, like, false, Instant.EPOCH, NOW))
+            .map(user -> new ChangeRequest(room, 2, user, like, false, Instant.EPOCH, NOW))
             .toList());
 
     sweepAfter(Duration.ofMinutes(1));
@@ -138,16 +142,16 @@ class RemoteDeparturesIT {
   }
 
   @Test
-  void shouldLetALateWriteOfAnEarlierStateLose() {
+  void shouldIgnoreDelayedWriteOfOlderState() {
     store.send(room, ann, "first");
     change(1, ann, new Change.Edit("second", null));
-    failing.holdPut();
+    failing.delayPut();
     assertThatThrownBy(() -> sweepAfter(Duration.ofMinutes(1)))
         .isInstanceOf(StoreUnavailableException.class);
     change(1, ann, new Change.Edit("third", null));
     sweepAfter(Duration.ofMinutes(1));
 
-    failing.letArrive();
+    failing.applyDelayedWrite();
 
     assertThat(history()).extracting(Message::content).containsExactly("third");
     assertThat(rows()).isZero();
@@ -155,48 +159,52 @@ class RemoteDeparturesIT {
 
   /** The erasure was sent with the highest write number of its batch. */
   @Test
-  void shouldLetALateErasureLose() {
+  void shouldIgnoreDelayedErasure() {
     store.send(room, ann, "first");
     store.send(room, ann, "other");
     change(1, ann, new Change.Edit("second", null));
     change(2, ann, new Change.Delete());
-    failing.holdErasure();
+    failing.delayErasure();
     assertThatThrownBy(this::sweep).isInstanceOf(StoreUnavailableException.class);
-    RemoteDepartures departures = new RemoteDepartures(requireNonNull(store.database.remote()));
-    assertThat(departures.move(List.of(new Place(room, 1)))).isEqualTo(1);
+    RemoteMessageOffloader departures =
+        new RemoteMessageOffloader(requireNonNull(store.database.remote()));
+    assertThat(departures.move(List.of(new MessageRowKey(room, 1)))).isEqualTo(1);
 
-    failing.letArrive();
+    failing.applyDelayedWrite();
 
     assertThat(history().getFirst().content()).isEqualTo("second");
   }
 
   @Test
-  void shouldLetTheLateErasureOfAMoveThatFailedLoseAgainstTheNext() {
+  void shouldIgnoreDelayedErasureOfFailedMove() {
     store.send(room, ann, "first");
     change(1, ann, new Change.Edit("second", null));
-    RemoteDepartures departures = new RemoteDepartures(requireNonNull(store.database.remote()));
-    List<Place> place = List.of(new Place(room, 1));
+    RemoteMessageOffloader departures =
+        new RemoteMessageOffloader(requireNonNull(store.database.remote()));
+    List<MessageRowKey> positions = List.of(new MessageRowKey(room, 1));
     failing.failAfterPut();
-    assertThatThrownBy(() -> departures.move(place)).isInstanceOf(StoreUnavailableException.class);
-    failing.holdErasure();
+    assertThatThrownBy(() -> departures.move(positions))
+        .isInstanceOf(StoreUnavailableException.class);
+    failing.delayErasure();
     sweep(); // A move may still be in progress.
     assertThatThrownBy(() -> sweepAfter(Duration.ofSeconds(5)))
         .isInstanceOf(StoreUnavailableException.class);
-    assertThat(departures.move(place)).isEqualTo(1);
+    assertThat(departures.move(positions)).isEqualTo(1);
 
-    failing.letArrive();
+    failing.applyDelayedWrite();
 
     assertThat(history()).extracting(Message::content).containsExactly("second");
   }
 
   @Test
-  void shouldMoveNothingThereOnceMessagesAreBroughtBack() {
+  void shouldNotMoveMessagesAfterMigrationBackBegins() {
     store.send(room, ann, "m");
     change(1, ann, new Change.React("👍", true));
-    new PostgresRemoteMoves(store.database).begin(Way.BACK);
+    new PostgresTierMigration(store.database).begin(Direction.BACK);
 
-    RemoteDepartures departures = new RemoteDepartures(requireNonNull(store.database.remote()));
-    assertThat(departures.move(List.of(new Place(room, 1)))).isZero();
+    RemoteMessageOffloader departures =
+        new RemoteMessageOffloader(requireNonNull(store.database.remote()));
+    assertThat(departures.move(List.of(new MessageRowKey(room, 1)))).isZero();
     sweepAfter(Duration.ofMinutes(1));
 
     assertThat(remote.all()).isEmpty();

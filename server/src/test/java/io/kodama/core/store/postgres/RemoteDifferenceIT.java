@@ -5,21 +5,21 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
 import io.kodama.core.store.MemoryRemoteMessageStore;
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RemoteMessageStore;
-import io.kodama.core.store.RemoteMoves;
-import io.kodama.core.store.RemoteMoves.Way;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.RoomStore.ReadMark;
-import io.kodama.core.store.Selection;
+import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.TierMigration;
+import io.kodama.core.store.TierMigration.Direction;
 import io.kodama.feature.attachments.FileStore.NewFile;
-import io.kodama.feature.compliance.ArchiveStore;
+import io.kodama.feature.compliance.DataExportStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
-import io.kodama.feature.saved.SavedStore;
+import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.search.SearchStore.Range;
 import io.kodama.model.Attachment;
@@ -59,11 +59,11 @@ public class RemoteDifferenceIT {
   private static final List<String> REACTIONS = List.of("👍", "🌲", "承知");
 
   /** An upper bound on the number of items in any read. */
-  private static final int ALL = 1_000;
+  private static final int READ_LIMIT = 1_000;
 
   private final Random random = new Random(SEED);
-  private final StoreFixture alone = new StoreFixture(TestPostgres.withoutRemote());
-  private final StoreFixture both = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture postgresOnly = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture tiered = new StoreFixture(TestPostgres.withoutRemote());
   private final List<Draft> drafts = new ArrayList<>();
   private List<UserId> users;
   private RoomId room;
@@ -75,22 +75,22 @@ public class RemoteDifferenceIT {
 
   @BeforeEach
   void open() {
-    both.database.keepMessagesIn(remote(), true, Duration.ZERO);
-    users = same("users", store -> store.users(5));
-    room = same("room", store -> store.group(users));
+    tiered.database.useRemoteStore(remote(), true, Duration.ZERO);
+    users = assertSameResult("users", store -> store.users(5));
+    room = assertSameResult("room", store -> store.group(users));
   }
 
   @AfterEach
   void close() {
-    alone.close();
-    both.close();
+    postgresOnly.close();
+    tiered.close();
   }
 
   @Test
-  void shouldAnswerAsPostgresAloneDoes() {
+  void shouldMatchPostgresOnlyResults() {
     send();
     for (step = 1; step <= STEPS; step++) {
-      act();
+      randomOperation();
       if (random.nextInt(3) == 0) {
         sweep();
       }
@@ -102,14 +102,14 @@ public class RemoteDifferenceIT {
     }
     sweep();
     assertThat(
-            both.count(
+            tiered.count(
                 "SELECT count(*) FROM movable_messages m JOIN remote_departures x USING (room_id, seq) WHERE x.since < now()"))
         .isZero();
-    assertThat(both.count("SELECT count(*) FROM messages")).isLessThan(drafts.size() / 4);
+    assertThat(tiered.count("SELECT count(*) FROM messages")).isLessThan(drafts.size() / 4);
 
     moveBack();
     for (String table : List.of("messages", "reactions", "mentions", "files")) {
-      same(table, store -> store.count(sum(table)));
+      assertSameResult(table, store -> store.count(sum(table)));
     }
     readRoom();
     readChanges();
@@ -117,14 +117,14 @@ public class RemoteDifferenceIT {
   }
 
   @Test
-  void shouldLeaveNothingOfADeletedRoom() {
+  void shouldPurgeAllDataOfDeletedRoom() {
     send();
     for (step = 1; step <= STEPS / 4; step++) {
-      act();
+      randomOperation();
     }
     sweep();
 
-    both.rooms.delete(room, Actor.OPERATOR, NOW);
+    tiered.rooms.delete(room, Actor.OPERATOR, NOW);
     sweep();
 
     for (String table :
@@ -137,47 +137,48 @@ public class RemoteDifferenceIT {
             "files",
             "remote_erasures",
             "deleted_rooms")) {
-      assertThat(both.count("SELECT count(*) FROM " + table)).as(table).isZero();
+      assertThat(tiered.count("SELECT count(*) FROM " + table)).as(table).isZero();
     }
-    RemoteMessageStore remote = requireNonNull(both.database.remote()).store();
-    assertThat(remote.run(room, 1, ALL)).isEmpty();
-    assertThat(remote.changes(room, 0, ALL)).isEmpty();
+    RemoteMessageStore remote = requireNonNull(tiered.database.remote()).store();
+    assertThat(remote.readRange(room, 1, READ_LIMIT)).isEmpty();
+    assertThat(remote.readChanges(room, 0, READ_LIMIT)).isEmpty();
   }
 
   private static String sum(String table) {
     return "SELECT coalesce(sum(hashtext(t::text)), 0) FROM %s t".formatted(table);
   }
 
-  private <T> T same(String what, Function<StoreFixture, T> call) {
-    T expected = call.apply(alone);
-    assertThat(call.apply(both))
+  private <T> T assertSameResult(String what, Function<StoreFixture, T> call) {
+    T expected = call.apply(postgresOnly);
+    assertThat(call.apply(tiered))
         .as("%s in step %d of seed %d", what, step, SEED)
         .isEqualTo(expected);
     return expected;
   }
 
   private void sweep() {
-    RemoteSweep sweep = new RemoteSweep(both.database, requireNonNull(both.database.remote()));
+    RemoteStoreCleanup sweep =
+        new RemoteStoreCleanup(tiered.database, requireNonNull(tiered.database.remote()));
     while (sweep.step()) {}
   }
 
   private void moveBack() {
-    RemoteMoves moves = new PostgresRemoteMoves(both.database);
-    moves.begin(Way.BACK);
-    for (MessagePlace at = RemoteMoves.START; at != null; ) {
-      at = moves.move(Way.BACK, at).next();
+    TierMigration moves = new PostgresTierMigration(tiered.database);
+    moves.begin(Direction.BACK);
+    for (MessagePosition at = TierMigration.START; at != null; ) {
+      at = moves.move(Direction.BACK, at).next();
     }
-    moves.endUse();
+    moves.detachStore();
   }
 
-  private <T> T any(List<T> all) {
+  private <T> T pick(List<T> all) {
     return all.get(random.nextInt(all.size()));
   }
 
   /**
    * Returns a random seq, biased towards recent ones so that many operations hit the same message.
    */
-  private long anySeq() {
+  private long randomSeq() {
     long end = drafts.size();
     return end - random.nextLong(random.nextInt(3) == 0 ? end : Math.min(end, 6));
   }
@@ -187,31 +188,34 @@ public class RemoteDifferenceIT {
     return NOW.plus(Duration.ofHours(step));
   }
 
-  private void act() {
+  private void randomOperation() {
     long firstId =
-        (long) step
-            << 32; // Resynchronizes the IDs, because a duplicate consumes one only in the
-                   // PostgreSQL-only store.
-    Stream.of(alone, both).forEach(store -> store.ids.set(firstId));
-    long seq = anySeq();
-    UserId user = any(users);
+        (long) step << 32; // Resynchronizes the IDs, because a duplicate consumes one only in the
+    // PostgreSQL-only store.
+    Stream.of(postgresOnly, tiered).forEach(store -> store.ids.set(firstId));
+    long seq = randomSeq();
+    UserId user = pick(users);
     UserId author = drafts.get((int) seq - 1).userId();
     boolean on = random.nextInt(4) > 0;
     switch (random.nextInt(20)) {
       case 0, 1, 2, 3, 4, 5, 6 -> send();
-      case 7, 8, 9, 10, 11 -> change(seq, user, new Change.React(any(REACTIONS), on));
+      case 7, 8, 9, 10, 11 -> change(seq, user, new Change.React(pick(REACTIONS), on));
       case 12, 13 -> change(seq, author, new Change.Edit(text(), null));
       case 14 -> change(seq, author, new Change.Delete());
       case 15 -> change(seq, user, new Change.Pin(!on));
       case 16 -> save(seq, user, !on);
       case 17 ->
-          same("follow", store -> new ThreadStore(store.database).follow(room, seq, user, on));
+          assertSameResult(
+              "follow", store -> new ThreadStore(store.database).setFollowing(room, seq, user, on));
       case 18 -> {
-        same("repeat", store -> store.messages.append(List.of(drafts.get((int) seq - 1))));
-        same("read", store -> store.rooms.advanceReads(List.of(new ReadMark(room, user, seq))));
+        assertSameResult(
+            "repeat", store -> store.messages.append(List.of(drafts.get((int) seq - 1))));
+        assertSameResult(
+            "read",
+            store -> store.rooms.advanceReadMarkers(List.of(new ReadMarker(room, user, seq))));
       }
       default ->
-          same(
+          assertSameResult(
               "expiry",
               store -> new PostgresRetentionStore(store.database).expire(room, 10, now()));
     }
@@ -220,18 +224,18 @@ public class RemoteDifferenceIT {
   private String text() {
     return switch (random.nextInt(20)) {
       case 0 -> "@all " + step;
-      case 1, 2, 3, 4 -> "@user" + any(users) + " こだま " + step;
+      case 1, 2, 3, 4 -> "@user" + pick(users) + " こだま " + step;
       default -> "text " + step;
     };
   }
 
   private void send() {
-    UserId user = any(users);
+    UserId user = pick(users);
     boolean answers = !drafts.isEmpty();
     Placement placement =
         new Placement(
-            answers && random.nextInt(6) == 0 ? anySeq() : null,
-            answers && random.nextInt(3) == 0 ? anySeq() : null,
+            answers && random.nextInt(6) == 0 ? randomSeq() : null,
+            answers && random.nextInt(3) == 0 ? randomSeq() : null,
             random.nextInt(4) == 0,
             random.nextInt(10) == 0);
     List<FileId> files = random.nextInt(8) == 0 ? List.of(file(user)) : List.of();
@@ -250,7 +254,7 @@ public class RemoteDifferenceIT {
             placement,
             files,
             buttons);
-    same("append", store -> store.messages.append(List.of(draft)));
+    assertSameResult("append", store -> store.messages.append(List.of(draft)));
     drafts.add(draft);
   }
 
@@ -258,83 +262,106 @@ public class RemoteDifferenceIT {
     FileId id = new FileId(step + 1L);
     Attachment file =
         new Attachment(
-            id, "a \"tree\".png", "image/png", 4, new Attachment.Shape(3, 2), null, List.of(160));
-    for (StoreFixture store : List.of(alone, both)) {
-      store.files.expect(id);
+            id,
+            "a \"tree\".png",
+            "image/png",
+            4,
+            new Attachment.Dimensions(3, 2),
+            null,
+            List.of(160));
+    for (StoreFixture store : List.of(postgresOnly, tiered)) {
+      store.files.registerPending(id);
       store.files.add(new NewFile(file, room, user, ByteBuffer.allocate(32), now()));
     }
     return id;
   }
 
   private void change(long seq, UserId by, Change change) {
-    Wanted wanted = new Wanted(room, seq, by, change, false, Instant.EPOCH, now());
-    same(change.toString(), store -> store.changes.apply(List.of(wanted)));
+    ChangeRequest wanted = new ChangeRequest(room, seq, by, change, false, Instant.EPOCH, now());
+    assertSameResult(change.toString(), store -> store.changes.apply(List.of(wanted)));
   }
 
   private void save(long seq, UserId user, boolean on) {
-    MessageId id = alone.messages.run(room, seq, seq, 1).getFirst().messageId();
-    same(
+    MessageId id = postgresOnly.messages.readRange(room, seq, seq, 1).getFirst().messageId();
+    assertSameResult(
         "save",
         store -> {
-          SavedStore saved = new SavedStore(store.database);
-          return on ? saved.save(user, id) : saved.unsave(user, id);
+          SavedMessageStore saved = new SavedMessageStore(store.database);
+          return on ? saved.save(user, id) : saved.remove(user, id);
         });
   }
 
   private void readRoom() {
-    long seq = anySeq();
+    long seq = randomSeq();
     int limit = 1 + random.nextInt(30);
     for (PageRange range :
         List.of(new PageRange.After(0), new PageRange.Before(seq), new PageRange.Newest())) {
-      same("page", store -> store.messages.page(room, range, limit, RoomHead.START));
-      for (Selection selection : List.of(new Selection.InRoom(), new Selection.InThread(seq))) {
-        same(
+      assertSameResult(
+          "page", store -> store.messages.readPage(room, range, limit, RoomHead.START));
+      for (MessageSelection selection :
+          List.of(new MessageSelection.InRoom(), new MessageSelection.InThread(seq))) {
+        assertSameResult(
             selection.toString(),
-            store -> store.messages.page(room, selection, range, limit, RoomHead.START));
+            store -> store.messages.readPage(room, selection, range, limit, RoomHead.START));
       }
     }
-    List<Message> all = same("history", store -> store.messages.run(room, 1, ALL, ALL));
-    UserId user = any(users);
-    String reaction = any(REACTIONS);
-    same("own", store -> store.changes.seenBy(user, all));
-    same("reactions", store -> Set.copyOf(store.changes.reactionsTo(room, all)));
+    List<Message> all =
+        assertSameResult(
+            "history", store -> store.messages.readRange(room, 1, READ_LIMIT, READ_LIMIT));
+    UserId user = pick(users);
+    String reaction = pick(REACTIONS);
+    assertSameResult("own", store -> store.changes.withOwnReactions(user, all));
+    assertSameResult("reactions", store -> Set.copyOf(store.changes.listReactions(room, all)));
     String cursor =
-        same("reactors", store -> store.changes.reactors(room, seq, reaction, null, 1))
+        assertSameResult(
+                "reactors", store -> store.changes.listReactors(room, seq, reaction, null, 1))
             .nextCursor();
-    same("more reactors", store -> store.changes.reactors(room, seq, reaction, cursor, 9));
+    assertSameResult(
+        "more reactors", store -> store.changes.listReactors(room, seq, reaction, cursor, 9));
   }
 
   private void readChanges() {
-    Room whole = alone.rooms.find(room).orElseThrow();
+    Room whole = postgresOnly.rooms.find(room).orElseThrow();
     long from = random.nextLong(whole.lastRev() + 1);
     long to = random.nextLong(from, whole.lastRev() + 1);
     int limit = 1 + random.nextInt(20);
-    long minSeq = anySeq();
-    same("all changes", store -> store.changes.after(room, 0, 0, ALL));
-    same("some changes", store -> store.changes.after(room, from, 0, limit));
-    same("changes of the newest", store -> store.changes.after(room, from / 2, minSeq, limit));
-    same("own reactions", store -> Set.copyOf(store.changes.ownReactions(room, from, to)));
-    same(
+    long minSeq = randomSeq();
+    assertSameResult(
+        "all changes", store -> store.changes.listChangesAfter(room, 0, 0, READ_LIMIT));
+    assertSameResult("some changes", store -> store.changes.listChangesAfter(room, from, 0, limit));
+    assertSameResult(
+        "changes of the newest",
+        store -> store.changes.listChangesAfter(room, from / 2, minSeq, limit));
+    assertSameResult(
+        "own reactions", store -> Set.copyOf(store.changes.listReactionChanges(room, from, to)));
+    assertSameResult(
         "search",
         store ->
-            new PostgresSearchStore(store.database).changed(List.of(new Range(room, from, to))));
+            new PostgresSearchStore(store.database)
+                .readChanges(List.of(new Range(room, from, to))));
   }
 
   private void readLists() {
-    UserId user = any(users);
-    Room whole = alone.rooms.find(room).orElseThrow();
+    UserId user = pick(users);
+    Room whole = postgresOnly.rooms.find(room).orElseThrow();
     int limit = 1 + random.nextInt(20);
-    same("rooms", store -> store.rooms.roomsOf(user, "", null, limit));
-    same("unread", store -> store.notices.unread(users, now(), NOW));
-    same("pins", store -> store.changes.pinned(room));
-    same("files", store -> store.files.ofRoom(room, null, limit));
-    same("mentions", store -> new MentionStore(store.database).mentions(user, null, limit));
-    same("threads", store -> new ThreadStore(store.database).followed(user, null, limit));
-    same("saved", store -> new SavedStore(store.database).saved(user, null, limit));
-    same("overdue", store -> new PostgresRetentionStore(store.database).overdue(10, now(), limit));
-    same("written", store -> new ArchiveStore(store.database).written(whole, user, 0));
-    same(
+    assertSameResult("rooms", store -> store.rooms.listRooms(user, "", null, limit));
+    assertSameResult("unread", store -> store.notices.countUnread(users, now(), NOW));
+    assertSameResult("pins", store -> store.changes.listPinned(room));
+    assertSameResult("files", store -> store.files.listByRoom(room, null, limit));
+    assertSameResult("mentions", store -> new MentionStore(store.database).list(user, null, limit));
+    assertSameResult(
+        "threads", store -> new ThreadStore(store.database).listFollowed(user, null, limit));
+    assertSameResult(
+        "saved", store -> new SavedMessageStore(store.database).list(user, null, limit));
+    assertSameResult(
+        "overdue",
+        store -> new PostgresRetentionStore(store.database).listOverdue(10, now(), limit));
+    assertSameResult(
+        "written", store -> new DataExportStore(store.database).listMessages(whole, user, 0));
+    assertSameResult(
         "reacted",
-        store -> Set.copyOf(new ArchiveStore(store.database).reacted(whole, user, 0).items()));
+        store ->
+            Set.copyOf(new DataExportStore(store.database).listReactions(whole, user, 0).items()));
   }
 }

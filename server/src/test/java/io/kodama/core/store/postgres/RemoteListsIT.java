@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.Listed;
+import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.postgres.ThreadStore.Followed;
 import io.kodama.model.Draft;
@@ -32,24 +32,24 @@ class RemoteListsIT {
   private final StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
   private final UserId ann = store.user();
   private final UserId ben = store.user();
-  private final RoomId stays = store.group(List.of(ann, ben));
-  private final RoomId goes = store.group(List.of(ann, ben));
+  private final RoomId keptRoom = store.group(List.of(ann, ben));
+  private final RoomId deletedRoom = store.group(List.of(ann, ben));
 
   @BeforeEach
   void open() {
-    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
-    for (RoomId room : List.of(stays, goes)) {
+    store.database.useRemoteStore(remote, true, Duration.ofMinutes(1));
+    for (RoomId room : List.of(keptRoom, deletedRoom)) {
       Message question = store.send(room, ann, "question");
       Placement inThread = new Placement(null, question.seq(), false, false);
       store.messages.append(
           List.of(
               new Draft(room, ben, UUID.randomUUID(), "text", "@user" + ann, NOW, null, inThread)));
     }
-    store.letPass(Duration.ofMinutes(1));
+    store.elapse(Duration.ofMinutes(1));
     sweep();
     remote.beforeRead(
         () -> {
-          store.rooms.delete(goes, Actor.OPERATOR, NOW);
+          store.rooms.delete(deletedRoom, Actor.OPERATOR, NOW);
           sweep();
         });
   }
@@ -60,33 +60,34 @@ class RemoteListsIT {
   }
 
   private void sweep() {
-    RemoteSweep sweep = new RemoteSweep(store.database, requireNonNull(store.database.remote()));
+    RemoteStoreCleanup sweep =
+        new RemoteStoreCleanup(store.database, requireNonNull(store.database.remote()));
     while (sweep.step()) {}
   }
 
   @Test
-  void shouldGoOnToOlderMentions() {
+  void shouldContinueToOlderMentions() {
     MentionStore mentions = new MentionStore(store.database);
 
-    Slice<Listed> first = mentions.mentions(ann, null, 1);
+    Slice<ListedMessage> first = mentions.list(ann, null, 1);
 
     assertThat(first.items()).isEmpty();
     assertThat(first.nextCursor()).isNotNull();
-    assertThat(mentions.mentions(ann, first.nextCursor(), 1).items())
+    assertThat(mentions.list(ann, first.nextCursor(), 1).items())
         .extracting(listed -> listed.message().roomId())
-        .containsExactly(stays);
+        .containsExactly(keptRoom);
   }
 
   @Test
-  void shouldGoOnToOlderThreads() {
+  void shouldContinueToOlderThreads() {
     ThreadStore threads = new ThreadStore(store.database);
 
-    Slice<Followed> first = threads.followed(ann, null, 1);
+    Slice<Followed> first = threads.listFollowed(ann, null, 1);
 
     assertThat(first.items()).isEmpty();
     assertThat(first.nextCursor()).isNotNull();
-    assertThat(threads.followed(ann, first.nextCursor(), 1).items())
+    assertThat(threads.listFollowed(ann, first.nextCursor(), 1).items())
         .extracting(followed -> followed.message().roomId())
-        .containsExactly(stays);
+        .containsExactly(keptRoom);
   }
 }

@@ -9,21 +9,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
-import io.kodama.core.store.ChangeStore.Change;
-import io.kodama.core.store.ChangeStore.Wanted;
 import io.kodama.core.store.MemoryRemoteMessageStore;
-import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
-import io.kodama.feature.compliance.ArchiveStore;
-import io.kodama.feature.compliance.ArchiveStore.Piece;
-import io.kodama.feature.compliance.HoldStore;
-import io.kodama.feature.notifications.store.NoticeStore.Range;
-import io.kodama.feature.saved.SavedStore;
-import io.kodama.feature.saved.SavedStore.Saved;
+import io.kodama.feature.compliance.DataExportStore;
+import io.kodama.feature.compliance.DataExportStore.Chunk;
+import io.kodama.feature.compliance.LegalHoldStore;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
+import io.kodama.feature.saved.SavedMessageStore;
+import io.kodama.feature.saved.SavedMessageStore.SaveResult;
 import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.search.SearchStore;
-import io.kodama.feature.users.PeopleStore;
+import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -63,19 +63,19 @@ class RemoteMessagesIT {
   }
 
   private StoreFixture open() {
-    PostgresDatabase database = new PostgresDatabase(config);
+    ChatDatabase database = new ChatDatabase(config);
     database.migrate();
-    database.keepMessagesIn(failing, true, Duration.ofMinutes(1));
+    database.useRemoteStore(failing, true, Duration.ofMinutes(1));
     return new StoreFixture(database);
   }
 
   private List<Message> history() {
-    return store.messages.page(room, new PageRange.After(0), 1_000, RoomHead.START).messages();
+    return store.messages.readPage(room, new PageRange.After(0), 1_000, RoomHead.START).messages();
   }
 
   private void change(Message message, UserId by, Change change) {
     store.changes.apply(
-        List.of(new Wanted(room, message.seq(), by, change, false, Instant.EPOCH, NOW)));
+        List.of(new ChangeRequest(room, message.seq(), by, change, false, Instant.EPOCH, NOW)));
   }
 
   private static Draft quiet(RoomId room, UserId user, String content) {
@@ -84,12 +84,13 @@ class RemoteMessagesIT {
   }
 
   private void sweep() {
-    RemoteSweep sweep = new RemoteSweep(store.database, requireNonNull(store.database.remote()));
+    RemoteStoreCleanup sweep =
+        new RemoteStoreCleanup(store.database, requireNonNull(store.database.remote()));
     while (sweep.step()) {}
   }
 
   @Test
-  void shouldKeepPlainMessagesThereAtOnceAndTheOthersHereAtFirst() {
+  void shouldStorePlainMessagesRemotelyAndOthersLocallyFirst() {
     Message first = store.send(room, ann, "plain");
     Message second = stored(store.messages.append(List.of(quiet(room, ann, "quiet"))).getFirst());
 
@@ -99,21 +100,21 @@ class RemoteMessagesIT {
   }
 
   @Test
-  void shouldRecogniseRepeatsWhereverTheyLie() {
-    Draft stays = draft(room, ann, "stays");
-    Draft comes = draft(room, ann, "comes in");
-    List<AppendOutcome> first = store.messages.append(List.of(stays, comes));
+  void shouldDetectDuplicatesInEitherStore() {
+    Draft staysRemote = draft(room, ann, "stays");
+    Draft movesLocal = draft(room, ann, "comes in");
+    List<AppendOutcome> first = store.messages.append(List.of(staysRemote, movesLocal));
     change(stored(first.get(1)), bob, new Change.React("👍", true));
     sweep();
 
-    List<AppendOutcome> again = store.messages.append(List.of(comes, stays));
+    List<AppendOutcome> again = store.messages.append(List.of(movesLocal, staysRemote));
 
     assertThat(again).hasOnlyElementsOfType(AppendOutcome.Duplicate.class);
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(3);
   }
 
   @Test
-  void shouldTakeNothingForAMessageThatCameToNoCommit() {
+  void shouldIgnoreUncommittedRemoteWrite() {
     Draft lost = draft(room, ann, "lost at first");
     failing.failAfterPut();
     assertThatThrownBy(() -> store.messages.append(List.of(lost)))
@@ -132,7 +133,7 @@ class RemoteMessagesIT {
    * write.
    */
   @Test
-  void shouldNotMistakeWhatLiesUnderAnotherMessageForARepeat() {
+  void shouldNotTreatShadowedRemoteWriteAsDuplicate() {
     Draft lost = draft(room, ann, "lost at first");
     failing.failAfterPut();
     assertThatThrownBy(() -> store.messages.append(List.of(lost)))
@@ -148,7 +149,7 @@ class RemoteMessagesIT {
   }
 
   @Test
-  void shouldEraseWhatFailedToBecomeAMessage() {
+  void shouldEraseUncommittedRemoteWrite() {
     store.send(room, ann, "stays");
     failing.failAfterPut();
     assertThatThrownBy(() -> store.messages.append(List.of(draft(room, ann, "lost"))))
@@ -167,9 +168,9 @@ class RemoteMessagesIT {
    * locked.
    */
   @Test
-  void shouldGetThroughASlowStoreInSmallerPieces() {
+  void shouldReduceBatchSizeForSlowStore() {
     List<Draft> drafts = IntStream.range(0, 400).mapToObj(i -> draft(room, ann, "m" + i)).toList();
-    failing.takeAtMost(60);
+    failing.limitBatchSize(60);
 
     int tries = 0;
     while (history().size() < drafts.size()) {
@@ -182,7 +183,7 @@ class RemoteMessagesIT {
     }
 
     assertThat(history()).extracting(Message::content).isEqualTo(contents(drafts));
-    failing.takeAtMost(Integer.MAX_VALUE);
+    failing.limitBatchSize(Integer.MAX_VALUE);
     store.messages.append(List.of(draft(room, ann, "next")));
     assertThat(history()).hasSize(401);
   }
@@ -193,21 +194,21 @@ class RemoteMessagesIT {
 
   /** PostgreSQL terminates a session that holds locks and is idle for five seconds. */
   @Test
-  void shouldNotLockARoomForAStoreThatDoesNotAnswer() {
+  void shouldReleaseRoomLockWhenStoreHangs() {
     failing.hangAfterPut();
 
     assertThatThrownBy(() -> store.send(room, ann, "slow"))
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("kept rooms locked");
 
-    assertThat(PostgresDatabase.PATIENCE_IN_TRANSACTION)
-        .isLessThan(SessionSettings.IDLE_IN_TRANSACTION);
+    assertThat(ChatDatabase.REMOTE_TIMEOUT_IN_TRANSACTION)
+        .isLessThan(SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT);
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(1);
   }
 
   @Test
   @Tag("long")
-  void shouldGiveUpOnASilentStoreWithinFiveSeconds() {
+  void shouldTimeOutOnHangingStoreWithinFiveSeconds() {
     failing.hangAfterPut();
     long began = System.nanoTime();
 
@@ -218,20 +219,20 @@ class RemoteMessagesIT {
   }
 
   @Test
-  void shouldLetALateWriteOfADeadSessionLose() {
-    failing.holdPut();
+  void shouldIgnoreDelayedWriteOfDeadSession() {
+    failing.delayPut();
     assertThatThrownBy(() -> store.send(room, ann, "held up"))
         .isInstanceOf(StoreUnavailableException.class);
     Message other = store.send(room, bob, "meanwhile");
 
-    failing.letArrive();
+    failing.applyDelayedWrite();
 
     assertThat(history()).containsExactly(other);
   }
 
   /** After a crash, a sequence may reissue values that it gave to an uncommitted transaction. */
   @Test
-  void shouldNumberWritesOnwardsAfterACrash() {
+  void shouldKeepWriteNumbersIncreasingAfterCrash() {
     store.send(room, ann, "first");
     failing.failAfterPut();
     assertThatThrownBy(() -> store.send(room, ann, "lost"))
@@ -251,7 +252,7 @@ class RemoteMessagesIT {
    * rooms.
    */
   @Test
-  void shouldNumberWritesOnwardsAfterABackupWasBroughtBack() {
+  void shouldKeepWriteNumbersIncreasingAfterRestore() {
     long epoch = store.count("SELECT next_remote_write()") / 1_000;
     for (int session = 0; session < 5; session++) {
       try (StoreFixture other = open()) {
@@ -274,7 +275,7 @@ class RemoteMessagesIT {
   }
 
   @Test
-  void shouldLeaveNoTextOfADeletedOrEditedMessageAnywhere() {
+  void shouldEraseTextOfDeletedAndEditedMessagesEverywhere() {
     Message deleted = store.send(room, ann, "secret one");
     Message edited = store.send(room, ann, "secret two");
     change(deleted, ann, new Change.Delete());
@@ -291,29 +292,29 @@ class RemoteMessagesIT {
   }
 
   @Test
-  void shouldSaveMessagesByTheirIdAlone() {
+  void shouldSaveMessagesByIdOnly() {
     List<Message> messages = new ArrayList<>();
     RoomId other = store.group(List.of(bob));
     for (int i = 0; i < 40; i++) {
       messages.add(store.send(i % 3 == 0 ? other : room, bob, "m" + i));
     }
-    SavedStore saved = new SavedStore(store.database);
+    SavedMessageStore saved = new SavedMessageStore(store.database);
 
     for (Message message : messages) {
       assertThat(saved.save(ann, message.messageId()))
-          .isEqualTo(message.roomId().equals(room) ? Saved.DONE : Saved.NO_MESSAGE);
+          .isEqualTo(message.roomId().equals(room) ? SaveResult.DONE : SaveResult.NO_MESSAGE);
     }
 
-    assertThat(saved.saved(ann, null, 100).items()).hasSize(26);
-    assertThat(saved.unsave(ann, messages.get(1).messageId())).isTrue();
-    assertThat(saved.unsave(ann, messages.getFirst().messageId())).isFalse();
+    assertThat(saved.list(ann, null, 100).items()).hasSize(26);
+    assertThat(saved.remove(ann, messages.get(1).messageId())).isTrue();
+    assertThat(saved.remove(ann, messages.getFirst().messageId())).isFalse();
   }
 
   /**
    * The message IDs of a room are only approximately in time order, because server clocks differ.
    */
   @Test
-  void shouldFindMessagesByTheirIdWhereClocksAreApart() {
+  void shouldFindMessagesByIdDespiteClockSkew() {
     long second = 1_000L << 22;
     List<Message> messages = new ArrayList<>();
     for (int seconds : new int[] {1_000, 1_100, 1_130, 1_101, 1_129, 1_300}) {
@@ -321,22 +322,22 @@ class RemoteMessagesIT {
       List<Draft> drafts = IntStream.range(0, 300).mapToObj(i -> draft(room, bob, "m")).toList();
       store.messages.append(drafts).forEach(outcome -> messages.add(stored(outcome)));
     }
-    RemotePlaces places =
-        new RemotePlaces(store.database, requireNonNull(store.database.remote()).rows());
+    RemoteMessageLocator places =
+        new RemoteMessageLocator(store.database, requireNonNull(store.database.remote()).reader());
 
     for (int i = 0; i < messages.size(); i += 37) {
       Message message = messages.get(i);
-      assertThat(places.find(ann, message.messageId())).contains(MessagePlace.of(message));
+      assertThat(places.find(ann, message.messageId())).contains(MessagePosition.of(message));
     }
     assertThat(places.find(ann, new MessageId(1_115 * second))).isEmpty();
     assertThat(places.find(store.user(), messages.getFirst().messageId())).isEmpty();
   }
 
   @Test
-  void shouldLeaveAMessageThereThatNobodySaved() {
+  void shouldKeepMessageRemoteWhenUnsavingUnsavedMessage() {
     Message message = store.send(room, ann, "not saved");
 
-    assertThat(new SavedStore(store.database).unsave(bob, message.messageId())).isTrue();
+    assertThat(new SavedMessageStore(store.database).remove(bob, message.messageId())).isTrue();
 
     assertThat(store.count("SELECT count(*) FROM messages")).isZero();
   }
@@ -346,52 +347,55 @@ class RemoteMessagesIT {
     Message message = store.send(room, ann, "thread?");
     ThreadStore threads = new ThreadStore(store.database);
 
-    assertThat(threads.follow(room, message.seq(), bob, true)).isTrue();
-    assertThat(threads.read(room, message.seq(), ann, 1)).isTrue();
-    assertThat(threads.follow(room, message.seq() + 1, bob, true)).isFalse();
+    assertThat(threads.setFollowing(room, message.seq(), bob, true)).isTrue();
+    assertThat(threads.markRead(room, message.seq(), ann, 1)).isTrue();
+    assertThat(threads.setFollowing(room, message.seq() + 1, bob, true)).isFalse();
   }
 
   @Test
-  void shouldFindWhatSearchesAndNoticesAskFor() {
+  void shouldServeSearchAndNotificationQueries() {
     Message first = store.send(room, ann, "one");
     Message second = store.send(room, ann, "two");
     store.messages.append(List.of(quiet(room, ann, "quiet")));
     change(store.send(room, ann, "gone"), ann, new Change.Delete());
     PostgresSearchStore search = new PostgresSearchStore(store.database);
 
-    assertThat(search.messages(List.of(new SearchStore.Range(room, 0, 4)))).isEqualTo(history());
-    assertThat(search.visible(bob, List.of(new MessagePlace(room, 2), new MessagePlace(room, 1))))
+    assertThat(search.readMessages(List.of(new SearchStore.Range(room, 0, 4))))
+        .isEqualTo(history());
+    assertThat(
+            search.findVisible(
+                bob, List.of(new MessagePosition(room, 2), new MessagePosition(room, 1))))
         .containsExactly(second, first);
-    assertThat(search.visible(store.user(), List.of(new MessagePlace(room, 1)))).isEmpty();
+    assertThat(search.findVisible(store.user(), List.of(new MessagePosition(room, 1)))).isEmpty();
     Range range = new Range(room, 0, 4);
-    assertThat(store.notices.newest(List.of(range), 5))
+    assertThat(store.notices.findNewestMessages(List.of(range), 5))
         .isEqualTo(Map.of(range, List.of(second, first)));
-    assertThat(store.notices.unread(List.of(ann, bob), NOW, NOW))
+    assertThat(store.notices.countUnread(List.of(ann, bob), NOW, NOW))
         .isEqualTo(Map.of(bob, Map.of(room, 2)));
   }
 
   @Test
-  void shouldHandOutAndDeleteWhatAPersonWrote() {
+  void shouldExportAndDeleteMessagesOfUser() {
     Message anns = store.send(room, ann, "ann's");
     store.send(room, bob, "bob's");
     store.messages.append(List.of(quiet(room, ann, "ann's, quietly")));
-    ArchiveStore archives = new ArchiveStore(store.database);
+    DataExportStore archives = new DataExportStore(store.database);
     Room whole = store.rooms.find(room).orElseThrow();
 
-    Piece<Message> piece = archives.written(whole, ann, ArchiveStore.START);
+    Chunk<Message> piece = archives.listMessages(whole, ann, DataExportStore.START);
     assertThat(piece.items()).hasSize(2).contains(anns);
     assertThat(piece.next()).isNull();
 
-    new PeopleStore(store.database).deleteMessages(ann, NOW);
+    new UserAdminStore(store.database).deleteMessages(ann, NOW);
     sweep();
     assertThat(history()).extracting(Message::isDeleted).containsExactly(true, false, true);
     assertThat(remote.all()).extracting(Message::content).containsExactly("bob's");
   }
 
   @Test
-  void shouldHoldWhatADeletedRoomHadThere() {
-    HoldStore holds = new HoldStore(store.database);
-    holds.hold(ann, "case 1", Actor.OPERATOR, NOW);
+  void shouldApplyLegalHoldToRemoteMessagesOfDeletedRoom() {
+    LegalHoldStore holds = new LegalHoldStore(store.database);
+    holds.create(ann, "case 1", Actor.OPERATOR, NOW);
     store.send(room, ann, "held");
     store.send(room, bob, "not held");
     change(store.send(room, ann, "held twice"), ann, new Change.Edit("as edited", null));
@@ -402,20 +406,20 @@ class RemoteMessagesIT {
     assertThat(remote.all()).isEmpty();
     assertThat(store.count("SELECT count(*) FROM messages")).isZero();
     assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isZero();
-    assertThat(new ArchiveStore(store.database).wordings(holds.holds().getFirst(), 0).items())
-        .extracting(ArchiveStore.Wording::content)
+    assertThat(new DataExportStore(store.database).listVersions(holds.list().getFirst(), 0).items())
+        .extracting(DataExportStore.MessageVersion::content)
         .containsExactlyInAnyOrder("held", "held twice", "as edited");
   }
 
   /** A server without the external store must not purge a room whose messages it cannot reach. */
   @Test
-  void shouldSayThatSomeMessagesLieElsewhere() {
+  void shouldReportThatRemoteStoreIsRequired() {
     store.send(room, ann, "there");
     store.rooms.delete(room, Actor.OPERATOR, NOW);
 
-    try (PostgresDatabase other = new PostgresDatabase(config)) {
+    try (ChatDatabase other = new ChatDatabase(config)) {
       assertThat(other.needsRemoteStore()).isTrue();
-      assertThat(other.transact("sweep", Sweeper::sweepRoom)).isFalse();
+      assertThat(other.transact("sweep", DatabaseSweeper::sweepRoom)).isFalse();
     }
     assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isEqualTo(1);
   }

@@ -1,6 +1,6 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.room.CursorStore;
+import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
@@ -12,8 +12,8 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.notifications.store.DeviceStore;
-import io.kodama.feature.notifications.store.NoticeStore;
-import io.kodama.feature.signin.Admission;
+import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.signin.RegistrationGrant;
 import io.kodama.feature.signin.RegistrationStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
@@ -38,16 +38,16 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
 
   public static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
 
-  public final PostgresDatabase database;
+  public final ChatDatabase database;
   public final AtomicLong ids = new AtomicLong(1_000);
   public final UserStore users;
   public final PostgresRoomStore rooms;
   public final PostgresMessageStore messages;
-  public final PostgresChangeStore changes;
+  public final PostgresMessageChangeStore changes;
   public final TokenStore tokens;
-  public final CursorStore cursors;
+  public final DeviceCursorStore cursors;
   public final DeviceStore devices;
-  final NoticeStore notices;
+  final PendingNotificationStore notices;
   final FileStore files;
 
   public StoreFixture() {
@@ -57,16 +57,16 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   /**
    * @param database a migrated database, which is closed with this fixture
    */
-  public StoreFixture(PostgresDatabase database) {
+  public StoreFixture(ChatDatabase database) {
     this.database = database;
     users = new UserStore(database);
     rooms = new PostgresRoomStore(database);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
-    changes = new PostgresChangeStore(database);
+    changes = new PostgresMessageChangeStore(database);
     tokens = new TokenStore(database);
-    cursors = new CursorStore(database);
+    cursors = new DeviceCursorStore(database);
     devices = new DeviceStore(database);
-    notices = new NoticeStore(database);
+    notices = new PendingNotificationStore(database);
     files = new FileStore(database);
   }
 
@@ -76,7 +76,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
    */
   public static StoreFixture withRemote(RemoteMessageStore remote) {
     StoreFixture store = new StoreFixture();
-    store.database.keepMessagesIn(remote, true, Duration.ZERO);
+    store.database.useRemoteStore(remote, true, Duration.ZERO);
     return store;
   }
 
@@ -87,25 +87,25 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
 
   @Override
   public PostgresRoomStore rooms() {
-    moveWhatIsDue();
+    moveDueMessages();
     return rooms;
   }
 
   @Override
   public PostgresMessageStore messages() {
-    moveWhatIsDue();
+    moveDueMessages();
     return messages;
   }
 
   @Override
-  public PostgresChangeStore changes() {
-    moveWhatIsDue();
+  public PostgresMessageChangeStore changes() {
+    moveDueMessages();
     return changes;
   }
 
   @Override
   public FileStore files() {
-    moveWhatIsDue();
+    moveDueMessages();
     return files;
   }
 
@@ -114,15 +114,15 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     return ids.incrementAndGet();
   }
 
-  private void moveWhatIsDue() {
-    Remote remote = database.remote();
+  private void moveDueMessages() {
+    RemoteTier remote = database.remote();
     if (remote != null) {
-      new RemoteDepartures(remote).step();
+      new RemoteMessageOffloader(remote).offloadBatch();
     }
   }
 
   /** Simulates elapsed time for pending moves and erasures. */
-  void letPass(Duration time) {
+  void elapse(Duration time) {
     for (String table : List.of("remote_departures", "remote_erasures")) {
       database.write(
           "let time pass",
@@ -141,23 +141,23 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   }
 
   /** Returns the single number that a query produces. */
-  long count(String question) {
+  long count(String sql) {
     return database.autocommit(
         "count",
         connection -> {
-          try (Query statement = Sql.parse(question).on(connection)) {
+          try (Query statement = Sql.parse(sql).on(connection)) {
             return statement.one(row -> row.getLong(1)).orElseThrow();
           }
         });
   }
 
   public List<UserId> users(int count) {
-    List<NewUser> wanted =
+    List<NewUser> newUsers =
         LongStream.range(0, count)
             .mapToObj(i -> ids.incrementAndGet())
             .map(id -> new NewUser(new UserId(id), "user" + id, "User " + id, null, NOW))
             .toList();
-    return users.createAll(wanted).stream().map(user -> user.userId()).toList();
+    return users.createAll(newUsers).stream().map(user -> user.userId()).toList();
   }
 
   public UserId user() {
@@ -188,7 +188,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     return switch (outcome) {
       case AppendOutcome.Stored(Message message, _) -> message;
       case AppendOutcome.Duplicate duplicate -> throw new AssertionError(duplicate);
-      case AppendOutcome.NotMember refused -> throw new AssertionError(refused);
+      case AppendOutcome.NotMember rejected -> throw new AssertionError(rejected);
     };
   }
 
@@ -200,8 +200,8 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   /** Registers a user through open registration. Empty if the username is taken. */
   public Optional<UserStore.User> register(NewUser user) {
     Actor actor = new Actor(user.userId(), null, "");
-    return new RegistrationStore(database).create(user, new Admission.Open(), actor)
-            instanceof Admission.Outcome.Created(UserStore.User created, _)
+    return new RegistrationStore(database).create(user, new RegistrationGrant.Open(), actor)
+            instanceof RegistrationGrant.Outcome.Created(UserStore.User created, _)
         ? Optional.of(created)
         : Optional.empty();
   }

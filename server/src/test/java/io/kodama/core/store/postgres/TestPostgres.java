@@ -3,7 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
-import io.kodama.platform.db.embedded.PostgresFolder;
+import io.kodama.platform.db.embedded.PostgresDirectory;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,8 +39,8 @@ public final class TestPostgres {
     private static EmbeddedPostgres start() {
       try {
         Path folder = Files.createTempDirectory("kodama-test-postgres");
-        PostgresFolder data = PostgresFolder.in(folder);
-        EmbeddedPostgres server = EmbeddedPostgres.start(data, data.unprivileged(), SETTINGS);
+        PostgresDirectory data = PostgresDirectory.open(folder);
+        EmbeddedPostgres server = EmbeddedPostgres.start(data, data.commandPrefix(), SETTINGS);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, folder)));
         lowerLoginCost(server);
         return server;
@@ -114,16 +114,16 @@ public final class TestPostgres {
    * Creates a migrated database, which the caller closes. With {@code -Dkodama.test.remote}, it
    * stores messages in an external message store, so that every test runs in that mode.
    */
-  public static PostgresDatabase migrated() {
-    PostgresDatabase database = withoutRemote();
+  public static ChatDatabase migrated() {
+    ChatDatabase database = withoutRemote();
     if (System.getProperty("kodama.test.remote") != null) {
-      database.keepMessagesIn(new MemoryRemoteMessageStore(), true, Duration.ZERO);
+      database.useRemoteStore(new MemoryRemoteMessageStore(), true, Duration.ZERO);
     }
     return database;
   }
 
   /** Restores the default server settings in a database that several tests share. */
-  public static void resetSettings(PostgresDatabase database) {
+  public static void resetSettings(ChatDatabase database) {
     database.transact(
         "reset the server settings",
         connection -> {
@@ -135,8 +135,8 @@ public final class TestPostgres {
   }
 
   /** Returns a migrated database that never uses a remote store. */
-  static PostgresDatabase withoutRemote() {
-    PostgresDatabase database = new PostgresDatabase(databaseWithSchema());
+  static ChatDatabase withoutRemote() {
+    ChatDatabase database = new ChatDatabase(databaseWithSchema());
     database.startSweeper();
     return database;
   }

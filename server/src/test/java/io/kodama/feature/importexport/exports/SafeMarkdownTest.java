@@ -41,10 +41,10 @@ class SafeMarkdownTest {
             List.of("![", "](x)"),
             List.of("[", "](x)"));
     for (List<String> pair : pairs) {
-      int most = (MessageText.MAX_CODE_POINTS - 4) / String.join("", pair).length();
-      for (int depth : List.of(SafeMarkdown.MAX_DEPTH, 249, 499, most)) {
+      int maxDepth = (MessageText.MAX_CODE_POINTS - 4) / String.join("", pair).length();
+      for (int depth : List.of(SafeMarkdown.MAX_DEPTH, 249, 499, maxDepth)) {
         String text = pair.getFirst().repeat(depth) + "core" + pair.getLast().repeat(depth);
-        Fuzz.capped(
+        Fuzz.runCapped(
             pair + " " + depth, () -> assertThat(markdown.render(text, "test")).contains("core"));
       }
     }
@@ -61,7 +61,7 @@ class SafeMarkdownTest {
 
   @Test
   void shouldRenderAnyTextWithinBounds() {
-    Fuzz.seeds(random -> assertBounded(Fuzz.text(random, TOKENS, 2_000)));
-    Fuzz.repetitions(TOKENS, MessageText.MAX_CODE_POINTS, this::assertBounded);
+    Fuzz.forEachSeed(random -> assertBounded(Fuzz.randomText(random, TOKENS, 2_000)));
+    Fuzz.forEachRepetition(TOKENS, MessageText.MAX_CODE_POINTS, this::assertBounded);
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.Fuzz;
-import io.kodama.Mutations;
+import io.kodama.InputMutator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ class BoundedZipTest {
   @TempDir private Path folder;
 
   private Path patched(int field, int value) throws IOException {
-    Path zip = Zips.write(folder, "a.json", TEXT);
+    Path zip = TestZips.write(folder, "a.json", TEXT);
     byte[] bytes = Files.readAllBytes(zip);
     int entry = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf("PK\1\2");
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(entry + field, value);
@@ -40,14 +40,14 @@ class BoundedZipTest {
   }
 
   private static String read(Path zip) throws IOException {
-    try (Archive archive = Archive.open(zip, _ -> false);
+    try (ImportArchive archive = ImportArchive.open(zip, _ -> false);
         InputStream bytes = archive.open("a.json")) {
       return new String(bytes.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
   @Test
-  void shouldRefuseBombsAndDamagedEntries() {
+  void shouldRejectBombsAndDamagedEntries() {
     assertThatThrownBy(() -> read(patched(SIZE, 1 << 30))).hasMessageContaining("1,100 times");
     assertThatThrownBy(() -> read(patched(SIZE, 10))).isInstanceOf(ZipException.class);
     assertThatThrownBy(() -> read(patched(CRC, 1))).hasMessageContaining("checksum");
@@ -56,14 +56,15 @@ class BoundedZipTest {
 
   @Test
   void shouldAcceptTheBestRatioOfDeflate() throws IOException {
-    assertThat(read(Zips.write(folder, "a.json", " ".repeat(20 << 20))).length())
+    assertThat(read(TestZips.write(folder, "a.json", " ".repeat(20 << 20))).length())
         .isEqualTo(20 << 20);
   }
 
   @Test
-  void shouldRefuseMoreEntriesThanFitInMemory() throws IOException {
+  void shouldRejectMoreEntriesThanFitInMemory() throws IOException {
     Path zip =
-        Zips.write(folder, IntStream.range(0, 8_000).mapToObj(i -> "" + i).toArray(String[]::new));
+        TestZips.write(
+            folder, IntStream.range(0, 8_000).mapToObj(i -> "" + i).toArray(String[]::new));
 
     assertThatThrownBy(() -> BoundedZip.open(zip, new MemoryBudget("zip entries", 1 << 20)))
         .isInstanceOf(ImportLimitException.class)
@@ -73,10 +74,10 @@ class BoundedZipTest {
 
   @Test
   void shouldReadAMutatedZipCorrectlyOrNotAtAll() throws IOException {
-    byte[] right = Files.readAllBytes(Zips.write(folder, "a.json", TEXT));
-    Fuzz.seeds(
+    byte[] valid = Files.readAllBytes(TestZips.write(folder, "a.json", TEXT));
+    Fuzz.forEachSeed(
         random ->
-            tryToRead(Mutations.bytes(random, right))
+            tryToRead(InputMutator.mutateBytes(random, valid))
                 .ifPresent(text -> assertThat(text).isEqualTo(TEXT)));
   }
 

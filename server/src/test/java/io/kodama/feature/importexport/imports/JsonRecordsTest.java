@@ -3,8 +3,8 @@ package io.kodama.feature.importexport.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.Mutations;
-import io.kodama.Seeds;
+import io.kodama.InputMutator;
+import io.kodama.SeededProperty;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,32 +17,37 @@ import org.junit.jupiter.api.Test;
 
 class JsonRecordsTest {
 
-  private final Heard heard = new Heard();
-  private final List<String> places = new ArrayList<>();
+  private final RecordingImportSink sink = new RecordingImportSink();
+  private final List<String> locations = new ArrayList<>();
 
   private static InputStream bytes(String text) {
     return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private void array(String text) throws IOException {
-    JsonRecords.array(bytes(text), "f", Report.Kind.OTHER, heard, (_, place) -> places.add(place));
+    JsonRecords.readArray(
+        bytes(text), "f", ImportReport.Kind.OTHER, sink, (_, location) -> locations.add(location));
   }
 
   private void lines(String text) {
     try {
-      JsonRecords.lines(
-          new StringReader(text), "f", Report.Kind.OTHER, heard, (_, place) -> places.add(place));
+      JsonRecords.readLines(
+          new StringReader(text),
+          "f",
+          ImportReport.Kind.OTHER,
+          sink,
+          (_, location) -> locations.add(location));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Test
-  void shouldNameEveryLineThatIsNotOneObject() {
+  void shouldReportEveryLineThatIsNotOneObject() {
     lines("\uFEFF{}\r\n\r\n{\r7\n{} {}\n  {}");
 
-    assertThat(places).containsExactly("f, line 1", "f, line 6");
-    assertThat(heard.skipped)
+    assertThat(locations).containsExactly("f, line 1", "f, line 6");
+    assertThat(sink.skipped)
         .containsExactly(
             "OTHER: f, line 3 cannot be parsed",
             "OTHER: f, line 4 cannot be parsed",
@@ -50,15 +55,15 @@ class JsonRecordsTest {
   }
 
   @Test
-  void shouldGoOnAfterAnArrayElementThatIsNotAnObject() throws IOException {
+  void shouldContinueAfterNonObjectArrayElement() throws IOException {
     array("\uFEFF[{}, null, [1], {}, {\"a\":");
 
-    assertThat(places).containsExactly("f, record 1", "f, record 4");
-    assertThat(heard.leftOut).hasSize(3);
+    assertThat(locations).containsExactly("f, record 1", "f, record 4");
+    assertThat(sink.skipReasons).hasSize(3);
   }
 
   @Test
-  void shouldRefuseARecordPastALimitInEveryReader() {
+  void shouldRejectOversizedRecordInEveryReader() {
     for (String value :
         List.of(
             '"' + "x".repeat(JsonRecords.MAX_LENGTH + 10_000) + '"',
@@ -69,7 +74,7 @@ class JsonRecordsTest {
       String record = "{\"a\":" + value + "}";
       assertThatThrownBy(() -> lines(record)).hasMessageStartingWith("f, line 1 ");
       assertThatThrownBy(() -> array("[{}," + record + "]")).hasMessageStartingWith("f, record 2 ");
-      assertThatThrownBy(() -> JsonRecords.document(bytes(record), "f"))
+      assertThatThrownBy(() -> JsonRecords.readDocument(bytes(record), "f"))
           .isInstanceOf(ImportLimitException.class);
     }
   }
@@ -81,18 +86,19 @@ class JsonRecordsTest {
     array("[" + (record + ",").repeat(11) + "{}]");
     lines((record + "\n").repeat(11));
 
-    assertThat(places).hasSize(23);
+    assertThat(locations).hasSize(23);
   }
 
   @Test
   void shouldAccountForEveryLine() {
-    Seeds.each(
+    SeededProperty.check(
         random -> {
           String text =
               new String(
-                  Mutations.json(random, "{\"a\":[1,{\"b\":\"c\"}]}"), StandardCharsets.UTF_8);
-          places.clear();
-          heard.leftOut.clear();
+                  InputMutator.mutateJson(random, "{\"a\":[1,{\"b\":\"c\"}]}"),
+                  StandardCharsets.UTF_8);
+          locations.clear();
+          sink.skipReasons.clear();
 
           lines(text + "\n{}");
 
@@ -101,7 +107,7 @@ class JsonRecordsTest {
                       .filter(line -> !line.trim().isEmpty())
                       .count()
                   + 1;
-          assertThat(places.size() + heard.leftOut.size()).isEqualTo(expected);
+          assertThat(locations.size() + sink.skipReasons.size()).isEqualTo(expected);
         });
   }
 }

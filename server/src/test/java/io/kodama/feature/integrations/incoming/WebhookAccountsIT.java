@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
-import io.kodama.core.store.ChangeRules;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.core.store.MessageChangeRules;
 import io.kodama.model.RoomId;
 import java.net.URI;
 import java.util.List;
@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 class WebhookAccountsIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person root = api.admin();
-  private final Person ann = api.person();
-  private final RoomId room = api.group(ann);
+  private final ApiUser root = api.admin();
+  private final ApiUser ann = api.createUser();
+  private final RoomId room = api.createGroup(ann);
   private final String path = "/rooms/" + room;
   private final String name = "sender" + room;
 
@@ -49,12 +49,12 @@ class WebhookAccountsIT {
   }
 
   private List<String> ownerless() {
-    return root.get("/admin/rooms?state=ownerless").each("rooms", "room_id");
+    return root.get("/admin/rooms?state=ownerless").fieldValues("rooms", "room_id");
   }
 
   @Test
   void shouldLetAnyNumberOfWebhooksShareAName() {
-    for (RoomId in : List.of(room, api.group(ann))) {
+    for (RoomId in : List.of(room, api.createGroup(ann))) {
       for (int i = 0; i < 26; i++) {
         assertThat(post(webhook(in), name, "hi")).isEqualTo(200);
       }
@@ -64,16 +64,16 @@ class WebhookAccountsIT {
   }
 
   @Test
-  void shouldLeaveTheUsernameToPeople() {
+  void shouldNotReserveUsernameForWebhook() {
     String id = account();
 
     assertThat(ann.get("/users/" + id).text("username")).isEqualTo(name + "-" + id);
     assertThat(ann.get("/users/" + id).text("display_name")).isEqualTo(name);
-    assertThat(api.users.credentials(name)).isEmpty();
+    assertThat(api.users.findCredentials(name)).isEmpty();
   }
 
   @Test
-  void shouldAcceptNamesThatMakeNoUsername() {
+  void shouldAcceptNamesThatAreNotValidUsernames() {
     String webhook = webhook(room);
 
     for (String odd : List.of("!!!", "🚀", "長".repeat(200), "ﷺ".repeat(64), "\u3164", "a\nb")) {
@@ -99,9 +99,11 @@ class WebhookAccountsIT {
   }
 
   @Test
-  void shouldCreateNoAccountForARefusedMessage() {
+  void shouldNotCreateAccountForRejectedMessage() {
     String webhook = webhook(room);
-    RoomId large = api.group(ann, api.people(ChangeRules.MAX_NAMED).toArray(Person[]::new));
+    RoomId large =
+        api.createGroup(
+            ann, api.createUsers(MessageChangeRules.MAX_MENTIONED_USERS).toArray(ApiUser[]::new));
 
     assertThat(post(webhook(large), name, "<!channel> hi")).isEqualTo(403);
     assertThat(post(webhook, name, "a\0b")).isEqualTo(422);
@@ -123,9 +125,9 @@ class WebhookAccountsIT {
   }
 
   @Test
-  void shouldPassARoomToAPersonWhoJoinedLater() {
+  void shouldPassOwnershipToHumanWhoJoinedLater() {
     account();
-    Person bob = api.person();
+    ApiUser bob = api.createUser();
     ann.put(path + "/members/" + bob.id(), Map.of("role", "member"));
 
     ann.post(path + "/leave");
@@ -136,24 +138,24 @@ class WebhookAccountsIT {
   @Test
   void shouldLeaveARoomWithOnlyBotsOwnerless() {
     String bot = account();
-    String kept = "/admin/rooms/" + room;
+    String adminPath = "/admin/rooms/" + room;
 
     ann.post(path + "/leave");
 
     assertThat(ownerless()).contains(room.toString());
-    assertThat(root.get(kept + "/successors?query=" + name).json().get("users")).isEmpty();
-    assertThat(root.patch(kept, Map.of("owner_id", bot)).status()).isEqualTo(403);
-    assertThat(root.patch(kept, Map.of("owner_id", ann.id())).status()).isEqualTo(200);
-    assertThat(root.get(kept + "/successors").json().get("users")).isEmpty();
+    assertThat(root.get(adminPath + "/successors?query=" + name).json().get("users")).isEmpty();
+    assertThat(root.patch(adminPath, Map.of("owner_id", bot)).status()).isEqualTo(403);
+    assertThat(root.patch(adminPath, Map.of("owner_id", ann.id())).status()).isEqualTo(200);
+    assertThat(root.get(adminPath + "/successors").json().get("users")).isEmpty();
   }
 
   @Test
   void shouldNotGiveANewRoomToABot() {
-    Map<String, Object> wanted =
+    Map<String, Object> request =
         Map.of("room_type", "group", "name", "Help", "member_ids", List.of(account(), ann.id()));
 
-    Reply made = root.post("/admin/rooms", Map.of("rooms", List.of(wanted)));
+    TestResponse created = root.post("/admin/rooms", Map.of("rooms", List.of(request)));
 
-    assertThat(ownerless()).contains(made.json().at("/rooms/0/room_id").asText());
+    assertThat(ownerless()).contains(created.json().at("/rooms/0/room_id").asText());
   }
 }

@@ -69,7 +69,7 @@ class WebhookMigrationsIT {
   }
 
   @Test
-  void shouldRepairOldRowsAndHoldAgainstOldStatements() throws SQLException {
+  void shouldRepairOldRowsAndTolerateOldStatements() throws SQLException {
     migrate("41");
     try (Connection connection =
             DriverManager.getConnection(config.url(), config.user(), config.password());

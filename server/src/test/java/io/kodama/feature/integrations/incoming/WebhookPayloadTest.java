@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.kodama.Fuzz;
-import io.kodama.core.rest.Json;
-import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
@@ -58,18 +58,18 @@ class WebhookPayloadTest {
   @ValueSource(
       strings = {"", "hello", "payload=", "--x", "{\"text\": \"a \"b\"\"}", "{\"text\": \"é!\"}"})
   void shouldRejectAnythingElse(String body) {
-    assertThatThrownBy(() -> WebhookPayload.read(body.getBytes(ISO_8859_1)))
-        .isInstanceOf(Problem.class);
+    assertThatThrownBy(() -> WebhookPayloadParser.parse(body.getBytes(ISO_8859_1)))
+        .isInstanceOf(ApiException.class);
   }
 
   @Test
   void shouldNeverChangeTheTextOfValidJson() {
     List<String> tokens =
         List.of("\\", "\"", "'", "u", "n", "\n", " ", "%", "41", "+", "&payload=", "}", "森", "$0");
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
-          String text = Fuzz.text(random, tokens, 20);
-          byte[] json = Json.write(Map.of("text", text));
+          String text = Fuzz.randomText(random, tokens, 20);
+          byte[] json = ApiJson.write(Map.of("text", text));
           String form = "payload=" + URLEncoder.encode(new String(json, UTF_8), UTF_8);
 
           assertThat(text(json)).isEqualTo(text);
@@ -78,6 +78,6 @@ class WebhookPayloadTest {
   }
 
   private static String text(byte[] body) {
-    return WebhookPayload.read(body).path("text").textValue();
+    return WebhookPayloadParser.parse(body).path("text").textValue();
   }
 }

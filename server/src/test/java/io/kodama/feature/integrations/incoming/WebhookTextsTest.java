@@ -12,40 +12,40 @@ class WebhookTextsTest {
 
   @Test
   void shouldSplitALongCodeBlockAtALineAndReopenIt() {
-    assertThat(WebhookTexts.split("```sh\n" + "@all done\n".repeat(500) + "```"))
+    assertThat(WebhookTextSplitter.split("```sh\n" + "@all done\n".repeat(500) + "```"))
         .containsExactly(
             "```sh\n" + "@all done\n".repeat(399) + "```",
             "```sh\n" + "@all done\n".repeat(101) + "```");
   }
 
   @Test
-  void shouldNotSplitAnAddress() {
+  void shouldNotSplitUrl() {
     String words = "a ".repeat(1995);
 
-    assertThat(WebhookTexts.split(words + "https://x.test/@all"))
+    assertThat(WebhookTextSplitter.split(words + "https://x.test/@all"))
         .containsExactly(words, "https://x.test/@all");
   }
 
   @Test
   void shouldEndTheTenthPartWithAnEllipsis() {
-    List<String> parts = WebhookTexts.split("🌲".repeat(50_000));
+    List<String> parts = WebhookTextSplitter.split("🌲".repeat(50_000));
 
     assertThat(parts).hasSize(10).last().isEqualTo("🌲".repeat(3999) + "…");
   }
 
   @Test
   void shouldKeepCodeInsideOfCodeInEveryPart() {
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
           String code = Fuzz.pick(random, List.of("@all ", "@all\n")).repeat(random.nextInt(1200));
           String format = Fuzz.pick(random, List.of("\n```\n%sx\n```", " `%sx`", " ```%sx```"));
           String text = "森".repeat(random.nextInt(4100)) + format.formatted(code);
 
-          List<String> parts = WebhookTexts.split(text);
+          List<String> parts = WebhookTextSplitter.split(text);
 
           assertThat(parts)
               .allMatch(part -> part.length() <= MessageText.MAX_CODE_POINTS)
-              .noneMatch(Mentions::mayNameAll);
+              .noneMatch(Mentions::mayMentionAll);
           assertThat(String.join("", parts).replaceAll("[`\n]", ""))
               .isEqualTo(text.replaceAll("[`\n]", ""));
         });

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.Person;
-import io.kodama.app.api.Reply;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
 import io.kodama.model.RoomId;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,10 +19,10 @@ class OutgoingWebhooksIT {
   private static final String URL = "http://127.0.0.1:1/private-token";
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Person owner = api.person();
-  private final Person creator = api.person();
-  private final Person member = api.person();
-  private final RoomId room = api.group(owner, creator, member);
+  private final ApiUser owner = api.createUser();
+  private final ApiUser creator = api.createUser();
+  private final ApiUser member = api.createUser();
+  private final RoomId room = api.createGroup(owner, creator, member);
   private final String path = "/rooms/" + room;
   private final String membership = path + "/members/" + creator.id();
   private final String account = "/admin/users/" + creator.id();
@@ -62,7 +62,7 @@ class OutgoingWebhooksIT {
   void shouldPauseUntilAnAdminConfirms(Loss loss) {
     assertThat(state().has("paused")).isFalse();
 
-    Reply lost =
+    TestResponse lost =
         switch (loss) {
           case LEAVES -> creator.post(path + "/leave");
           case IS_REMOVED -> owner.delete(membership);
@@ -87,7 +87,7 @@ class OutgoingWebhooksIT {
 
   @Test
   void shouldStayActiveWhileItsOwnerIsAnAdmin() {
-    RoomId other = api.group(creator);
+    RoomId other = api.createGroup(creator);
     creator.post("/rooms/" + other + "/leave");
     setRole("owner");
     creator.put(path + "/members/" + owner.id(), Map.of("role", "owner"));
@@ -96,7 +96,7 @@ class OutgoingWebhooksIT {
   }
 
   @Test
-  void shouldFollowTheAdminWhoTookItOver() {
+  void shouldTransferOwnershipToConfirmingAdmin() {
     assertThat(owner.post(webhook + "/confirm").status()).isEqualTo(204);
     setRole("member");
     assertThat(state().has("paused")).isFalse();
@@ -108,19 +108,19 @@ class OutgoingWebhooksIT {
 
   @Test
   void shouldNotBeConfirmedThroughAnotherRoom() {
-    String elsewhere = webhook.replace(path, "/rooms/" + api.group(member));
+    String elsewhere = webhook.replace(path, "/rooms/" + api.createGroup(member));
 
     assertThat(member.post(elsewhere + "/confirm").status()).isEqualTo(404);
   }
 
   @Test
   void shouldBeVisibleToMembersWithoutItsUrl() {
-    Reply seen = member.get(path + "/integrations");
+    TestResponse seen = member.get(path + "/integrations");
 
     assertThat(seen.json().at("/outgoing_webhooks/0").fieldNames())
         .toIterable()
         .containsExactlyInAnyOrder("listener_id", "user_id", "created_at");
-    assertThat(api.person().get(path + "/integrations").status()).isEqualTo(404);
+    assertThat(api.createUser().get(path + "/integrations").status()).isEqualTo(404);
   }
 
   @Test

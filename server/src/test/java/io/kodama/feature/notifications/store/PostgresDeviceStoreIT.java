@@ -44,11 +44,11 @@ class PostgresDeviceStoreIT {
 
     subscribeDuring("DELETE FROM rooms WHERE room_id = " + room, ann, PushKind.LOG);
 
-    assertThat(store.devices.devices(ann)).containsExactly(new Device(PHONE, null, PushKind.LOG));
+    assertThat(store.devices.list(ann)).containsExactly(new Device(PHONE, null, PushKind.LOG));
   }
 
   @Test
-  void shouldGiveAnAddressToTheLastOfTwoThatSubscribeAtOnce() throws Exception {
+  void shouldAssignAddressToLastConcurrentSubscriber() throws Exception {
     UserId ann = store.user();
     UserId bob = store.user();
 
@@ -58,8 +58,8 @@ class PostgresDeviceStoreIT {
         ann,
         PushKind.FCM);
 
-    assertThat(store.devices.devices(ann)).containsExactly(new Device(PHONE, null, PushKind.FCM));
-    assertThat(store.devices.devices(bob)).isEmpty();
+    assertThat(store.devices.list(ann)).containsExactly(new Device(PHONE, null, PushKind.FCM));
+    assertThat(store.devices.list(bob)).isEmpty();
   }
 
   /** Subscribes while blocked by a transaction that runs this statement. */
@@ -77,14 +77,14 @@ class PostgresDeviceStoreIT {
                   CompletableFuture.runAsync(
                       () -> store.devices.subscribe(user, PHONE, null, subscription, NOW),
                       Thread::startVirtualThread);
-              await().until(PostgresDeviceStoreIT::somebodyWaits);
+              await().until(PostgresDeviceStoreIT::isAnySessionBlocked);
               return subscribing;
             });
     subscribed.get(60, TimeUnit.SECONDS);
   }
 
   /** Returns whether any session is waiting for a lock. */
-  private static boolean somebodyWaits() {
+  private static boolean isAnySessionBlocked() {
     return store.database.autocommit(
         "read who waits",
         connection -> {

@@ -17,7 +17,7 @@ class QuietHoursTest {
   }
 
   @Test
-  void shouldGoPastMidnightByTheUsersClock() {
+  void shouldSpanMidnightInUsersTimeZone() {
     QuietHours nights = hours("22:00", "07:00", "Asia/Tokyo");
 
     assertThat(nights.endAt(Instant.parse("2026-05-01T12:59:59Z"))).isEmpty();
@@ -29,7 +29,7 @@ class QuietHoursTest {
   }
 
   @Test
-  void shouldBeWithinADayToo() {
+  void shouldSupportRangeWithinOneDay() {
     QuietHours siesta = hours("13:00", "15:00", "UTC");
 
     assertThat(siesta.endAt(Instant.parse("2026-05-01T12:59:00Z"))).isEmpty();
@@ -38,7 +38,7 @@ class QuietHoursTest {
   }
 
   @Test
-  void shouldEndAtTheSameTimeOfDayWhenClocksAreChanged() {
+  void shouldEndAtSameLocalTimeAcrossDstChange() {
     // On 29 March 2026, 02:00 becomes 03:00 in Berlin.
     assertThat(
             hours("22:00", "07:00", "Europe/Berlin").endAt(Instant.parse("2026-03-28T22:00:00Z")))
@@ -46,7 +46,7 @@ class QuietHoursTest {
   }
 
   @Test
-  void shouldLastOverAWeekendWithTheNightsAroundIt() {
+  void shouldSpanWeekendAndAdjacentNights() {
     Set<DayOfWeek> weekend = Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY);
     QuietHours hours =
         new QuietHours(LocalTime.of(19, 0), LocalTime.of(8, 0), ZoneId.of("Asia/Tokyo"), weekend);
@@ -59,7 +59,7 @@ class QuietHoursTest {
   }
 
   @Test
-  void shouldLookAgainWhenEveryDayIsQuiet() {
+  void shouldReturnRecheckTimeWhenEveryDayIsQuiet() {
     QuietHours always =
         new QuietHours(
             LocalTime.of(19, 0), LocalTime.of(8, 0), ZoneId.of("UTC"), Set.of(DayOfWeek.values()));

@@ -2,7 +2,7 @@ package io.kodama.feature.search.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.feature.search.index.Phrase.Said;
+import io.kodama.feature.search.index.Phrase.SearchableText;
 import io.kodama.model.FoldedText.Span;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,8 +41,8 @@ class PhraseTest {
     "9c2, commit a3f9c2e, ''",
     "Xk, aB3Xk9Qz7Lm2, ''"
   })
-  void shouldFindWhatPeopleMean(String wanted, String text, String places) {
-    assertThat(in(new Phrase(wanted, false), text)).isEqualTo(places);
+  void shouldMatchUnquotedPhraseLoosely(String query, String text, String expectedSpans) {
+    assertThat(matches(new Phrase(query, false), text)).isEqualTo(expectedSpans);
   }
 
   @ParameterizedTest
@@ -54,12 +54,12 @@ class PhraseTest {
     "京都, 東京都, 1-3",
     "script, JavaScript script, 11-17"
   })
-  void shouldTakeQuotesAsTheyStand(String wanted, String text, String places) {
-    assertThat(in(new Phrase(wanted, true), text)).isEqualTo(places);
+  void shouldMatchQuotedPhraseLiterally(String query, String text, String expectedSpans) {
+    assertThat(matches(new Phrase(query, true), text)).isEqualTo(expectedSpans);
   }
 
-  private static String in(Phrase phrase, String text) {
-    List<Span> spans = phrase.in(new Said(text));
+  private static String matches(Phrase phrase, String text) {
+    List<Span> spans = phrase.findIn(new SearchableText(text));
     return String.join(" ", spans.stream().map(span -> span.from() + "-" + span.to()).toList());
   }
 }

@@ -3,10 +3,10 @@ package io.kodama.feature.search.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.Fuzz;
-import io.kodama.feature.search.index.Phrase.Said;
+import io.kodama.feature.search.index.Phrase.SearchableText;
+import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
-import io.kodama.feature.search.index.SearchIndex.Selection;
-import io.kodama.feature.search.index.lucene.LuceneShelf;
+import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SearchQueryFuzzTest {
 
-  private static final int LONGEST_QUERY = 1_000;
+  private static final int MAX_QUERY_LENGTH = 1_000;
   private static final int MESSAGES = 50;
   private static final ZoneId ZONE = ZoneId.of("Asia/Tokyo");
   private static final Instant NOW = Instant.parse("2026-05-01T00:00:00Z");
@@ -93,11 +93,11 @@ class SearchQueryFuzzTest {
   private static final List<String> WORDS =
       List.of("cherry", "Blossom", "東京都", "さくら", "ｻｸﾗ", "𠮷野家", "café", "v2.1", "한국어", "x");
 
-  private final LuceneShelf shelf;
+  private final LuceneIndexDirectory shelf;
   private SearchIndex index;
 
   SearchQueryFuzzTest(@TempDir Path folder) throws IOException {
-    shelf = new LuceneShelf(folder);
+    shelf = new LuceneIndexDirectory(folder);
     index = shelf.open(1);
   }
 
@@ -106,8 +106,8 @@ class SearchQueryFuzzTest {
     index.close();
   }
 
-  private static SearchQuery read(String text) {
-    return QueryReader.read(text, ZONE, NOW);
+  private static SearchQuery parse(String text) {
+    return SearchQueryParser.parse(text, ZONE, NOW);
   }
 
   /** Indexes the texts as seq 1, 2, … and reopens the index, so that the next search sees them. */
@@ -119,14 +119,14 @@ class SearchQueryFuzzTest {
           List.of(
               new Message(ROOM, seq, id, new UserId(1), new UUID(0, seq), "text", content, NOW)));
     }
-    index.commit(new Places());
+    index.commit(new IndexCheckpoints());
     index.close();
     index = shelf.open(1);
   }
 
   private List<Hit> search(SearchQuery query) throws IOException {
-    Selection selection =
-        new Selection(
+    Criteria selection =
+        new Criteria(
             Set.of(ROOM),
             query.phrases(),
             query.without(),
@@ -136,19 +136,19 @@ class SearchQueryFuzzTest {
             null,
             Set.of(),
             Set.of());
-    List<Hit> hits = index.newest(List.of(selection), NEWEST, MESSAGES);
-    assertThat(index.best(List.of(selection), new MessageId(MESSAGES), 0, MESSAGES))
+    List<Hit> hits = index.searchNewest(List.of(selection), NEWEST, MESSAGES);
+    assertThat(index.searchByRelevance(List.of(selection), new MessageId(MESSAGES), 0, MESSAGES))
         .hasSameElementsAs(hits);
     return hits;
   }
 
   /** Parses and runs a query, and checks that its matches are within the text. */
   private void run(String query, String content) throws IOException {
-    SearchQuery parsed = read(query);
-    Said said = new Said(content);
+    SearchQuery parsed = parse(query);
+    SearchableText searchable = new SearchableText(content);
     for (Phrase phrase : parsed.phrases()) {
       assertThat(query).contains(phrase.text());
-      assertThat(phrase.in(said))
+      assertThat(phrase.findIn(searchable))
           .allMatch(
               span -> 0 <= span.from() && span.from() < span.to() && span.to() <= content.length());
     }
@@ -160,7 +160,7 @@ class SearchQueryFuzzTest {
     String content = String.join("", TOKENS);
     store(List.of(content));
 
-    Fuzz.seeds(random -> run(Fuzz.text(random, TOKENS, 30), content));
+    Fuzz.forEachSeed(random -> run(Fuzz.randomText(random, TOKENS, 30), content));
   }
 
   @Test
@@ -168,29 +168,29 @@ class SearchQueryFuzzTest {
     String content = String.join("", TOKENS);
     store(List.of(content));
 
-    Fuzz.repetitions(TOKENS, LONGEST_QUERY, query -> run(query, content));
+    Fuzz.forEachRepetition(TOKENS, MAX_QUERY_LENGTH, query -> run(query, content));
   }
 
   @Test
   void shouldParseInLinearTime() {
-    Fuzz.repetitions(TOKENS, 100 * LONGEST_QUERY, SearchQueryFuzzTest::read);
+    Fuzz.forEachRepetition(TOKENS, 100 * MAX_QUERY_LENGTH, SearchQueryFuzzTest::parse);
   }
 
   @Test
   void shouldKeepEveryDistinctWord() {
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
           List<String> words =
               IntStream.range(0, random.nextInt(200)).mapToObj(i -> "w" + i).toList();
 
-          SearchQuery query = read(String.join(" ", words) + " " + String.join(" ", words));
+          SearchQuery query = parse(String.join(" ", words) + " " + String.join(" ", words));
 
           assertThat(query.phrases()).extracting(Phrase::text).isEqualTo(words);
         });
   }
 
   @Test
-  void shouldFindAMessageByAnyOfItsWordsAndExcludeItByTheSame() throws IOException {
+  void shouldFindAndExcludeMessageByAnyOfItsWords() throws IOException {
     Random seeded = new Random(1);
     List<List<String>> messages = new ArrayList<>();
     for (int i = 0; i < MESSAGES; i++) {
@@ -198,21 +198,22 @@ class SearchQueryFuzzTest {
     }
     store(messages.stream().map(words -> String.join(" ", words)).toList());
 
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
           int position = random.nextInt(MESSAGES);
           String content = String.join(" ", messages.get(position));
           String word = Fuzz.pick(random, messages.get(position));
-          Said said = new Said(content);
+          SearchableText searchable = new SearchableText(content);
 
           for (String query : List.of(word, '"' + word + '"', content, '"' + content + '"')) {
-            assertThat(search(read(query)))
+            assertThat(search(parse(query)))
                 .as("%s in %s", query, content)
                 .extracting(Hit::seq)
                 .contains(position + 1L);
-            assertThat(read(query).phrases()).noneMatch(phrase -> phrase.in(said).isEmpty());
+            assertThat(parse(query).phrases())
+                .noneMatch(phrase -> phrase.findIn(searchable).isEmpty());
           }
-          assertThat(read("-" + word).without().getFirst().in(said)).isNotEmpty();
+          assertThat(parse("-" + word).without().getFirst().findIn(searchable)).isNotEmpty();
         });
   }
 }

@@ -28,8 +28,8 @@ class CommonPasswordsTest {
         "Sunshine",
         "sakura-ito"
       })
-  void shouldKnowWhatIsTriedFirst(String password) {
-    assertThat(CommonPasswords.has(password, "Sakura-Ito")).isTrue();
+  void shouldDetectCommonPasswords(String password) {
+    assertThat(CommonPasswords.isCommon(password, "Sakura-Ito")).isTrue();
   }
 
   @ParameterizedTest
@@ -45,7 +45,7 @@ class CommonPasswordsTest {
         "sunshine over Kyoto",
         "sakura-itoshii-hana"
       })
-  void shouldLeaveTheRestToTheUser(String password) {
-    assertThat(CommonPasswords.has(password, "Sakura-Ito")).isFalse();
+  void shouldAllowUncommonPasswords(String password) {
+    assertThat(CommonPasswords.isCommon(password, "Sakura-Ito")).isFalse();
   }
 }

@@ -16,7 +16,7 @@ class PasswordHasherTest {
   private final PasswordHasher hasher = new PasswordHasher(1, Duration.ofSeconds(60));
 
   @Test
-  void shouldKnowAPasswordAgain() {
+  void shouldVerifyHashedPassword() {
     String hash = hasher.hash("correct horse 木霊").orElseThrow();
 
     assertThat(hash).startsWith("$argon2id$v=19$m=19456,t=2,p=1$");
@@ -30,7 +30,7 @@ class PasswordHasherTest {
   }
 
   @Test
-  void shouldCheckAHashMadeWithOtherParameters() {
+  void shouldVerifyHashWithOtherParameters() {
     // Test vector from the reference implementation: argon2id, 2^8 KiB, 2 passes, 1 lane.
     String hash =
         "$argon2id$v=19$m=256,t=2,p=1$c29tZXNhbHQ$nf65EOgLrQMR/uIPnA4rEsF5h7TKyQwu9U1bMCHGi/4";
@@ -45,7 +45,7 @@ class PasswordHasherTest {
   }
 
   @Test
-  void shouldSayBusyRatherThanHoldMoreMemory() {
+  void shouldReturnBusyWhenNoPermitIsAvailable() {
     PasswordHasher closed = new PasswordHasher(0, Duration.ZERO);
 
     assertThat(closed.hash("password")).isEmpty();
@@ -53,7 +53,7 @@ class PasswordHasherTest {
   }
 
   @Test
-  void shouldTurnAwayAtOnceWhoWouldStandBehindManyOthers() throws InterruptedException {
+  void shouldRejectImmediatelyWhenQueueIsFull() throws InterruptedException {
     PasswordHasher closed = new PasswordHasher(0, Duration.ofHours(1));
     List<Thread> waiting =
         IntStream.range(0, 64)
@@ -70,7 +70,7 @@ class PasswordHasherTest {
   }
 
   @Test
-  void shouldRefuseAStoredHashOfAnotherKind() {
+  void shouldRejectHashOfOtherAlgorithm() {
     assertThatThrownBy(() -> hasher.verify("password", "$2a$10$abc"))
         .isInstanceOf(IllegalArgumentException.class);
   }

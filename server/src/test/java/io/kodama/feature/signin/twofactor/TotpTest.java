@@ -13,30 +13,30 @@ class TotpTest {
   private final Totp totp = new Totp();
 
   @Test
-  void shouldMakeTheCodesThatAppsMake() {
+  void shouldMatchRfcTestVectors() {
     assertThat(totp.code(SECRET, Instant.ofEpochSecond(59))).isEqualTo("287082");
     assertThat(totp.code(SECRET, Instant.ofEpochSecond(1111111109))).isEqualTo("081804");
     assertThat(totp.code(SECRET, Instant.ofEpochSecond(20000000000L))).isEqualTo("353130");
   }
 
   @Test
-  void shouldTakeCodesOfHalfAMinuteBeforeAndAfter() {
+  void shouldAcceptCodesOfAdjacentSteps() {
     Instant now = Instant.ofEpochSecond(1111111109);
     for (int seconds : new int[] {-30, 0, 30}) {
       Instant then = now.plusSeconds(seconds);
-      assertThat(totp.stepOf(totp.code(SECRET, then), SECRET, now))
+      assertThat(totp.matchingStep(totp.code(SECRET, then), SECRET, now))
           .hasValue(then.getEpochSecond() / 30);
     }
-    assertThat(totp.stepOf(totp.code(SECRET, now.plusSeconds(90)), SECRET, now)).isEmpty();
-    assertThat(totp.stepOf("", SECRET, now)).isEmpty();
+    assertThat(totp.matchingStep(totp.code(SECRET, now.plusSeconds(90)), SECRET, now)).isEmpty();
+    assertThat(totp.matchingStep("", SECRET, now)).isEmpty();
   }
 
   @Test
-  void shouldMakeSecretsThatCanBeTypedAndSaidInALink() {
+  void shouldGenerateBase32SecretAndOtpauthUri() {
     String secret = totp.newSecret();
     assertThat(secret).matches("[A-Z2-7]{32}");
     assertThat(totp.code(secret, Instant.EPOCH)).matches("\\d{6}");
-    assertThat(Totp.address("森野 & Co", "sakura", "ABC"))
+    assertThat(Totp.provisioningUri("森野 & Co", "sakura", "ABC"))
         .isEqualTo(
             "otpauth://totp/%E6%A3%AE%E9%87%8E%20%26%20Co:sakura?secret=ABC&issuer=%E6%A3%AE%E9%87%8E%20%26%20Co");
   }

@@ -1,6 +1,6 @@
 package io.kodama.platform.blob.folder;
 
-import io.kodama.platform.blob.UploadParts;
+import io.kodama.platform.blob.UploadPartStore;
 import io.kodama.platform.blob.UploadPartsContractTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,12 +11,12 @@ class FolderPartsTest extends UploadPartsContractTest {
   @TempDir Path folder;
 
   @Override
-  protected UploadParts open() throws IOException {
-    return new FolderVault(folder).parts();
+  protected UploadPartStore open() throws IOException {
+    return new FolderBlobStore(folder).parts();
   }
 
   @Override
   protected Path newDraft() throws IOException {
-    return new FolderVault(folder).newDraft();
+    return new FolderBlobStore(folder).createTempFile();
   }
 }

@@ -17,22 +17,23 @@ class S3FolderIT {
   @TempDir private Path drafts;
 
   @Test
-  void shouldKeepFilesByTheirNamesAndApartFromOthers() throws Exception {
+  void shouldStoreFilesByNameAndIsolatePrefixes() throws Exception {
     String prefix = UUID.randomUUID().toString();
     Path file = Files.write(drafts.resolve("file"), new byte[(16 << 20) + 5]);
     try (S3Folder folder =
-            new S3Folder(TestStore.at(TestStore.port(), prefix, drafts), new Metrics());
+            new S3Folder(TestS3Server.config(TestS3Server.port(), prefix, drafts), new Metrics());
         S3Folder other =
-            new S3Folder(TestStore.at(TestStore.port(), prefix + "2", drafts), new Metrics())) {
-      assertThat(folder.all()).isEmpty();
+            new S3Folder(
+                TestS3Server.config(TestS3Server.port(), prefix + "2", drafts), new Metrics())) {
+      assertThat(folder.list()).isEmpty();
 
-      folder.keep("monday.tar.gz", file);
-      folder.keep("tuesday.tar.gz", file);
-      other.keep("monday.tar.gz", file);
-      folder.remove("monday.tar.gz");
+      folder.put("monday.tar.gz", file);
+      folder.put("tuesday.tar.gz", file);
+      other.put("monday.tar.gz", file);
+      folder.delete("monday.tar.gz");
 
-      assertThat(folder.all()).extracting(Entry::name).containsExactly("tuesday.tar.gz");
-      assertThat(other.all()).extracting(Entry::name).containsExactly("monday.tar.gz");
+      assertThat(folder.list()).extracting(Entry::name).containsExactly("tuesday.tar.gz");
+      assertThat(other.list()).extracting(Entry::name).containsExactly("monday.tar.gz");
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.platform.blob.s3;
 
-import io.kodama.platform.blob.UploadParts;
+import io.kodama.platform.blob.UploadPartStore;
 import io.kodama.platform.blob.UploadPartsContractTest;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
@@ -14,29 +14,31 @@ import org.junit.jupiter.api.io.TempDir;
 class S3PartsIT extends UploadPartsContractTest {
 
   @TempDir Path folder;
-  private S3Vault vault;
+  private S3BlobStore blobStore;
 
   @BeforeEach
   void start() throws IOException {
     String prefix = UUID.randomUUID().toString();
-    vault =
-        new S3Vault(
-            TestStore.at(TestStore.port(), prefix, folder), new Metrics(), InstantSource.system());
-    vault.prepare();
+    blobStore =
+        new S3BlobStore(
+            TestS3Server.config(TestS3Server.port(), prefix, folder),
+            new Metrics(),
+            InstantSource.system());
+    blobStore.ensureBucket();
   }
 
   @AfterEach
   void close() {
-    vault.close();
+    blobStore.close();
   }
 
   @Override
-  protected UploadParts open() {
-    return vault.parts();
+  protected UploadPartStore open() {
+    return blobStore.parts();
   }
 
   @Override
   protected Path newDraft() throws IOException {
-    return vault.newDraft();
+    return blobStore.createTempFile();
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.local.S3Server;
 import io.kodama.model.FileId;
-import io.kodama.platform.blob.Source;
+import io.kodama.platform.blob.Blob;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.ConfigSources;
@@ -44,7 +44,7 @@ class S3RolesIT {
   private static S3Server store;
 
   @TempDir private Path folder;
-  private CredentialsService service;
+  private FakeAwsCredentialsService service;
   private Map<String, String> properties = Map.of();
 
   /** S3Proxy verifies signatures that include a session token, but does not know the token. */
@@ -62,9 +62,10 @@ class S3RolesIT {
 
   @BeforeEach
   void redirectAllEndpoints() throws IOException {
-    service = new CredentialsService();
+    service = new FakeAwsCredentialsService();
     String token =
-        Files.writeString(folder.resolve("token"), CredentialsService.IDENTITY_TOKEN).toString();
+        Files.writeString(folder.resolve("token"), FakeAwsCredentialsService.IDENTITY_TOKEN)
+            .toString();
     properties =
         Map.of(
             "aws.ec2MetadataServiceEndpoint",
@@ -107,19 +108,19 @@ class S3RolesIT {
     return config(Map.of("files.s3.credentials", source));
   }
 
-  private static S3Vault open(Config config) throws IOException {
-    return new S3Vault(config.s3().orElseThrow(), new Metrics(), InstantSource.system());
+  private static S3BlobStore open(Config config) throws IOException {
+    return new S3BlobStore(config.s3().orElseThrow(), new Metrics(), InstantSource.system());
   }
 
   /** Stores a file, reads it back, and returns its presigned link. */
-  private static Optional<URI> roundTrip(S3Vault vault) throws IOException {
-    vault.prepare();
-    vault.keep(ID, Files.writeString(vault.newDraft(), "content"));
-    Source.Remote file = (Source.Remote) vault.find(ID).orElseThrow();
+  private static Optional<URI> roundTrip(S3BlobStore blobStore) throws IOException {
+    blobStore.ensureBucket();
+    blobStore.put(ID, Files.writeString(blobStore.createTempFile(), "content"));
+    Blob.Remote file = (Blob.Remote) blobStore.find(ID).orElseThrow();
     try (InputStream bytes = file.read(0, file.size())) {
       assertThat(bytes).hasContent("content");
     }
-    return file.link("text/plain", "inline");
+    return file.presignedUrl("text/plain", "inline");
   }
 
   @ParameterizedTest
@@ -127,25 +128,25 @@ class S3RolesIT {
   void shouldStoreFilesAndBackupsWithOnlyTheSelectedSource(String source, String path)
       throws IOException {
     Config config = role(source);
-    try (S3Vault vault = open(config);
+    try (S3BlobStore blobStore = open(config);
         S3Folder backups = new S3Folder(config.backup().s3().orElseThrow(), new Metrics())) {
-      roundTrip(vault);
-      backups.keep("backup.tar", Files.writeString(folder.resolve("backup.tar"), "backup"));
+      roundTrip(blobStore);
+      backups.put("backup.tar", Files.writeString(folder.resolve("backup.tar"), "backup"));
 
-      assertThat(backups.all()).extracting(S3Folder.Entry::name).containsExactly("backup.tar");
+      assertThat(backups.list()).extracting(S3Folder.Entry::name).containsExactly("backup.tar");
     }
-    assertThat(service.paths()).isNotEmpty().allMatch(asked -> asked.matches(path));
+    assertThat(service.paths()).isNotEmpty().allMatch(requested -> requested.matches(path));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"web-identity", "container", "instance-profile"})
   void shouldSignLinksOnlyWithCredentialsThatOutliveThem(String source) throws IOException {
-    try (S3Vault vault = open(role(source))) {
-      assertLinkHasSessionToken(roundTrip(vault).orElseThrow());
+    try (S3BlobStore blobStore = open(role(source))) {
+      assertLinkHasSessionToken(roundTrip(blobStore).orElseThrow());
     }
     service.issueFor(Duration.ofMinutes(50));
-    try (S3Vault vault = open(role(source))) {
-      assertThat(roundTrip(vault)).isEmpty();
+    try (S3BlobStore blobStore = open(role(source))) {
+      assertThat(roundTrip(blobStore)).isEmpty();
     }
   }
 
@@ -153,13 +154,13 @@ class S3RolesIT {
   @ValueSource(strings = {"web-identity", "container", "instance-profile"})
   void shouldReportAnUnavailableStoreUntilCredentialsAreIssued(String source) throws IOException {
     service.deny(true);
-    try (S3Vault vault = open(role(source))) {
-      assertThatThrownBy(vault::prepare)
+    try (S3BlobStore blobStore = open(role(source))) {
+      assertThatThrownBy(blobStore::ensureBucket)
           .isInstanceOf(IOException.class)
           .hasStackTraceContaining("cannot obtain S3 credentials from " + source);
 
       service.deny(false);
-      roundTrip(vault);
+      roundTrip(blobStore);
     }
   }
 
@@ -170,15 +171,15 @@ class S3RolesIT {
             Map.of(
                 "files.s3.access-key", S3Server.ACCESS_KEY,
                 "files.s3.secret-key", S3Server.SECRET_KEY,
-                "files.s3.session-token", CredentialsService.SESSION_TOKEN));
-    try (S3Vault vault = open(config)) {
-      assertLinkHasSessionToken(roundTrip(vault).orElseThrow());
+                "files.s3.session-token", FakeAwsCredentialsService.SESSION_TOKEN));
+    try (S3BlobStore blobStore = open(config)) {
+      assertLinkHasSessionToken(roundTrip(blobStore).orElseThrow());
     }
     assertThat(service.paths()).isEmpty();
   }
 
   private static void assertLinkHasSessionToken(URI link) throws IOException {
-    assertThat(link).hasParameter("X-Amz-Security-Token", CredentialsService.SESSION_TOKEN);
+    assertThat(link).hasParameter("X-Amz-Security-Token", FakeAwsCredentialsService.SESSION_TOKEN);
     try (InputStream bytes = link.toURL().openStream()) {
       assertThat(bytes).hasContent("content");
     }
@@ -190,7 +191,7 @@ class S3RolesIT {
     "web-identity, aws.webIdentityTokenFile, AWS_WEB_IDENTITY_TOKEN_FILE",
     "container, aws.containerCredentialsFullUri, AWS_CONTAINER_CREDENTIALS_FULL_URI"
   })
-  void shouldNameAMissingVariable(String source, String property, String variable) {
+  void shouldReportMissingVariable(String source, String property, String variable) {
     System.setProperty(property, "");
 
     assertThatThrownBy(() -> open(role(source)))

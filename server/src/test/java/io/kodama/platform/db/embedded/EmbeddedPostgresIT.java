@@ -45,24 +45,24 @@ class EmbeddedPostgresIT {
   }
 
   @Test
-  void shouldWriteToTheDiskBeforeItAnswers() throws Exception {
+  void shouldUseDurableSettings() throws Exception {
     for (String setting :
         List.of("fsync", "full_page_writes", "synchronous_commit", "data_checksums")) {
-      assertThat(ask("SHOW " + setting)).as(setting).isEqualTo("on");
+      assertThat(query("SHOW " + setting)).as(setting).isEqualTo("on");
     }
-    assertThat(ask("SHOW server_encoding")).isEqualTo("UTF8");
-    assertThat(ask("SHOW listen_addresses")).isEqualTo("127.0.0.1");
+    assertThat(query("SHOW server_encoding")).isEqualTo("UTF8");
+    assertThat(query("SHOW listen_addresses")).isEqualTo("127.0.0.1");
   }
 
   @Test
-  void shouldLetNobodyInWithoutThePassword() {
+  void shouldRejectWrongPassword() {
     assertThatThrownBy(() -> DriverManager.getConnection(postgres.jdbcUrl(), "kodama", "guess"))
         .isInstanceOf(SQLException.class)
         .hasMessageContaining("password");
   }
 
   @Test
-  void shouldKeepThePasswordToItsOwner() throws IOException {
+  void shouldRestrictPasswordFileToOwner() throws IOException {
     assertThat(
             PosixFilePermissions.toString(
                 Files.getPosixFilePermissions(folder.resolve("postgres/password"))))
@@ -70,36 +70,36 @@ class EmbeddedPostgresIT {
   }
 
   @Test
-  void shouldNoticeACopyMadeWhileItRan(@TempDir Path copy) throws Exception {
-    HomeMark here = new HomeMark(PostgresFolder.in(folder));
-    assertThat(here.warnOfCopy()).as("killed and started again").isFalse();
+  void shouldDetectCopyMadeWhileRunning(@TempDir Path copy) throws Exception {
+    DataDirectoryCopyDetector here = new DataDirectoryCopyDetector(PostgresDirectory.open(folder));
+    assertThat(here.warnIfUnsafeCopy()).as("killed and started again").isFalse();
 
     Path data = Files.createDirectories(copy.resolve("postgres/data"));
     Files.copy(folder.resolve("postgres/home"), copy.resolve("postgres/home"));
     Files.copy(folder.resolve("postgres/data/postmaster.pid"), data.resolve("postmaster.pid"));
-    HomeMark there = new HomeMark(PostgresFolder.in(copy));
+    DataDirectoryCopyDetector there = new DataDirectoryCopyDetector(PostgresDirectory.open(copy));
 
-    assertThat(there.warnOfCopy()).isTrue();
-    there.write();
-    assertThat(there.warnOfCopy()).as("from then on it is a folder like any").isFalse();
+    assertThat(there.warnIfUnsafeCopy()).isTrue();
+    there.markAsOriginal();
+    assertThat(there.warnIfUnsafeCopy()).as("from then on it is a folder like any").isFalse();
     Files.delete(copy.resolve("postgres/home"));
-    assertThat(there.warnOfCopy()).as("of a release before this").isFalse();
+    assertThat(there.warnIfUnsafeCopy()).as("of a release before this").isFalse();
   }
 
   @Test
-  void shouldKeepDataOverARestart() throws Exception {
+  void shouldKeepDataAcrossRestart() throws Exception {
     run("CREATE TABLE kept AS SELECT 42 AS answer");
 
     postgres.close();
     postgres.close();
     postgres = EmbeddedPostgres.start(folder);
 
-    assertThat(ask("SELECT answer FROM kept")).isEqualTo("42");
+    assertThat(query("SELECT answer FROM kept")).isEqualTo("42");
   }
 
   /** Simulates a directory restored from an archive, a network share or an object store. */
   @Test
-  void shouldStartOnACopyThatLostItsModesAndEmptyFolders() throws Exception {
+  void shouldStartOnCopyWithoutPermissionsAndEmptyDirectories() throws Exception {
     run("CREATE TABLE copied AS SELECT 42 AS answer");
     postgres.close();
     try (Stream<Path> walk = Files.walk(folder.resolve("postgres"))) {
@@ -114,7 +114,7 @@ class EmbeddedPostgresIT {
 
     postgres = EmbeddedPostgres.start(folder);
 
-    assertThat(ask("SELECT answer FROM copied")).isEqualTo("42");
+    assertThat(query("SELECT answer FROM copied")).isEqualTo("42");
     assertThat(Files.getPosixFilePermissions(folder.resolve("postgres/password")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
@@ -130,14 +130,14 @@ class EmbeddedPostgresIT {
   }
 
   @Test
-  void shouldLeaveDataOfANewerPostgresAlone() throws Exception {
+  void shouldNotTouchDataOfNewerPostgres() throws Exception {
     postgres.close();
     Path version = folder.resolve("postgres/data/PG_VERSION");
     String own = Files.readString(version);
     Files.writeString(version, "99\n");
 
     assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
-        .isInstanceOf(UnusableFolderException.class)
+        .isInstanceOf(UnusableDataDirectoryException.class)
         .hasMessageContaining("start the newer release");
 
     Files.writeString(version, own);
@@ -145,7 +145,7 @@ class EmbeddedPostgresIT {
   }
 
   @Test
-  void shouldSayOnceWhyPostgresDoesNotStart() throws Exception {
+  void shouldReportWhyPostgresFailsToStart() throws Exception {
     postgres.close();
     Path settings = folder.resolve("postgres/data/postgresql.conf");
     String own = Files.readString(settings);
@@ -162,15 +162,15 @@ class EmbeddedPostgresIT {
   }
 
   @Test
-  void shouldRefuseASecondServerOnTheSameFolder() throws Exception {
+  void shouldRejectSecondServerOnSameDirectory() throws Exception {
     assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("in use by another Kodama server");
-    assertThat(ask("SELECT 1")).isEqualTo("1");
+    assertThat(query("SELECT 1")).isEqualTo("1");
   }
 
   @Test
-  void shouldStartPostgresAgainOnTheSamePortWhenItDies() throws Exception {
+  void shouldRestartPostgresOnSamePortWhenItDies() throws Exception {
     run("CREATE TABLE survived AS SELECT 42 AS answer");
     String url = postgres.jdbcUrl();
     ProcessHandle killed = server();
@@ -179,7 +179,7 @@ class EmbeddedPostgresIT {
 
     await()
         .ignoreExceptions()
-        .untilAsserted(() -> assertThat(ask("SELECT answer FROM survived")).isEqualTo("42"));
+        .untilAsserted(() -> assertThat(query("SELECT answer FROM survived")).isEqualTo("42"));
     assertThat(postgres.jdbcUrl()).isEqualTo(url);
     assertThat(server().pid()).isNotEqualTo(killed.pid());
   }
@@ -194,14 +194,14 @@ class EmbeddedPostgresIT {
   }
 
   @Test
-  void shouldNotStartAfreshWhatWasClosed() throws Exception {
+  void shouldNotRestartPostgresAfterClose() throws Exception {
     ProcessHandle running = server();
     running.destroyForcibly();
     postgres.close();
 
     postgres = EmbeddedPostgres.start(folder);
 
-    assertThat(ask("SELECT 1")).isEqualTo("1");
+    assertThat(query("SELECT 1")).isEqualTo("1");
   }
 
   private ProcessHandle server() throws IOException {
@@ -209,7 +209,7 @@ class EmbeddedPostgresIT {
     return ProcessHandle.of(Long.parseLong(pid.strip())).orElseThrow();
   }
 
-  private String ask(String sql) throws SQLException {
+  private String query(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {

@@ -22,7 +22,7 @@ class MajorUpgradeIT {
   @TempDir private Path folder;
 
   /** Starts and stops the embedded database once, in a process that can be killed. */
-  static final class Start {
+  static final class StartOnce {
 
     public static void main(String[] arguments) throws IOException {
       EmbeddedPostgres.start(Path.of(arguments[0])).close();
@@ -30,11 +30,11 @@ class MajorUpgradeIT {
   }
 
   @Test
-  void shouldTakeAllDataAlongHoweverOftenItIsKilled() throws Exception {
+  void shouldUpgradeAllDataDespiteRepeatedKills() throws Exception {
     OlderPostgres.fill(folder, 30_000);
     Random random = new Random(17);
     int killed = 0;
-    for (int life = 0; life < 4; life++) {
+    for (int attempt = 0; attempt < 4; attempt++) {
       Process start = start();
       if (!start.waitFor(300 + random.nextInt(2_500), TimeUnit.MILLISECONDS)) {
         start.destroyForcibly().waitFor();
@@ -43,19 +43,19 @@ class MajorUpgradeIT {
     }
     assertThat(killed).isPositive();
 
-    List<String> taken;
+    List<String> upgraded;
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder)) {
-      taken = content(postgres);
+      upgraded = content(postgres);
     }
 
     assertThat(Files.readString(folder.resolve("postgres/data/PG_VERSION"))).startsWith("18");
     assertThat(folder.resolve("postgres/next")).doesNotExist();
     Path old = folder.resolve("postgres/old-17/data");
     assertThat(old.resolve("PG_VERSION")).hasContent("17");
-    assertThat(taken)
+    assertThat(upgraded)
         .anyMatch(table -> table.startsWith("messages 30000 "))
         .contains("codes_code_id_seq 3");
-    assertThat(taken).isEqualTo(OlderPostgres.contentOf(old));
+    assertThat(upgraded).isEqualTo(OlderPostgres.contentOf(old));
   }
 
   private Process start() throws IOException {
@@ -64,7 +64,7 @@ class MajorUpgradeIT {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
-            Start.class.getName(),
+            StartOnce.class.getName(),
             folder.toString())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -76,13 +76,13 @@ class MajorUpgradeIT {
   }
 
   @Test
-  void shouldSayWhatIsMissingAndLeaveTheDataAsItIs() throws Exception {
+  void shouldReportMissingBinariesAndKeepData() throws Exception {
     OlderPostgres.fill(folder, 100);
-    PostgresFolder postgres = PostgresFolder.in(folder);
+    PostgresDirectory postgres = PostgresDirectory.open(folder);
     FileTree.delete(PostgresBinaries.find(postgres.path(), "17").orElseThrow().resolveSibling(""));
 
     assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
-        .isInstanceOf(UnusableFolderException.class)
+        .isInstanceOf(UnusableDataDirectoryException.class)
         .hasMessageContaining("PostgreSQL 17, whose programs are missing");
 
     assertThat(postgres.data().resolve("PG_VERSION")).hasContent("17");

@@ -1,6 +1,6 @@
 package io.kodama.platform.db.embedded;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.DbConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,28 +17,28 @@ import java.util.jar.JarFile;
 /** Creates an installation as a release with the previous PostgreSQL major version left it. */
 final class OlderPostgres {
 
-  private static final Path PROGRAMS = Path.of("target/older/postgres-17.jar");
+  private static final Path BINARIES = Path.of("target/older/postgres-17.jar");
 
   private OlderPostgres() {}
 
   static boolean isThere() {
-    return Files.exists(PROGRAMS) && System.getProperty("os.arch").equals("amd64");
+    return Files.exists(BINARIES) && System.getProperty("os.arch").equals("amd64");
   }
 
   /** Creates an installation with the given number of messages in 100 rooms. */
   static void fill(Path dataFolder, int messages) throws IOException, SQLException {
-    PostgresFolder folder = PostgresFolder.in(dataFolder);
-    Path bin = programs(folder);
+    PostgresDirectory folder = PostgresDirectory.open(dataFolder);
+    Path bin = binaries(folder);
     folder.password();
-    folder.giveToOwner();
-    List<String> unprivileged = folder.unprivileged();
+    folder.restoreOwnership();
+    List<String> unprivileged = folder.commandPrefix();
     Initdb.run(bin, unprivileged, folder.data(), folder.passwordFile());
-    Files.createFile(folder.initialised());
+    Files.createFile(folder.initializedMarker());
     int port = EmbeddedPostgres.freePort();
     PostgresProcess server = PostgresProcess.start(folder.path(), bin, unprivileged, port);
-    RunningPostgres address = RunningPostgres.at(port, folder.password());
-    try (PostgresDatabase database =
-        new PostgresDatabase(
+    RunningPostgres address = RunningPostgres.onPort(port, folder.password());
+    try (ChatDatabase database =
+        new ChatDatabase(
             new DbConfig(
                 address.jdbcUrl(),
                 address.user(),
@@ -54,22 +54,22 @@ final class OlderPostgres {
 
   /** Returns the content summary of a preserved data directory of the previous version. */
   static List<String> contentOf(Path data) throws IOException, SQLException {
-    PostgresFolder folder = PostgresFolder.in(data.resolve("../../..").normalize());
-    Path bin = programs(folder);
+    PostgresDirectory folder = PostgresDirectory.open(data.resolve("../../..").normalize());
+    Path bin = binaries(folder);
     int port = EmbeddedPostgres.freePort();
     PostgresProcess server =
-        PostgresProcess.start(data.resolveSibling(""), bin, folder.unprivileged(), port);
+        PostgresProcess.start(data.resolveSibling(""), bin, folder.commandPrefix(), port);
     try {
-      RunningPostgres address = RunningPostgres.at(port, folder.password());
+      RunningPostgres address = RunningPostgres.onPort(port, folder.password());
       return content(address.jdbcUrl(), address.user(), address.password());
     } finally {
       server.stop();
     }
   }
 
-  private static Path programs(PostgresFolder folder) throws IOException {
+  private static Path binaries(PostgresDirectory folder) throws IOException {
     Path archive = folder.path().resolve(PostgresBinaries.ARCHIVE);
-    try (JarFile jar = new JarFile(PROGRAMS.toFile());
+    try (JarFile jar = new JarFile(BINARIES.toFile());
         InputStream in = jar.getInputStream(jar.getEntry("postgres-linux-x86_64.txz"))) {
       Files.copy(in, archive);
     }

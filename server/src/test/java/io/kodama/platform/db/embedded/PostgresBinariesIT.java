@@ -27,7 +27,7 @@ class PostgresBinariesIT {
     Path bin = PostgresBinaries.unpack(first, cache);
 
     assertThat(describe(first)).isEqualTo(describe(direct));
-    assertThat(PostgresBinaries.major(bin)).isNotEmpty();
+    assertThat(PostgresBinaries.majorVersion(bin)).isNotEmpty();
 
     Files.createFile(cache.resolve(programs).resolve("marker"));
     PostgresBinaries.unpack(second, cache);

@@ -22,7 +22,7 @@ class PostgresLogTest {
   }
 
   @Test
-  void shouldGiveTheReasonOfThisRunOnly() throws IOException {
+  void shouldReturnFailureReasonOfCurrentRunOnly() throws IOException {
     write(
         """
         2026-12-18 23:00:00.123 UTC [7] LOG:  starting PostgreSQL 18.6
@@ -31,28 +31,29 @@ class PostgresLogTest {
         2026-12-18 23:00:00.125 UTC [7] FATAL:  a consequence
         """);
 
-    assertThat(log.reason())
+    assertThat(log.failureReason())
         .isEqualTo(
             "database files are incompatible with server (The data directory was initialized by version 17)");
-    assertThat(log.saysPortTaken()).isFalse();
+    assertThat(log.reportsPortInUse()).isFalse();
   }
 
   @Test
-  void shouldKnowATakenPortFromOtherReasons() throws IOException {
+  void shouldDetectPortInUse() throws IOException {
     write(
         """
         x UTC [7] LOG:  could not bind IPv4 address "127.0.0.1": Address already in use
         x UTC [7] FATAL:  could not create any TCP/IP sockets
         """);
 
-    assertThat(log.saysPortTaken()).isTrue();
+    assertThat(log.reportsPortInUse()).isTrue();
   }
 
   @Test
-  void shouldTakeTheLastWordOfAnotherProgram() throws IOException {
+  void shouldFallBackToLastLineOfOtherProgram() throws IOException {
     write("setsid: failed to execute postgres: Permission denied\n");
 
-    assertThat(log.reason()).isEqualTo("setsid: failed to execute postgres: Permission denied");
+    assertThat(log.failureReason())
+        .isEqualTo("setsid: failed to execute postgres: Permission denied");
   }
 
   private void write(String lines) throws IOException {

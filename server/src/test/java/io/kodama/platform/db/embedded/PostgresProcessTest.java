@@ -28,7 +28,7 @@ class PostgresProcessTest {
         new ProcessBuilder(
             "/bin/sh",
             "-c",
-            PostgresProcess.GUARD,
+            PostgresProcess.SUPERVISOR_SCRIPT,
             "guard",
             "perl",
             "-e",

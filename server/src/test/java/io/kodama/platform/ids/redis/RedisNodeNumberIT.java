@@ -61,7 +61,7 @@ class RedisNodeNumberIT {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong millis = new AtomicLong();
 
-    void pass(Duration time) {
+    void advance(Duration time) {
       nanos.addAndGet(time.toNanos());
       millis.addAndGet(time.toMillis());
     }
@@ -93,36 +93,36 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldGiveEachProcessANumberOfItsOwnAtOnce() {
+  void shouldAssignUniqueNumbersImmediately() {
     Set<Integer> numbers = new HashSet<>();
     for (int i = 0; i < 20; i++) {
-      numbers.add(take("process-" + i).current().number());
+      numbers.add(startNode("process-" + i).current().number());
     }
 
     assertThat(numbers).hasSize(20).allMatch(n -> n >= 0 && n <= NodeNumber.MAX);
   }
 
   @Test
-  void shouldLeaveANumberUnusedForAWhileThatComesFromAnEmptyRedis() {
+  void shouldQuarantineNumberFromEmptyRedis() {
     flush();
-    RedisNodeNumber node = take("first", Duration.ZERO);
+    RedisNodeNumber node = startNode("first", Duration.ZERO);
 
     confirmTwice();
     assertThat(node.isReady()).isFalse();
     assertThatThrownBy(node::current).isInstanceOf(IllegalStateException.class);
-    clock.pass(Duration.ofSeconds(5));
+    clock.advance(Duration.ofSeconds(5));
 
     TIME.runUntil(node::isReady);
   }
 
   @Test
-  void shouldBeginAgainWhenTheEntryIsLostBeforeTheNumberWasUsed() {
+  void shouldRestartClaimWhenEntryIsLostBeforeUse() {
     flush();
-    RedisNodeNumber node = take("first");
+    RedisNodeNumber node = startNode("first");
     awaitClaim();
     Map<String, String> first = entries();
     flush();
-    clock.pass(Duration.ofSeconds(5));
+    clock.advance(Duration.ofSeconds(5));
 
     awaitClaim();
     assertThat(entries()).isNotEqualTo(first);
@@ -131,17 +131,17 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldKeepItsNumberWhenRedisIsEmptied() {
-    RedisNodeNumber one = take("one");
-    RedisNodeNumber other = take("other");
-    NodeNumber.Right ones = one.current();
-    NodeNumber.Right others = other.current();
+  void shouldKeepNumberWhenRedisIsFlushed() {
+    RedisNodeNumber one = startNode("one");
+    RedisNodeNumber other = startNode("other");
+    NodeNumber.Lease ones = one.current();
+    NodeNumber.Lease others = other.current();
 
     flush();
     // Placeholders keep the new process from picking one of the two numbers at random.
     set(key(ones), "placeholder");
     set(key(others), "placeholder");
-    RedisNodeNumber late = take("late");
+    RedisNodeNumber late = startNode("late");
     redis.send(commands -> commands.del(key(ones), key(others))).join();
 
     TIME.runUntil(() -> entries().size() == 3);
@@ -149,15 +149,15 @@ class RedisNodeNumberIT {
     assertThat(other.current()).isSameAs(others);
     assertThat(entries().get(key(ones))).startsWith("one ");
     assertThat(entries().get(key(others))).startsWith("other ");
-    clock.pass(Duration.ofSeconds(5));
+    clock.advance(Duration.ofSeconds(5));
     TIME.runUntil(late::isReady);
     assertThat(late.current().number()).isNotIn(ones.number(), others.number());
   }
 
   @Test
-  void shouldYieldTheNumberThatIsAnothersSinceRedisWasEmptied() {
-    RedisNodeNumber node = take("one");
-    NodeNumber.Right before = node.current();
+  void shouldYieldNumberClaimedByAnotherAfterFlush() {
+    RedisNodeNumber node = startNode("one");
+    NodeNumber.Lease before = node.current();
     String key = key(before);
 
     set(key, "another 1");
@@ -169,18 +169,18 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldGoOnWhileRedisIsAwayUntilTheRightEnds() {
-    RedisNodeNumber node = take("one", Duration.ZERO);
+  void shouldKeepNumberDuringRedisOutageUntilLeaseExpires() {
+    RedisNodeNumber node = startNode("one", Duration.ZERO);
     TIME.runUntil(node::isReady);
-    NodeNumber.Right before = node.current();
+    NodeNumber.Lease before = node.current();
     TIME.whileKilled(
         server,
         () -> {
           TIME.runOnce();
 
-          clock.pass(Duration.ofMinutes(29));
+          clock.advance(Duration.ofMinutes(29));
           assertThat(node.current()).isSameAs(before);
-          clock.pass(Duration.ofMinutes(2));
+          clock.advance(Duration.ofMinutes(2));
 
           assertThat(node.isReady()).isFalse();
           assertThatThrownBy(node::current)
@@ -190,18 +190,18 @@ class RedisNodeNumberIT {
 
     awaitClaim();
     assertThat(node.isReady()).as("a Redis that was just emptied").isFalse();
-    clock.pass(Duration.ofSeconds(5));
+    clock.advance(Duration.ofSeconds(5));
     TIME.runUntil(node::isReady);
     assertThat(before.isHeld()).isFalse();
   }
 
   @Test
-  void shouldNotEnterItsNumberAgainOnceTheRightHasEnded() {
-    RedisNodeNumber node = take("one");
-    NodeNumber.Right before = node.current();
+  void shouldNotReregisterNumberAfterLeaseExpired() {
+    RedisNodeNumber node = startNode("one");
+    NodeNumber.Lease before = node.current();
     server.pause();
-    flushLater();
-    clock.pass(Duration.ofMinutes(31));
+    flushAsync();
+    clock.advance(Duration.ofMinutes(31));
     server.resume();
 
     awaitClaim();
@@ -211,11 +211,11 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldHoldItsNumberAgainByAnotherRightAfterALongPause() {
-    RedisNodeNumber node = take("one");
-    NodeNumber.Right before = node.current();
+  void shouldRegainNumberWithNewLeaseAfterLongPause() {
+    RedisNodeNumber node = startNode("one");
+    NodeNumber.Lease before = node.current();
 
-    clock.pass(Duration.ofMinutes(31));
+    clock.advance(Duration.ofMinutes(31));
 
     assertThat(before.isHeld()).isFalse();
     TIME.runUntil(node::isReady);
@@ -227,8 +227,8 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldEndTheRightByTheWallClockTooAsTheOtherStandsStillWhileAMachineSleeps() {
-    NodeNumber.Right before = take("one").current();
+  void shouldExpireLeaseByWallClockAfterSuspend() {
+    NodeNumber.Lease before = startNode("one").current();
 
     clock.millis.addAndGet(Duration.ofMinutes(31).toMillis());
 
@@ -236,13 +236,13 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldRefuseWhenAllNumbersAreTakenAndTakeTheFirstThatBecomesFree() {
+  void shouldFailWhenAllNumbersAreTakenUntilOneIsFree() {
     Map<String, byte[]> all = new HashMap<>();
     for (int number = 0; number <= NodeNumber.MAX; number++) {
       all.put("kodama:ids:node:" + number, bytes("other"));
     }
     redis.send(commands -> commands.mset(all)).join();
-    RedisNodeNumber node = take("one", Duration.ZERO);
+    RedisNodeNumber node = startNode("one", Duration.ZERO);
 
     assertThatThrownBy(node::current)
         .isInstanceOf(IllegalStateException.class)
@@ -255,24 +255,24 @@ class RedisNodeNumberIT {
   }
 
   @Test
-  void shouldLetANumberRestThatWasGivenUp() {
-    RedisNodeNumber node = take("one");
-    NodeNumber.Right right = node.current();
-    TIME.runUntil(() -> millisLeft(key(right)) > 3_000_000);
+  void shouldReserveReleasedNumberForCooldown() {
+    RedisNodeNumber node = startNode("one");
+    NodeNumber.Lease lease = node.current();
+    TIME.runUntil(() -> millisLeft(key(lease)) > 3_000_000);
 
     node.close();
 
-    assertThat(right.isHeld()).isFalse();
+    assertThat(lease.isHeld()).isFalse();
     assertThatThrownBy(node::current).isInstanceOf(IllegalStateException.class);
-    TIME.runUntil(() -> millisLeft(key(right)) <= 60_000);
-    assertThat(millisLeft(key(right))).isGreaterThan(50_000);
+    TIME.runUntil(() -> millisLeft(key(lease)) <= 60_000);
+    assertThat(millisLeft(key(lease))).isGreaterThan(50_000);
   }
 
   @Test
-  void shouldWakeWhoWaitsWhenClosed() {
+  void shouldWakeWaitersOnClose() {
     flush();
-    RedisNodeNumber node = take("one", Duration.ofHours(1));
-    CompletableFuture<NodeNumber.Right> waiting = new CompletableFuture<>();
+    RedisNodeNumber node = startNode("one", Duration.ofHours(1));
+    CompletableFuture<NodeNumber.Lease> waiting = new CompletableFuture<>();
     Thread waiter =
         Thread.ofPlatform()
             .daemon()
@@ -292,21 +292,21 @@ class RedisNodeNumberIT {
     TIME.runUntil(waiting::isCompletedExceptionally);
   }
 
-  private RedisNodeNumber take(String owner) {
-    return take(owner, Duration.ofSeconds(60));
+  private RedisNodeNumber startNode(String owner) {
+    return startNode(owner, Duration.ofSeconds(60));
   }
 
   /** Starts a process with the usual timing, except for how long {@code current()} waits. */
-  private RedisNodeNumber take(String owner, Duration patience) {
-    RedisNodeNumber.Timing usual = RedisNodeNumber.Timing.USUAL;
+  private RedisNodeNumber startNode(String owner, Duration timeout) {
+    RedisNodeNumber.Timing defaults = RedisNodeNumber.Timing.DEFAULT;
     RedisNodeNumber.Timing timing =
         new RedisNodeNumber.Timing(
-            usual.validity(),
-            usual.life(),
-            usual.rest(),
-            usual.settled(),
-            usual.quarantine(),
-            patience);
+            defaults.validity(),
+            defaults.entryTtl(),
+            defaults.reservationTtl(),
+            defaults.settleTime(),
+            defaults.quarantine(),
+            timeout);
     RedisNodeNumber node =
         register(new RedisNodeNumber(redis, owner, timing, clock::nanoTime, clock::instant));
     TIME.awaitReplies();
@@ -335,7 +335,7 @@ class RedisNodeNumberIT {
   }
 
   /** Sends a flush without waiting. It reaches Redis before any later command. */
-  private void flushLater() {
+  private void flushAsync() {
     redis.send(commands -> commands.flushall());
   }
 
@@ -358,8 +358,8 @@ class RedisNodeNumberIT {
     return entries;
   }
 
-  private static String key(NodeNumber.Right right) {
-    return "kodama:ids:node:" + right.number();
+  private static String key(NodeNumber.Lease lease) {
+    return "kodama:ids:node:" + lease.number();
   }
 
   private static byte[] bytes(String text) {

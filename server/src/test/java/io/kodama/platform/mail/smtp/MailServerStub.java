@@ -21,10 +21,10 @@ final class MailServerStub implements AutoCloseable {
 
   private final ServerSocket port;
   private final SSLContext tls;
-  private final Map<String, String> answers;
+  private final Map<String, String> replies;
 
   /** The commands received. Those received over TLS are prefixed with {@code *}. */
-  final List<String> heard = new CopyOnWriteArrayList<>();
+  final List<String> commands = new CopyOnWriteArrayList<>();
 
   /** The decoded XOAUTH2 responses, which are accepted only on a separate line. */
   final List<String> credentials = new CopyOnWriteArrayList<>();
@@ -33,12 +33,12 @@ final class MailServerStub implements AutoCloseable {
   final List<String> lines = new CopyOnWriteArrayList<>();
 
   /**
-   * @param answers the replies, keyed by the first word of the command; an empty reply sends
+   * @param replies the replies, keyed by the first word of the command; an empty reply sends
    *     nothing
    */
-  MailServerStub(LocalhostCertificate certificate, Map<String, String> answers) throws Exception {
-    this.tls = certificate.serving();
-    this.answers = answers;
+  MailServerStub(LocalhostCertificate certificate, Map<String, String> replies) throws Exception {
+    this.tls = certificate.serverContext();
+    this.replies = replies;
     port = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     Thread.ofVirtual().start(this::accept);
   }
@@ -50,7 +50,7 @@ final class MailServerStub implements AutoCloseable {
   private void accept() {
     while (true) {
       try (Socket socket = port.accept()) {
-        talk(socket, "");
+        serve(socket, "");
       } catch (IOException e) {
         if (port.isClosed()) {
           return;
@@ -59,47 +59,47 @@ final class MailServerStub implements AutoCloseable {
     }
   }
 
-  private void talk(Socket socket, String mark) throws IOException {
+  private void serve(Socket socket, String mark) throws IOException {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
     if (mark.isEmpty()) {
-      say(socket, "220 ready");
+      reply(socket, "220 ready");
     }
-    boolean inLetter = false;
+    boolean inData = false;
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       lines.add(line);
-      if (inLetter) {
-        inLetter = !line.equals(".");
-        if (!inLetter) {
-          say(socket, "250 taken");
+      if (inData) {
+        inData = !line.equals(".");
+        if (!inData) {
+          reply(socket, "250 taken");
         }
         continue;
       }
       String word = line.split("[ :]", 2)[0];
-      heard.add(mark + word);
+      commands.add(mark + word);
       if (word.equals("STARTTLS")) {
-        say(socket, "220 go on");
+        reply(socket, "220 go on");
         SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(socket, null, true);
-        talk(secure, "*");
+        serve(secure, "*");
         return;
       }
       if (line.equals("AUTH XOAUTH2")) {
-        say(socket, "334 ");
+        reply(socket, "334 ");
         credentials.add(
             new String(Base64.getDecoder().decode(in.readLine()), StandardCharsets.UTF_8));
-        if (answers.getOrDefault(word, "").startsWith("5")) {
-          say(socket, "334 e30="); // Error details, which the client must acknowledge.
+        if (replies.getOrDefault(word, "").startsWith("5")) {
+          reply(socket, "334 e30="); // Error details, which the client must acknowledge.
           in.readLine();
         }
       }
-      inLetter = word.equals("DATA");
-      String usual =
-          inLetter ? "354 go on" : word.equals("EHLO") ? "250-stub\r\n250 STARTTLS" : "250 fine";
-      say(socket, answers.getOrDefault(word, usual));
+      inData = word.equals("DATA");
+      String defaultReply =
+          inData ? "354 go on" : word.equals("EHLO") ? "250-stub\r\n250 STARTTLS" : "250 fine";
+      reply(socket, replies.getOrDefault(word, defaultReply));
     }
   }
 
-  private static void say(Socket socket, String line) throws IOException {
+  private static void reply(Socket socket, String line) throws IOException {
     if (!line.isEmpty()) {
       OutputStream out = socket.getOutputStream();
       out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));

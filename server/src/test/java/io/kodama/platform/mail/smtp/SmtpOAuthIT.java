@@ -7,8 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kodama.LocalhostCertificate;
 import io.kodama.platform.config.MailConfig;
-import io.kodama.platform.mail.Carrier.Outcome;
-import io.kodama.platform.mail.Letter;
+import io.kodama.platform.mail.Email;
+import io.kodama.platform.mail.MailTransport.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests SMTP authentication with XOAUTH2 and the client credentials grant. */
 class SmtpOAuthIT {
 
-  private static final Letter EMAIL = new Letter("ann@office.example", "Morino", "Hello", "Hello");
+  private static final Email EMAIL = new Email("ann@office.example", "Morino", "Hello", "Hello");
 
   @TempDir private static Path folder;
   private static LocalhostCertificate certificate;
@@ -49,11 +49,11 @@ class SmtpOAuthIT {
   private Instant now = Instant.EPOCH;
   private HttpServer tokenEndpoint;
   private MailServerStub smtp;
-  private SmtpCarrier carrier;
+  private SmtpMailTransport transport;
 
   @BeforeAll
   static void makeCertificate() throws Exception {
-    certificate = LocalhostCertificate.make(folder.resolve("mail.p12"));
+    certificate = LocalhostCertificate.create(folder.resolve("mail.p12"));
   }
 
   @BeforeEach
@@ -75,10 +75,10 @@ class SmtpOAuthIT {
             "chat.kodama.example",
             Optional.of(
                 new MailConfig.OAuth(url, "app", "s3~cr+t", "https://mail.example/.default")));
-    carrier =
-        new SmtpCarrier(
+    transport =
+        new SmtpMailTransport(
             config,
-            Map.of("mail.smtp.ssl.socketFactory", certificate.trusting().getSocketFactory()),
+            Map.of("mail.smtp.ssl.socketFactory", certificate.clientContext().getSocketFactory()),
             () -> now);
   }
 
@@ -104,19 +104,19 @@ class SmtpOAuthIT {
   }
 
   private String postponed() {
-    Outcome outcome = carrier.carry(EMAIL);
-    assertThat(outcome).isInstanceOf(Outcome.Later.class);
-    return ((Outcome.Later) outcome).reason();
+    Outcome outcome = transport.send(EMAIL);
+    assertThat(outcome).isInstanceOf(Outcome.RetryLater.class);
+    return ((Outcome.RetryLater) outcome).reason();
   }
 
   @Test
   void shouldReuseATokenUntilShortlyBeforeItExpires() {
     for (int second : new int[] {0, 3000, 3300}) {
       now = Instant.ofEpochSecond(second);
-      assertThat(carrier.carry(EMAIL)).isEqualTo(new Outcome.Taken());
+      assertThat(transport.send(EMAIL)).isEqualTo(new Outcome.Accepted());
     }
 
-    assertThat(smtp.heard).startsWith("EHLO", "STARTTLS", "*EHLO", "*AUTH", "*MAIL");
+    assertThat(smtp.commands).startsWith("EHLO", "STARTTLS", "*EHLO", "*AUTH", "*MAIL");
     assertThat(smtp.credentials)
         .containsExactly(credentials("token-1"), credentials("token-1"), credentials("token-2"));
     assertThat(tokenRequests.getFirst().split("&", -1))
@@ -137,12 +137,12 @@ class SmtpOAuthIT {
     replies.put("AUTH", "235 accepted");
     now = now.plusSeconds(15);
 
-    assertThat(carrier.carry(EMAIL)).isEqualTo(new Outcome.Taken());
+    assertThat(transport.send(EMAIL)).isEqualTo(new Outcome.Accepted());
     assertThat(smtp.credentials).last().isEqualTo(credentials("token-2"));
   }
 
   @Test
-  void shouldReportWhyTheEndpointRefusedAndRecover() {
+  void shouldReportTokenEndpointErrorAndRecover() {
     String working = body;
     status = 401;
     body =
@@ -156,12 +156,12 @@ class SmtpOAuthIT {
         .doesNotContain("s3~cr+t", "\n");
     postponed();
     assertThat(tokenRequests).hasSize(1);
-    assertThat(smtp.heard).isEmpty();
+    assertThat(smtp.commands).isEmpty();
 
     status = 200;
     body = working;
     now = now.plusSeconds(15);
-    assertThat(carrier.carry(EMAIL)).isEqualTo(new Outcome.Taken());
+    assertThat(transport.send(EMAIL)).isEqualTo(new Outcome.Accepted());
   }
 
   @ParameterizedTest
@@ -178,6 +178,6 @@ class SmtpOAuthIT {
     replies.put("EHLO", "250-stub\r\n250-STARTTLS\r\n250 AUTH LOGIN PLAIN");
 
     assertThat(postponed()).contains("authentication");
-    assertThat(smtp.heard).doesNotContain("*AUTH", "*MAIL");
+    assertThat(smtp.commands).doesNotContain("*AUTH", "*MAIL");
   }
 }

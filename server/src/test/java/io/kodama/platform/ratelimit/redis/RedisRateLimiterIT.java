@@ -68,10 +68,10 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
   }
 
   @Test
-  void shouldCountForAllProcesses() {
+  void shouldShareLimitAcrossProcesses() {
     RedisClients other = time.connect(server.uri());
     try {
-      take("a", SLOW, 3);
+      acquire("a", SLOW, 3);
       assertThat(get(new RedisRateLimiter(other).acquire("a", SLOW, 3)))
           .isInstanceOf(Decision.Limited.class);
     } finally {
@@ -80,11 +80,11 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
   }
 
   @Test
-  void shouldKeepABucketUntilItWouldBeFullOnly() {
-    take("slow", SLOW, 2);
-    take("slow", SLOW, 5);
-    take("empty", SLOW, 5);
-    take("quick", Rate.perSecond(1000, 5), 5);
+  void shouldExpireBucketWhenItWouldBeFull() {
+    acquire("slow", SLOW, 2);
+    acquire("slow", SLOW, 5);
+    acquire("empty", SLOW, 5);
+    acquire("quick", Rate.perSecond(1000, 5), 5);
 
     assertThat(millisToLive("slow"))
         .isBetween(
@@ -97,13 +97,13 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
   }
 
   @Test
-  void shouldLeaveNoTraceOfWhoIsRefused() {
-    take("a", SLOW, 5);
+  void shouldNotModifyBucketWhenLimited() {
+    acquire("a", SLOW, 5);
     long before = millisToLive("a");
     String bucket = RedisClients.text(redis.send(c -> c.get("kodama:limit:a")).join());
 
     for (int i = 0; i < 10; i++) {
-      take("a", SLOW, 1);
+      acquire("a", SLOW, 1);
     }
 
     assertThat(millisToLive("a")).isLessThanOrEqualTo(before);
@@ -112,25 +112,25 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
   }
 
   @Test
-  void shouldAllowEverythingWhileRedisIsAwayAndLimitAgainAfterwards() {
-    take("a", SLOW, 5);
-    assertThat(take("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
+  void shouldFailOpenWhileRedisIsDownAndLimitAfterRecovery() {
+    acquire("a", SLOW, 5);
+    assertThat(acquire("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
 
     time.whileKilled(
         server,
         () -> {
-          assertThat(take("a", SLOW, 1)).isEqualTo(allowed());
-          assertThat(take("a", SLOW, 5)).isEqualTo(allowed());
+          assertThat(acquire("a", SLOW, 1)).isEqualTo(allowed());
+          assertThat(acquire("a", SLOW, 5)).isEqualTo(allowed());
         });
 
-    await().until(() -> take("b", SLOW, 1) instanceof Decision.Limited);
+    await().until(() -> acquire("b", SLOW, 1) instanceof Decision.Limited);
   }
 
   @Test
-  void shouldAllowWhenRedisStandsStill() {
-    take("a", SLOW, 5);
-    time.whilePaused(server, () -> assertThat(take("a", SLOW, 1)).isEqualTo(allowed()));
-    await().until(() -> take("a", SLOW, 1) instanceof Decision.Limited);
+  void shouldFailOpenWhenRedisHangs() {
+    acquire("a", SLOW, 5);
+    time.whilePaused(server, () -> assertThat(acquire("a", SLOW, 1)).isEqualTo(allowed()));
+    await().until(() -> acquire("a", SLOW, 1) instanceof Decision.Limited);
   }
 
   private long millisToLive(String key) {

@@ -37,10 +37,10 @@ public class BatchBenchmark {
   private byte[] frame = {};
 
   @Setup
-  public void make() {
-    List<Draft> made = new ArrayList<>();
+  public void setUp() {
+    List<Draft> created = new ArrayList<>();
     for (int i = 0; i < drafts; i++) {
-      made.add(
+      created.add(
           new Draft(
               new RoomId(123_456_789_012_345_678L + i),
               new UserId(123_456_789_012_345_670L + i),
@@ -50,7 +50,7 @@ public class BatchBenchmark {
               Instant.ofEpochMilli(1_767_225_600_000L + i),
               new Draft.Origin("gateway-1-5f2c", 40_000 + i)));
     }
-    batch = List.copyOf(made);
+    batch = List.copyOf(created);
     frame = encode();
   }
 
@@ -58,13 +58,13 @@ public class BatchBenchmark {
   public byte[] encode() {
     List<byte[]> parts = new ArrayList<>(batch.size());
     for (Draft draft : batch) {
-      parts.add(FrameCodec.encode(draft));
+      parts.add(IngestFrameCodec.encode(draft));
     }
-    return FrameCodec.frame(parts);
+    return IngestFrameCodec.frame(parts);
   }
 
   @Benchmark
   public Object decode() {
-    return FrameCodec.decode(frame);
+    return IngestFrameCodec.decode(frame);
   }
 }

@@ -1,13 +1,13 @@
 package io.kodama.feature.importexport.imports.line;
 
-import io.kodama.feature.importexport.imports.Lines;
-import io.kodama.feature.importexport.imports.NamedPeople;
-import io.kodama.feature.importexport.imports.Source;
+import io.kodama.feature.importexport.imports.BoundedLineReader;
+import io.kodama.feature.importexport.imports.ImportSource;
+import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.feature.importexport.imports.SourceMessage;
-import io.kodama.feature.importexport.imports.SourcePerson;
 import io.kodama.feature.importexport.imports.SourceRoom;
-import io.kodama.feature.importexport.imports.line.Clock.Day;
-import io.kodama.feature.importexport.imports.line.Clock.Timed;
+import io.kodama.feature.importexport.imports.SourceUser;
+import io.kodama.feature.importexport.imports.line.LineDateTimeParser.DateHeading;
+import io.kodama.feature.importexport.imports.line.LineDateTimeParser.TimedLine;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * and put quotation marks around multi-line text without distinguishing them from the sender's own.
  * Desktop exports use spaces and no quoting.
  */
-public final class LineSource implements Source {
+public final class LineSource implements ImportSource {
 
   /** In characters. A message has at most 10,000. */
-  private static final int LONGEST_LINE = 1 << 20;
+  private static final int MAX_LINE_LENGTH = 1 << 20;
 
   /** In characters. LINE allows 20. */
-  private static final int LONGEST_SENDER = 255;
+  private static final int MAX_SENDER_LENGTH = 255;
 
   /** The line after the heading. */
   private static final Pattern SAVED = Pattern.compile("(保存日時|Saved on)\\s*+[:：]");
@@ -50,16 +50,16 @@ public final class LineSource implements Source {
   private final ZoneId zone;
 
   /** The first spelling of each sender, by normal form. */
-  private final Map<String, String> writers = new LinkedHashMap<>();
+  private final Map<String, String> senders = new LinkedHashMap<>();
 
-  private final Style style = new Style();
+  private final LineFileFormat style = new LineFileFormat();
 
   private @Nullable LocalDate day;
-  private LocalTime before = LocalTime.MIN;
+  private LocalTime previousTime = LocalTime.MIN;
   private boolean isAfterBlank;
-  private @Nullable Said said;
+  private @Nullable PendingMessage pending;
 
-  private record Said(LocalTime time, String sender, StringBuilder text, long line) {}
+  private record PendingMessage(LocalTime time, String sender, StringBuilder text, long line) {}
 
   public LineSource(Path file, Charset charset, ZoneId zone) {
     this.file = file;
@@ -68,13 +68,14 @@ public final class LineSource implements Source {
   }
 
   /** Returns true if these first lines look like a LINE chat history. */
-  public static boolean isTalk(List<String> beginning) {
+  public static boolean isChatHistory(List<String> beginning) {
     boolean isAfterDay = false;
     for (String line : beginning) {
-      if (line.startsWith("[LINE]") || (isAfterDay && Clock.timed(line).isPresent())) {
+      if (line.startsWith("[LINE]")
+          || (isAfterDay && LineDateTimeParser.parseTime(line).isPresent())) {
         return true;
       }
-      isAfterDay |= Clock.day(line).isPresent();
+      isAfterDay |= LineDateTimeParser.parseDate(line).isPresent();
     }
     return false;
   }
@@ -86,27 +87,29 @@ public final class LineSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    try (Window lines = open(_ -> {})) {
+    try (LookaheadLineReader lines = open(_ -> {})) {
       style.learn(lines);
     }
-    Heading heading = style.heading();
+    LineChatHeading heading = style.heading();
     String name = heading == null ? nameOfFile() : heading.name();
     String room = "line:" + name;
-    try (Window lines = open(line -> sink.leftOut(LeftOut.TOO_LONG, "the end of " + place(line)))) {
+    try (LookaheadLineReader lines =
+        open(line -> sink.skipped(SkipReason.TOO_LONG, "the end of " + location(line)))) {
       for (String line = lines.next(); line != null; line = lines.next()) {
-        tell(line, lines, room, sink);
+        readLine(line, lines, room, sink);
         isAfterBlank = line.isBlank();
       }
-      finish(room, sink);
+      finishMessage(room, sink);
     }
     sink.room(room(room, name, heading, sink));
   }
 
-  private Window open(LongConsumer tooLong) throws IOException {
-    return new Window(new Lines(Files.newInputStream(file), charset, LONGEST_LINE), tooLong);
+  private LookaheadLineReader open(LongConsumer tooLong) throws IOException {
+    return new LookaheadLineReader(
+        new BoundedLineReader(Files.newInputStream(file), charset, MAX_LINE_LENGTH), tooLong);
   }
 
-  private String place(long line) {
+  private String location(long line) {
     return file.getFileName() + ", line " + line;
   }
 
@@ -114,35 +117,37 @@ public final class LineSource implements Source {
     return String.valueOf(file.getFileName()).replaceFirst("\\.[A-Za-z]{1,4}$", "");
   }
 
-  private void tell(String line, Window lines, String room, Sink sink) throws IOException {
-    Optional<Day> date = Clock.day(line);
+  private void readLine(String line, LookaheadLineReader lines, String room, Sink sink)
+      throws IOException {
+    Optional<DateHeading> date = LineDateTimeParser.parseDate(line);
     if (date.isPresent() && isDateHeading(date.get(), lines)) {
-      finish(room, sink);
+      finishMessage(room, sink);
       day = style.date(date.get());
-      before = LocalTime.MIN;
+      previousTime = LocalTime.MIN;
       return;
     }
-    Optional<Timed> record = style.record(line, before);
+    Optional<TimedLine> record = style.parseRecord(line, previousTime);
     if (record.isEmpty()) {
       continueText(line, lines.number(), sink);
       return;
     }
-    finish(room, sink);
-    before = record.get().time();
-    begin(record.get(), lines, sink);
+    finishMessage(room, sink);
+    previousTime = record.get().time();
+    beginMessage(record.get(), lines, sink);
   }
 
   /** Adds a line to the current message, or reports it if it belongs to none. */
   private void continueText(String line, long number, Sink sink) {
-    if (said != null && said.text().length() < LONGEST_LINE) {
-      said.text().append('\n').append(line);
+    if (pending != null && pending.text().length() < MAX_LINE_LENGTH) {
+      pending.text().append('\n').append(line);
     } else if (!line.isBlank() && !line.startsWith("[LINE]") && !SAVED.matcher(line).lookingAt()) {
-      sink.leftOut(said == null ? LeftOut.BROKEN : LeftOut.TOO_LONG, place(number));
+      sink.skipped(pending == null ? SkipReason.BROKEN : SkipReason.TOO_LONG, location(number));
     }
   }
 
   /** Returns whether a date starts a day. A message can have a date on a line of its own too. */
-  private boolean isDateHeading(Day candidate, Window lines) throws IOException {
+  private boolean isDateHeading(DateHeading candidate, LookaheadLineReader lines)
+      throws IOException {
     if (day == null) {
       return true;
     }
@@ -152,16 +157,16 @@ public final class LineSource implements Source {
     if (date.isBefore(day) && !(fitsStyle && style.isTabbed())) {
       return false;
     }
-    Window.Look look = lines.look();
+    LookaheadLineReader.Lookahead lookahead = lines.lookahead();
     boolean hasText = false;
-    for (String line = look.next(); line != null; line = look.next()) {
-      Optional<Timed> record = style.record(line, LocalTime.MIN);
+    for (String line = lookahead.next(); line != null; line = lookahead.next()) {
+      Optional<TimedLine> record = style.parseRecord(line, LocalTime.MIN);
       if (record.isPresent() && hasText) {
         // Either stray lines under a heading, or a date in the middle of a message.
         return date.isAfter(day)
-            && (fitsStyle || record.get().time().isBefore(before))
-            && precedesNextDate(date, look);
-      } else if (record.isPresent() || Clock.day(line).isPresent()) {
+            && (fitsStyle || record.get().time().isBefore(previousTime))
+            && precedesNextDate(date, lookahead);
+      } else if (record.isPresent() || LineDateTimeParser.parseDate(line).isPresent()) {
         return !hasText;
       }
       hasText |= !line.isBlank();
@@ -169,9 +174,10 @@ public final class LineSource implements Source {
     return !hasText;
   }
 
-  private boolean precedesNextDate(LocalDate date, Window.Look look) throws IOException {
-    for (String line = look.next(); line != null; line = look.next()) {
-      Optional<Day> next = Clock.day(line);
+  private boolean precedesNextDate(LocalDate date, LookaheadLineReader.Lookahead lookahead)
+      throws IOException {
+    for (String line = lookahead.next(); line != null; line = lookahead.next()) {
+      Optional<DateHeading> next = LineDateTimeParser.parseDate(line);
       if (next.isPresent()) {
         return date.isBefore(style.date(next.get()));
       }
@@ -179,21 +185,22 @@ public final class LineSource implements Source {
     return true;
   }
 
-  private void begin(Timed record, Window lines, Sink sink) throws IOException {
+  private void beginMessage(TimedLine record, LookaheadLineReader lines, Sink sink)
+      throws IOException {
     String rest = record.rest();
     int end = style.senderLength(rest);
     long number = lines.number();
-    if (end <= 0 || end > LONGEST_SENDER) {
-      sink.leftOut(end <= 0 ? LeftOut.SYSTEM : LeftOut.BROKEN, place(number));
+    if (end <= 0 || end > MAX_SENDER_LENGTH) {
+      sink.skipped(end <= 0 ? SkipReason.SYSTEM : SkipReason.BROKEN, location(number));
       return;
     }
     String text = rest.substring(end + 1);
     boolean isQuoted = style.isTabbed() && text.startsWith("\"");
-    said =
-        new Said(
+    pending =
+        new PendingMessage(
             record.time(),
             rest.substring(0, end),
-            new StringBuilder(isQuoted ? quoted(text, lines) : text),
+            new StringBuilder(isQuoted ? readQuoted(text, lines) : text),
             number);
   }
 
@@ -201,12 +208,12 @@ public final class LineSource implements Source {
    * Reads text that starts with a quotation mark. The mark was added by the app if a later line
    * ends with one before another quoted message starts. Otherwise it belongs to the sender's text.
    */
-  private String quoted(String first, Window lines) throws IOException {
+  private String readQuoted(String first, LookaheadLineReader lines) throws IOException {
     List<String> inner = new ArrayList<>();
-    Window.Look look = lines.look();
-    for (String line = look.next(); line != null; line = look.next()) {
+    LookaheadLineReader.Lookahead lookahead = lines.lookahead();
+    for (String line = lookahead.next(); line != null; line = lookahead.next()) {
       inner.add(line);
-      Optional<Timed> record = Clock.timed(line).filter(Timed::isTabbed);
+      Optional<TimedLine> record = LineDateTimeParser.parseTime(line).filter(TimedLine::isTabbed);
       if (record.isPresent()) {
         String rest = record.get().rest();
         if (rest.startsWith("\"", rest.indexOf('\t') + 1)) {
@@ -224,26 +231,26 @@ public final class LineSource implements Source {
     return first;
   }
 
-  private void finish(String room, Sink sink) throws IOException {
-    Said done = said;
-    said = null;
+  private void finishMessage(String room, Sink sink) throws IOException {
+    PendingMessage done = pending;
+    pending = null;
     if (done == null) {
       return;
     }
     if (day == null) {
-      sink.leftOut(LeftOut.NO_TIME, place(done.line()));
+      sink.skipped(SkipReason.NO_TIME, location(done.line()));
       return;
     }
-    String text = NamedPeople.clean(done.text().toString().stripTrailing());
+    String text = MentionPlaceholders.clean(done.text().toString().stripTrailing());
     if (text.isBlank()) {
-      sink.leftOut(LeftOut.EMPTY, place(done.line()));
+      sink.skipped(SkipReason.EMPTY, location(done.line()));
       return;
     }
-    String written = NamedPeople.clean(done.sender());
+    String written = MentionPlaceholders.clean(done.sender());
     String normal =
         Normalizer.normalize(written.replace('\u00A0', ' ').strip(), Normalizer.Form.NFC);
-    String sender = writers.computeIfAbsent(normal, _ -> written);
-    sink.person(person(sender));
+    String sender = senders.computeIfAbsent(normal, _ -> written);
+    sink.user(toUser(sender));
     long time = day.atTime(done.time()).atZone(zone).toInstant().toEpochMilli();
     UUID id = UUID.nameUUIDFromBytes((written + "\n" + text).getBytes(StandardCharsets.UTF_8));
     sink.message(
@@ -266,17 +273,17 @@ public final class LineSource implements Source {
     return "line:" + sender;
   }
 
-  private static SourcePerson person(String name) {
-    return new SourcePerson(id(name), name, name, null);
+  private static SourceUser toUser(String name) {
+    return new SourceUser(id(name), name, name, null);
   }
 
-  private SourceRoom room(String id, String name, @Nullable Heading heading, Sink sink) {
-    Set<String> members = new LinkedHashSet<>(writers.values());
-    if (heading != null && heading.isOfTwo() && writers.size() < 2) {
+  private SourceRoom room(String id, String name, @Nullable LineChatHeading heading, Sink sink) {
+    Set<String> members = new LinkedHashSet<>(senders.values());
+    if (heading != null && heading.isDirect() && senders.size() < 2) {
       members.add(heading.name());
-      sink.person(person(heading.name()));
+      sink.user(toUser(heading.name()));
     }
-    boolean isDirect = heading != null && heading.isOfTwo() && members.size() == 2;
+    boolean isDirect = heading != null && heading.isDirect() && members.size() == 2;
     return new SourceRoom(
         id,
         isDirect ? SourceRoom.Kind.DIRECT : SourceRoom.Kind.GROUP,

@@ -1,13 +1,13 @@
 package io.kodama.feature.importexport.imports.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.feature.importexport.imports.Bundle;
-import io.kodama.feature.importexport.imports.Report.Kind;
-import io.kodama.feature.importexport.imports.Source;
+import io.kodama.feature.importexport.imports.ImportBundle;
+import io.kodama.feature.importexport.imports.ImportReport.Kind;
+import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
-import io.kodama.feature.importexport.imports.SourcePerson;
+import io.kodama.feature.importexport.imports.SourceUser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a Mattermost bulk export: one JSON line per team, channel, user and post, in any order. */
-public final class MattermostSource implements Source {
+public final class MattermostSource implements ImportSource {
 
   private static final Pattern RECORD =
       Pattern.compile(
@@ -28,10 +28,10 @@ public final class MattermostSource implements Source {
    */
   private static final int FIRST_KANA = 0x3040;
 
-  private final Bundle bundle;
-  private final Channels channels = new Channels();
+  private final ImportBundle bundle;
+  private final MattermostChannels channels = new MattermostChannels();
 
-  public MattermostSource(Bundle bundle) {
+  public MattermostSource(ImportBundle bundle) {
     this.bundle = bundle;
   }
 
@@ -51,33 +51,34 @@ public final class MattermostSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    bundle.records(sink, (record, place) -> tell(record, place, sink));
-    channels.tell(sink);
+    bundle.readRecords(sink, (record, place) -> readRecord(record, place, sink));
+    channels.emitRooms(sink);
   }
 
-  private void tell(JsonNode record, String place, Sink sink) throws IOException {
+  private void readRecord(JsonNode record, String place, Sink sink) throws IOException {
     String type = record.path("type").asText("");
     JsonNode value = record.path(type);
     switch (value.isObject() || type.equals("version") ? type : "") {
       case "version" -> {}
       case "role", "scheme" ->
-          sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, place + " (" + type + ")");
+          sink.skipped(Kind.OTHER, SkipReason.UNSUPPORTED, place + " (" + type + ")");
       case "team" -> channels.addTeam(value);
       case "channel" -> channels.add(value);
       case "direct_channel" -> channels.addDirect(value);
       case "user" -> {
-        sink.person(user(value));
+        sink.user(user(value));
         channels.addMember(value);
         reportSkipped(value, sink);
       }
       case "bot" ->
-          sink.person(
-              person(value, value.path("display_name").asText(""), null).as(SourcePerson.Type.BOT));
+          sink.user(
+              person(value, value.path("display_name").asText(""), null)
+                  .withType(SourceUser.Type.BOT));
       case "emoji" ->
           sink.emoji(file(value.path("name").asText(""), value.path("image").asText("")));
-      case "post" -> thread(Channels.id(value), value, place, sink);
-      case "direct_post" -> thread(channels.addDirect(value), value, place, sink);
-      default -> sink.leftOut(Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+      case "post" -> readThread(MattermostChannels.id(value), value, place, sink);
+      case "direct_post" -> readThread(channels.addDirect(value), value, place, sink);
+      default -> sink.skipped(Kind.OTHER, SkipReason.UNKNOWN_TYPE, place);
     }
   }
 
@@ -89,28 +90,28 @@ public final class MattermostSource implements Source {
   private static void reportSkipped(JsonNode user, Sink sink) {
     String username = user.path("username").asText("");
     if (hasRole(user, "system_admin")) {
-      sink.leftOut(Kind.OTHER, LeftOut.NOT_IMPORTED, "the administrator role of " + username);
+      sink.skipped(Kind.OTHER, SkipReason.NOT_IMPORTED, "the administrator role of " + username);
     }
     if (!user.path("profile_image").asText("").isEmpty()) {
-      sink.leftOut(Kind.OTHER, LeftOut.NOT_IMPORTED, "the profile picture of " + username);
+      sink.skipped(Kind.OTHER, SkipReason.NOT_IMPORTED, "the profile picture of " + username);
     }
   }
 
-  private static SourcePerson user(JsonNode user) {
+  private static SourceUser user(JsonNode user) {
     String first = user.path("first_name").asText("");
     String last = user.path("last_name").asText("");
-    boolean isEastern = (first + last).codePoints().anyMatch(sign -> sign >= FIRST_KANA);
+    boolean isEastern = (first + last).codePoints().anyMatch(codePoint -> codePoint >= FIRST_KANA);
     String full = isEastern ? last + " " + first : first + " " + last;
     String email = user.path("email").asText("");
     boolean isNone = email.isEmpty() || email.endsWith(".invalid");
     String name = full.isBlank() ? user.path("nickname").asText("") : full;
     return person(user, name.strip(), isNone ? null : email)
-        .as(hasRole(user, "system_guest") ? SourcePerson.Type.GUEST : SourcePerson.Type.MEMBER);
+        .withType(hasRole(user, "system_guest") ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER);
   }
 
-  private static SourcePerson person(JsonNode user, String name, @Nullable String email) {
+  private static SourceUser person(JsonNode user, String name, @Nullable String email) {
     String username = user.path("username").asText("");
-    return new SourcePerson(
+    return new SourceUser(
         person(username),
         username,
         name.isBlank() ? username : name,
@@ -119,18 +120,18 @@ public final class MattermostSource implements Source {
   }
 
   /** Reads a post and then its replies. */
-  private void thread(String room, JsonNode post, String place, Sink sink) throws IOException {
+  private void readThread(String room, JsonNode post, String place, Sink sink) throws IOException {
     long time = post.path("create_at").asLong();
     String root = time + "/" + post.path("user").asText("");
-    tell(room, post, time, null, place, sink);
+    readRecord(room, post, time, null, place, sink);
     int number = 1;
     for (JsonNode reply : post.path("replies")) {
       long order = Math.max(time, reply.path("create_at").asLong());
-      tell(room, reply, order, root, place + ", reply " + number++, sink);
+      readRecord(room, reply, order, root, place + ", reply " + number++, sink);
     }
   }
 
-  private void tell(
+  private void readRecord(
       String room, JsonNode post, long order, @Nullable String root, String place, Sink sink)
       throws IOException {
     long time = post.path("create_at").asLong();
@@ -138,13 +139,13 @@ public final class MattermostSource implements Source {
     String text = MattermostText.of(post);
     List<SourceFile> files = files(post);
     if (post.path("type").asText("").startsWith("system_")) {
-      sink.leftOut(LeftOut.SYSTEM, place);
+      sink.skipped(SkipReason.SYSTEM, place);
     } else if (post.path("delete_at").asLong() > 0) {
-      sink.leftOut(LeftOut.DELETED, place);
+      sink.skipped(SkipReason.DELETED, place);
     } else if (time <= 0) {
-      sink.leftOut(LeftOut.NO_TIME, place);
+      sink.skipped(SkipReason.NO_TIME, place);
     } else if (text.isBlank() && files.isEmpty()) {
-      sink.leftOut(LeftOut.EMPTY, place);
+      sink.skipped(SkipReason.EMPTY, place);
     } else {
       sink.message(
           new SourceMessage(
@@ -166,14 +167,14 @@ public final class MattermostSource implements Source {
   /** Mattermost stores the posts of a webhook under the user who created the webhook. */
   private static String author(JsonNode post, Sink sink) {
     JsonNode props = post.path("props");
-    String shown = props.path("override_username").asText("").strip();
-    boolean isBotItself = shown.isEmpty() && props.path("from_bot").asBoolean();
+    String displayName = props.path("override_username").asText("").strip();
+    boolean isBotItself = displayName.isEmpty() && props.path("from_bot").asBoolean();
     if (!props.path("from_webhook").asBoolean() || isBotItself) {
       return person(post.path("user").asText(""));
     }
-    String name = shown.isEmpty() ? "webhook" : shown;
+    String name = displayName.isEmpty() ? "webhook" : displayName;
     String id = person("webhook/" + name);
-    sink.person(new SourcePerson(id, name, name, null).as(SourcePerson.Type.BOT));
+    sink.user(new SourceUser(id, name, name, null).withType(SourceUser.Type.BOT));
     return id;
   }
 

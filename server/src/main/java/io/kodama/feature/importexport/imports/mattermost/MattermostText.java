@@ -1,11 +1,11 @@
 package io.kodama.feature.importexport.imports.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.feature.importexport.imports.NamedPeople;
+import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.model.Shortcodes;
 import io.kodama.model.TextSpans;
-import io.kodama.platform.slack.Attached;
 import io.kodama.platform.slack.EmojiNames;
+import io.kodama.platform.slack.SlackAttachments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,25 +24,26 @@ final class MattermostText {
 
   static String of(JsonNode post) {
     List<String> parts = new ArrayList<>();
-    parts.add(marked(post.path("message").asText("")));
+    parts.add(convert(post.path("message").asText("")));
     for (JsonNode attached : post.path("props").path("attachments")) {
-      parts.add(Attached.toMarkdown(attached, MattermostText::marked));
+      parts.add(SlackAttachments.toMarkdown(attached, MattermostText::convert));
     }
     parts.removeIf(String::isBlank);
     return String.join("\n\n", parts);
   }
 
-  private static String marked(String written) {
-    String text = Shortcodes.replace(NamedPeople.clean(written), EmojiNames::inText);
-    return TextSpans.replace(text, (_, literal) -> literal, MattermostText::names);
+  private static String convert(String written) {
+    String text = Shortcodes.replace(MentionPlaceholders.clean(written), EmojiNames::toText);
+    return TextSpans.replace(text, (_, literal) -> literal, MattermostText::replaceMentions);
   }
 
-  private static String names(String text) {
+  private static String replaceMentions(String text) {
     return MENTION
         .matcher(text)
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(
-                    NamedPeople.name(MattermostSource.person(found.group(1)), found.group())));
+                    MentionPlaceholders.placeholder(
+                        MattermostSource.person(found.group(1)), found.group())));
   }
 }

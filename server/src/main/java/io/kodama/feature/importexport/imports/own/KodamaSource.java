@@ -1,19 +1,19 @@
 package io.kodama.feature.importexport.imports.own;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.feature.importexport.imports.Bundle;
+import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportLimitException;
-import io.kodama.feature.importexport.imports.NamedPeople;
-import io.kodama.feature.importexport.imports.Report;
-import io.kodama.feature.importexport.imports.Source;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportSource;
+import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.feature.importexport.imports.SourceMessage;
-import io.kodama.feature.importexport.imports.SourceMessage.Own;
+import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceMention;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.model.Button;
-import io.kodama.model.EventsFrom;
+import io.kodama.model.EventPublishers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -26,20 +26,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the JSON lines that {@code ./kodama export} writes. */
-public final class KodamaSource implements Source {
+public final class KodamaSource implements ImportSource {
 
   private static final int VERSION = 1;
-  private static final Pattern FIRST = Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"kodama\"");
+  private static final Pattern HEADER = Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"kodama\"");
 
-  private final Bundle bundle;
+  private final ImportBundle bundle;
 
-  public KodamaSource(Bundle bundle) {
+  public KodamaSource(ImportBundle bundle) {
     this.bundle = bundle;
   }
 
   /** Returns true if a line is the header of a Kodama export. */
-  public static boolean isFirst(String line) {
-    return FIRST.matcher(line).lookingAt();
+  public static boolean isHeader(String line) {
+    return HEADER.matcher(line).lookingAt();
   }
 
   @Override
@@ -53,24 +53,24 @@ public final class KodamaSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    bundle.records(sink, (record, place) -> read(record, place, sink));
+    bundle.readRecords(sink, (record, place) -> read(record, place, sink));
   }
 
   private void read(JsonNode record, String place, Sink sink) throws IOException {
     String type = record.path("type").asText("");
     JsonNode value = record.path(type);
     if (!value.isObject()) {
-      sink.leftOut(Report.Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+      sink.skipped(ImportReport.Kind.OTHER, SkipReason.UNKNOWN_TYPE, place);
       return;
     }
     switch (type) {
       case "kodama" -> header(value, place, sink);
-      case "person" -> sink.person(KodamaPeople.read(value, bundle, sink));
+      case "person" -> sink.user(KodamaUserParser.read(value, bundle, sink));
       case "room" -> sink.room(room(value, place, sink));
       case "message" -> sink.message(message(value, place, sink));
       case "emoji" ->
           sink.emoji(file(value), value.hasNonNull("added_by") ? id(value.path("added_by")) : null);
-      default -> sink.leftOut(Report.Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+      default -> sink.skipped(ImportReport.Kind.OTHER, SkipReason.UNKNOWN_TYPE, place);
     }
   }
 
@@ -81,9 +81,9 @@ public final class KodamaSource implements Source {
               .formatted(header.path("version").asInt(), VERSION));
     }
     try {
-      sink.settings(Fields.settings(header.path("settings")));
+      sink.settings(KodamaExportFields.settings(header.path("settings")));
     } catch (IllegalArgumentException e) {
-      sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "the settings field in " + place);
+      sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "the settings field in " + place);
     }
   }
 
@@ -101,12 +101,14 @@ public final class KodamaSource implements Source {
       }
     }
     Integer retentionDays = null;
-    EventsFrom eventsFrom = null;
+    EventPublishers eventsFrom = null;
     try {
-      retentionDays = Fields.retentionDays(room).orElse(null);
-      eventsFrom = Fields.word(room.path("events_from"), EventsFrom.class).orElse(null);
+      retentionDays = KodamaExportFields.retentionDays(room).orElse(null);
+      eventsFrom =
+          KodamaExportFields.enumValue(room.path("events_from"), EventPublishers.class)
+              .orElse(null);
     } catch (IllegalArgumentException e) {
-      sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "a room setting in " + place);
+      sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "a room setting in " + place);
     }
     return new SourceRoom(
         id(room.path("id")),
@@ -115,13 +117,14 @@ public final class KodamaSource implements Source {
           case "direct" -> SourceRoom.Kind.DIRECT;
           default -> SourceRoom.Kind.GROUP;
         },
-        Fields.text(room.path("name")),
+        KodamaExportFields.text(room.path("name")),
         List.copyOf(joined.keySet()),
         owner,
         room.path("archived").asBoolean(),
         "",
         admins,
-        new SourceRoom.Own(room.path("created").asLong(), joined, retentionDays, eventsFrom));
+        new SourceRoom.KodamaFields(
+            room.path("created").asLong(), joined, retentionDays, eventsFrom));
   }
 
   private SourceMessage message(JsonNode message, String place, Sink sink) {
@@ -143,16 +146,16 @@ public final class KodamaSource implements Source {
         message.path("time").asLong(),
         seq,
         Long.toString(seq),
-        Fields.text(message.path("thread")),
+        KodamaExportFields.text(message.path("thread")),
         message.path("in_room").asBoolean(),
-        NamedPeople.storable(message.path("text").asText("")),
+        MentionPlaceholders.storable(message.path("text").asText("")),
         message.path("edited").asLong(),
         message.path("pinned").asBoolean(),
         reactions,
         files,
-        new Own(
+        new KodamaFields(
             type,
-            Fields.text(message.path("quote")),
+            KodamaExportFields.text(message.path("quote")),
             message.path("quiet").asBoolean(),
             message.path("pinned_at").asLong(),
             message.has("mentions") ? mentions(message.path("mentions")) : null,
@@ -180,10 +183,10 @@ public final class KodamaSource implements Source {
           };
       buttons.add(new Button(button.path("id").asText(""), button.path("label").asText(""), style));
     }
-    if (Button.areGood(buttons)) {
+    if (Button.areValid(buttons)) {
       return buttons;
     }
-    sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "the buttons field in " + place);
+    sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "the buttons field in " + place);
     return List.of();
   }
 

@@ -2,11 +2,11 @@ package io.kodama.feature.importexport.imports.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.kodama.feature.importexport.imports.Archive;
+import io.kodama.feature.importexport.imports.ImportArchive;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportSource.Sink;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.JsonRecords;
-import io.kodama.feature.importexport.imports.Report;
-import io.kodama.feature.importexport.imports.Source.LeftOut;
-import io.kodama.feature.importexport.imports.Source.Sink;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import java.io.IOException;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 final class SlackEmoji {
 
   private static final String FILE = "emoji.json";
-  private static final String PICTURES = "emojis/";
+  private static final String IMAGE_DIRECTORY = "emojis/";
   private static final String ALIAS = "alias:";
 
   private SlackEmoji() {}
@@ -29,23 +29,23 @@ final class SlackEmoji {
   /**
    * @param used receives the path of each file of the export that is used
    */
-  static void read(Archive archive, Sink sink, Consumer<String> used) throws IOException {
+  static void read(ImportArchive archive, Sink sink, Consumer<String> used) throws IOException {
     if (!archive.has(FILE)) {
       return;
     }
     used.accept(FILE);
-    JsonNode answer =
-        JsonRecords.document(archive.open(FILE), FILE).orElse(MissingNode.getInstance());
-    JsonNode all = answer.has("ok") ? answer.path("emoji") : answer;
+    JsonNode response =
+        JsonRecords.readDocument(archive.open(FILE), FILE).orElse(MissingNode.getInstance());
+    JsonNode all = response.has("ok") ? response.path("emoji") : response;
     if (!all.isObject()) {
-      sink.leftOut(Report.Kind.EMOJI, LeftOut.BROKEN, FILE);
+      sink.skipped(ImportReport.Kind.EMOJI, SkipReason.BROKEN, FILE);
     }
     Map<String, String> images = images(archive);
     for (var entry : all.properties()) {
       String url = url(entry.getValue());
-      String meant = url.startsWith(ALIAS) ? url.substring(ALIAS.length()) : entry.getKey();
-      String address = all.has(meant) ? url(all.path(meant)) : url;
-      String image = images.get(meant);
+      String target = url.startsWith(ALIAS) ? url.substring(ALIAS.length()) : entry.getKey();
+      String address = all.has(target) ? url(all.path(target)) : url;
+      String image = images.get(target);
       if (image != null) {
         used.accept(image);
       }
@@ -54,12 +54,12 @@ final class SlackEmoji {
   }
 
   /** Returns the paths of the images by emoji name. */
-  private static Map<String, String> images(Archive archive) {
+  private static Map<String, String> images(ImportArchive archive) {
     Map<String, String> images = new HashMap<>();
     for (String file : archive.names()) {
       int dot = file.lastIndexOf('.');
-      if (file.startsWith(PICTURES) && dot > 0) {
-        images.putIfAbsent(file.substring(PICTURES.length(), dot), file);
+      if (file.startsWith(IMAGE_DIRECTORY) && dot > 0) {
+        images.putIfAbsent(file.substring(IMAGE_DIRECTORY.length(), dot), file);
       }
     }
     return images;

@@ -2,15 +2,15 @@ package io.kodama.feature.importexport.imports.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.feature.importexport.imports.ImportLimitException;
-import io.kodama.feature.importexport.imports.NamedPeople;
+import io.kodama.feature.importexport.imports.MentionPlaceholders;
 
 /** Bounds the values that are kept in memory or repeated in many messages. */
 final class SlackFields {
 
   /** In characters. Slack's IDs and names are shorter. */
-  private static final int MAX_NAME = 255;
+  private static final int MAX_NAME_LENGTH = 255;
 
-  private static final int MAX_REMEMBERED = 500_000;
+  private static final int MAX_ENTRIES = 500_000;
 
   private SlackFields() {}
 
@@ -19,7 +19,8 @@ final class SlackFields {
     for (JsonNode candidate : candidates) {
       String text = candidate.asText("").strip();
       if (!text.isEmpty()) {
-        return NamedPeople.clean(text.substring(0, Math.min(text.length(), MAX_NAME)));
+        return MentionPlaceholders.clean(
+            text.substring(0, Math.min(text.length(), MAX_NAME_LENGTH)));
       }
     }
     return "";
@@ -27,10 +28,10 @@ final class SlackFields {
 
   /** Ends the import if too many values of one kind are kept in memory. */
   static void checkCount(int count, String what) {
-    if (count > MAX_REMEMBERED) {
+    if (count > MAX_ENTRIES) {
       throw new ImportLimitException(
           "The export has more than %,d %s. Split it and import each part."
-              .formatted(MAX_REMEMBERED, what));
+              .formatted(MAX_ENTRIES, what));
     }
   }
 }

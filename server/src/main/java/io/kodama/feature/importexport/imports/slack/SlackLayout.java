@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.imports.slack;
 
-import io.kodama.feature.importexport.imports.Archive;
+import io.kodama.feature.importexport.imports.ImportArchive;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,13 +27,13 @@ final class SlackLayout {
   private static final Pattern UPLOAD =
       Pattern.compile("(?:^|/)(?:__uploads/([^/]++)/|attachments/(F[A-Z0-9]++)-)");
 
-  private final Archive archive;
+  private final ImportArchive archive;
   private final SortedSet<String> workspaces = new TreeSet<>(Set.of(""));
   private final Set<String> folders = new HashSet<>();
-  private final List<String> days = new ArrayList<>();
+  private final List<String> dayFiles = new ArrayList<>();
   private final Map<String, String> uploads = new HashMap<>();
 
-  SlackLayout(Archive archive) {
+  SlackLayout(ImportArchive archive) {
     this.archive = archive;
     for (String file : archive.names()) {
       Matcher upload = UPLOAD.matcher(file);
@@ -42,7 +42,7 @@ final class SlackLayout {
       if (upload.find()) {
         uploads.putIfAbsent(upload.group(upload.group(1) == null ? 2 : 1), file);
       } else if (slash > 0 && DAY_FILE.matcher(file.substring(slash + 1)).matches()) {
-        days.add(file);
+        dayFiles.add(file);
         folders.add(folder(file));
       } else if (inWorkspace.matches() && SlackSource.isList(inWorkspace.group(2))) {
         workspaces.add(inWorkspace.group(1));
@@ -65,8 +65,8 @@ final class SlackLayout {
   }
 
   /** Returns the files with the messages of one conversation on one day. */
-  List<String> days() {
-    return days;
+  List<String> dayFiles() {
+    return dayFiles;
   }
 
   static String folder(String day) {

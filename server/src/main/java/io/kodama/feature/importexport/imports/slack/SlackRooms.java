@@ -3,15 +3,15 @@ package io.kodama.feature.importexport.imports.slack;
 import static io.kodama.feature.importexport.imports.slack.SlackFields.name;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.feature.importexport.imports.Archive;
-import io.kodama.feature.importexport.imports.NamedPeople;
-import io.kodama.feature.importexport.imports.Report;
-import io.kodama.feature.importexport.imports.Source.LeftOut;
-import io.kodama.feature.importexport.imports.Source.Sink;
+import io.kodama.feature.importexport.imports.ImportArchive;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportSource.Sink;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.feature.importexport.imports.SourceRoom.Kind;
-import io.kodama.platform.slack.Names;
-import io.kodama.platform.slack.SlackText;
+import io.kodama.platform.slack.SlackMentionResolver;
+import io.kodama.platform.slack.SlackMessageConverter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class SlackRooms {
   private static final Pattern FILE_COMMENTS = Pattern.compile("FC[:_]F[A-Z0-9]++[:_]");
 
   /** In characters. Slack allows 250 in a topic, and 1,000 in old exports. */
-  private static final int MAX_TOPIC = 4_000;
+  private static final int MAX_TOPIC_LENGTH = 4_000;
 
   private final SlackLayout layout;
   private final Sink sink;
@@ -67,15 +67,15 @@ final class SlackRooms {
    * @param workspace the prefix of the list's path
    * @param names resolves the mentions in the topic and purpose
    */
-  void add(JsonNode room, Kind kind, String workspace, Names names, String place) {
+  void add(JsonNode room, Kind kind, String workspace, SlackMentionResolver names, String place) {
     String name = name(room.path("name"));
     String id = name(room.path("id"), room.path("name"));
     if (id.isEmpty()) {
-      sink.leftOut(Report.Kind.ROOMS, LeftOut.BROKEN, place);
+      sink.skipped(ImportReport.Kind.ROOMS, SkipReason.BROKEN, place);
       return;
     }
     List<String> members =
-        room.path("members").valueStream().map(member -> SlackPeople.id(name(member))).toList();
+        room.path("members").valueStream().map(member -> SlackUsers.id(name(member))).toList();
     String creator = name(room.path("creator"));
     boolean isPrivate = kind == Kind.CHANNEL && room.path("is_private").asBoolean();
     SourceRoom found =
@@ -84,15 +84,15 @@ final class SlackRooms {
             isPrivate || (kind == Kind.DIRECT && members.size() != 2) ? Kind.GROUP : kind,
             hasOwnName(name) ? qualified(name, workspace) : null,
             members,
-            creator.isEmpty() ? null : SlackPeople.id(creator),
+            creator.isEmpty() ? null : SlackUsers.id(creator),
             room.path("is_archived").asBoolean());
     // Slack generates the topic and purpose of a group message.
     sink.room(
         hasOwnName(name)
-            ? found.describedAs(
+            ? found.withDescription(
                 plain(room.path("topic"), names), plain(room.path("purpose"), names))
             : found);
-    for (String folder : List.of(workspace + Archive.normal(name), workspace + id)) {
+    for (String folder : List.of(workspace + ImportArchive.normalize(name), workspace + id)) {
       if (layout.hasMessages(folder)) {
         idsByFolder.put(folder, id);
       }
@@ -109,10 +109,11 @@ final class SlackRooms {
         : "%s (%s)".formatted(name, workspace.substring("teams/".length(), workspace.length() - 1));
   }
 
-  private static String plain(JsonNode topic, Names names) {
+  private static String plain(JsonNode topic, SlackMentionResolver names) {
     String text = topic.path("value").asText("");
-    return SlackText.plain(
-        NamedPeople.clean(text.substring(0, Math.min(text.length(), MAX_TOPIC))), names);
+    return SlackMessageConverter.toPlainText(
+        MentionPlaceholders.clean(text.substring(0, Math.min(text.length(), MAX_TOPIC_LENGTH))),
+        names);
   }
 
   /**

@@ -1,14 +1,14 @@
 package io.kodama.feature.importexport.imports.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.feature.importexport.imports.Archive;
+import io.kodama.feature.importexport.imports.ImportArchive;
+import io.kodama.feature.importexport.imports.ImportReport.Kind;
+import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.JsonRecords;
-import io.kodama.feature.importexport.imports.Report.Kind;
-import io.kodama.feature.importexport.imports.Source;
 import io.kodama.feature.importexport.imports.SourceMessage;
-import io.kodama.feature.importexport.imports.SourcePerson;
 import io.kodama.feature.importexport.imports.SourceRoom;
-import io.kodama.platform.slack.Names;
+import io.kodama.feature.importexport.imports.SourceUser;
+import io.kodama.platform.slack.SlackMentionResolver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashSet;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * Reads the export of a Slack workspace or Enterprise Grid organization; see {@link SlackLayout}.
  * Every file of the export is either read or reported as skipped.
  */
-public final class SlackSource implements Source {
+public final class SlackSource implements ImportSource {
 
   private static final String CHANNELS = "channels.json";
   private static final String DIRECT = "dms.json";
@@ -32,11 +32,11 @@ public final class SlackSource implements Source {
   private static final List<String> DOCUMENTS =
       List.of("canvases.json", "lists.json", "huddle_transcripts.json");
 
-  private final Archive archive;
+  private final ImportArchive archive;
   private final SlackLayout layout;
   private final Set<String> unread;
 
-  public SlackSource(Archive archive) {
+  public SlackSource(ImportArchive archive) {
     this.archive = archive;
     this.layout = new SlackLayout(archive);
     this.unread = new LinkedHashSet<>(archive.names());
@@ -54,21 +54,22 @@ public final class SlackSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    SlackPeople people = new SlackPeople(sink);
+    SlackUsers users = new SlackUsers(sink);
     SlackRooms rooms = new SlackRooms(layout, sink);
-    preview(USERS, people::noteGuest);
+    prescan(USERS, users::noteGuest);
     for (String file : layout.find(USERS)) {
-      each(file, Kind.PEOPLE, sink, people::add);
+      forEachRecord(file, Kind.PEOPLE, sink, users::add);
     }
-    readRooms(rooms, new SlackNames(people, rooms, false), sink);
+    readRooms(rooms, new SlackExportMentionResolver(users, rooms, false), sink);
     SlackEmoji.read(archive, sink, unread::remove);
-    readMessages(new SlackMessages(people, rooms, this::upload, sink), rooms, sink);
-    people.finish();
+    readMessages(new SlackMessageParser(users, rooms, this::upload, sink), rooms, sink);
+    users.finish();
     reportUnread(sink);
   }
 
-  private void readRooms(SlackRooms rooms, Names names, Sink sink) throws IOException {
-    preview(ROOMS, rooms::noteName);
+  private void readRooms(SlackRooms rooms, SlackMentionResolver names, Sink sink)
+      throws IOException {
+    prescan(ROOMS, rooms::noteName);
     for (String file : layout.find(ROOMS)) {
       String workspace = layout.workspaceOf(file);
       SourceRoom.Kind kind =
@@ -77,15 +78,16 @@ public final class SlackSource implements Source {
             case DIRECT -> SourceRoom.Kind.DIRECT;
             default -> SourceRoom.Kind.GROUP;
           };
-      each(file, Kind.ROOMS, sink, (room, place) -> rooms.add(room, kind, workspace, names, place));
+      forEachRecord(
+          file, Kind.ROOMS, sink, (room, place) -> rooms.add(room, kind, workspace, names, place));
     }
   }
 
-  private void readMessages(SlackMessages messages, SlackRooms rooms, Sink sink)
+  private void readMessages(SlackMessageParser messages, SlackRooms rooms, Sink sink)
       throws IOException {
-    for (String file : layout.days()) {
+    for (String file : layout.dayFiles()) {
       Optional<String> room = rooms.inFolder(SlackLayout.folder(file));
-      each(
+      forEachRecord(
           file,
           Kind.MESSAGES,
           sink,
@@ -93,7 +95,7 @@ public final class SlackSource implements Source {
             if (room.isPresent()) {
               messages.read(room.get(), message, file);
             } else {
-              sink.leftOut(LeftOut.UNSUPPORTED, place + " (a comment on a canvas or file)");
+              sink.skipped(SkipReason.UNSUPPORTED, place + " (a comment on a canvas or file)");
             }
           });
     }
@@ -107,36 +109,36 @@ public final class SlackSource implements Source {
 
   private void reportUnread(Sink sink) throws IOException {
     for (String file : layout.find(DOCUMENTS)) {
-      each(
+      forEachRecord(
           file,
           Kind.OTHER,
           sink,
           (document, place) -> {
             String title = SlackFields.name(document.path("title"), document.path("name"));
             String named = title.isEmpty() ? place : "%s (%s)".formatted(place, title);
-            sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, named);
+            sink.skipped(Kind.OTHER, SkipReason.UNSUPPORTED, named);
           });
     }
-    unread.forEach(file -> sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, file));
+    unread.forEach(file -> sink.skipped(Kind.OTHER, SkipReason.UNSUPPORTED, file));
   }
 
-  private void each(String file, Kind kind, Sink sink, JsonRecords.Handler handler)
+  private void forEachRecord(String file, Kind kind, Sink sink, JsonRecords.Handler handler)
       throws IOException {
     unread.remove(file);
-    JsonRecords.array(archive.open(file), file, kind, sink, handler);
+    JsonRecords.readArray(archive.open(file), file, kind, sink, handler);
   }
 
   /** Reads lists in a preliminary pass. Malformed records are reported in the second pass. */
-  private void preview(List<String> lists, Consumer<JsonNode> action) throws IOException {
+  private void prescan(List<String> lists, Consumer<JsonNode> action) throws IOException {
     for (String file : layout.find(lists)) {
-      each(file, Kind.OTHER, new Discarding(), (record, _) -> action.accept(record));
+      forEachRecord(file, Kind.OTHER, new DiscardingSink(), (record, _) -> action.accept(record));
     }
   }
 
-  private static final class Discarding implements Sink {
+  private static final class DiscardingSink implements Sink {
 
     @Override
-    public void person(SourcePerson person) {}
+    public void user(SourceUser person) {}
 
     @Override
     public void room(SourceRoom room) {}
@@ -148,7 +150,7 @@ public final class SlackSource implements Source {
     public void emoji(SourceMessage.SourceFile emoji) {}
 
     @Override
-    public void leftOut(Kind kind, LeftOut reason, String place) {}
+    public void skipped(Kind kind, SkipReason reason, String place) {}
   }
 
   @Override

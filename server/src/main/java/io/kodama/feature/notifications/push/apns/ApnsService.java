@@ -1,17 +1,17 @@
 package io.kodama.feature.notifications.push.apns;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
-import io.kodama.feature.notifications.push.http.KeyFile;
+import io.kodama.feature.notifications.push.http.CachedToken;
+import io.kodama.feature.notifications.push.http.CachedToken.Token;
 import io.kodama.feature.notifications.push.http.NotificationJson;
-import io.kodama.feature.notifications.push.http.Renewed;
-import io.kodama.feature.notifications.push.http.Renewed.Token;
-import io.kodama.feature.notifications.push.http.SignedToken;
+import io.kodama.feature.notifications.push.http.PemPrivateKeys;
+import io.kodama.feature.notifications.push.http.PushJwtSigner;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
 import io.kodama.platform.config.PushConfig.Apns;
-import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.PushOutcome;
 import java.io.IOException;
 import java.net.URI;
@@ -41,28 +41,28 @@ public final class ApnsService implements PushService {
    * Apple rejects connections on which the token changes more often, even if it rejected the
    * previous token.
    */
-  private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(20);
+  private static final Duration MIN_TOKEN_LIFETIME = Duration.ofMinutes(20);
 
-  private final HttpService http;
+  private final BoundedHttpClient http;
   private final Apns config;
   private final InstantSource clock;
-  private final Renewed<IOException> token;
+  private final CachedToken<IOException> token;
 
   /**
    * @param http owned and closed by this service
    * @throws IOException if the key file cannot be read
    */
-  public ApnsService(HttpService http, Apns config, InstantSource clock) throws IOException {
+  public ApnsService(BoundedHttpClient http, Apns config, InstantSource clock) throws IOException {
     this.http = http;
     this.config = config;
     this.clock = clock;
     PrivateKey key;
     try {
-      key = KeyFile.read(Files.readString(config.keyFile()), "EC");
+      key = PemPrivateKeys.read(Files.readString(config.keyFile()), "EC");
     } catch (IllegalArgumentException e) {
       throw new IOException(config.keyFile() + " is not a .p8 file", e);
     }
-    this.token = new Renewed<>(clock, () -> newToken(key));
+    this.token = new CachedToken<>(clock, () -> newToken(key));
   }
 
   @Override
@@ -76,16 +76,16 @@ public final class ApnsService implements PushService {
   }
 
   @Override
-  public boolean keepsOne(Subscription device) {
+  public boolean keepsOnlyLatest(Subscription device) {
     return true;
   }
 
   @Override
-  public PushOutcome send(Subscription device, Notification notification)
+  public PushOutcome send(Subscription device, PushNotification notification)
       throws InterruptedException {
     try {
       String bearer = token.get();
-      Instant end = clock.instant().plus(notification.lifetime());
+      Instant expiresAt = clock.instant().plus(notification.lifetime());
       HttpRequest request =
           HttpRequest.newBuilder(
                   URI.create(
@@ -97,23 +97,23 @@ public final class ApnsService implements PushService {
               .header("apns-topic", config.topic())
               .header("apns-push-type", "alert")
               .header("apns-priority", notification.urgent() ? "10" : "5")
-              .header("apns-expiration", Long.toString(end.getEpochSecond()))
+              .header("apns-expiration", Long.toString(expiresAt.getEpochSecond()))
               .header("apns-collapse-id", notification.topic())
               .POST(
                   BodyPublishers.ofByteArray(
                       NotificationJson.object(json -> write(json, notification))))
               .build();
-      ApnsAnswer answer = ApnsAnswer.of(http.call(request));
-      if (answer.wantsNewToken()) {
-        token.refused(bearer);
+      ApnsResponse response = ApnsResponse.of(http.call(request));
+      if (response.isTokenExpired()) {
+        token.invalidate(bearer);
       }
-      return answer.outcome(clock.instant());
+      return response.outcome(clock.instant());
     } catch (IOException e) {
-      return HttpService.outcome(e);
+      return BoundedHttpClient.outcome(e);
     }
   }
 
-  private static void write(JsonGenerator json, Notification notification) throws IOException {
+  private static void write(JsonGenerator json, PushNotification notification) throws IOException {
     json.writeObjectFieldStart("aps");
     json.writeObjectFieldStart("alert");
     json.writeStringField("title", notification.title());
@@ -125,17 +125,17 @@ public final class ApnsService implements PushService {
     json.writeStringField("sound", "default");
     json.writeStringField("thread-id", notification.topic());
     json.writeEndObject();
-    NotificationJson.writeFacts(json, notification);
+    NotificationJson.writeCommonFields(json, notification);
   }
 
   private Token newToken(PrivateKey key) {
     Instant now = clock.instant();
     String value =
-        SignedToken.sign(
+        PushJwtSigner.sign(
             key,
             "\"kid\":\"" + config.keyId() + "\"",
             "{\"iss\":\"%s\",\"iat\":%d}".formatted(config.teamId(), now.getEpochSecond()));
-    return new Token(value, now.plus(TOKEN_LIFETIME), now.plus(SHORTEST_LIFETIME));
+    return new Token(value, now.plus(TOKEN_LIFETIME), now.plus(MIN_TOKEN_LIFETIME));
   }
 
   @Override

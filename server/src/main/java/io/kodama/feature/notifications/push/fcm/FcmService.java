@@ -3,17 +3,17 @@ package io.kodama.feature.notifications.push.fcm;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.push.http.CachedToken;
+import io.kodama.feature.notifications.push.http.CachedToken.Token;
 import io.kodama.feature.notifications.push.http.NotificationJson;
-import io.kodama.feature.notifications.push.http.Renewed;
-import io.kodama.feature.notifications.push.http.Renewed.Token;
-import io.kodama.feature.notifications.push.http.SignedToken;
+import io.kodama.feature.notifications.push.http.PushJwtSigner;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
 import io.kodama.platform.config.PushConfig.Fcm;
-import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.PushOutcome;
 import java.io.IOException;
 import java.net.URI;
@@ -39,38 +39,38 @@ public final class FcmService implements PushService {
   private static final String GRANT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
   /** A token is renewed this long before it expires. */
-  private static final Duration MARGIN = Duration.ofMinutes(5);
+  private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
 
-  private static final String KEY =
+  private static final String KEY_REMEDY =
       "push.fcm-key-file must hold a key that is still valid in Google's console, and this"
           + " machine's clock must be right";
 
   /** Thrown when Google permanently denies this account an access token. */
-  private static final class NoTokenException extends IOException {
+  private static final class TokenDeniedException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    NoTokenException(String message) {
+    TokenDeniedException(String message) {
       super(message);
     }
   }
 
-  private final HttpService http;
-  private final ServiceAccount account;
+  private final BoundedHttpClient http;
+  private final FcmServiceAccount account;
   private final URI url;
   private final InstantSource clock;
-  private final Renewed<IOException> token;
+  private final CachedToken<IOException> token;
 
   /**
    * @param http owned and closed by this service
    * @throws IOException if the key file cannot be read
    */
-  public FcmService(HttpService http, Fcm config, InstantSource clock) throws IOException {
+  public FcmService(BoundedHttpClient http, Fcm config, InstantSource clock) throws IOException {
     this.http = http;
-    this.account = ServiceAccount.read(config.keyFile());
+    this.account = FcmServiceAccount.read(config.keyFile());
     this.url = URI.create(config.url() + "/v1/projects/" + account.projectId() + "/messages:send");
     this.clock = clock;
-    this.token = new Renewed<>(clock, this::newToken);
+    this.token = new CachedToken<>(clock, this::newToken);
   }
 
   @Override
@@ -84,12 +84,12 @@ public final class FcmService implements PushService {
   }
 
   @Override
-  public boolean keepsOne(Subscription device) {
+  public boolean keepsOnlyLatest(Subscription device) {
     return device.payload() == Payload.NOTIFICATION;
   }
 
   @Override
-  public PushOutcome send(Subscription device, Notification notification)
+  public PushOutcome send(Subscription device, PushNotification notification)
       throws InterruptedException {
     try {
       String bearer = token.get();
@@ -101,19 +101,19 @@ public final class FcmService implements PushService {
                   BodyPublishers.ofByteArray(
                       NotificationJson.object(json -> write(json, device, notification))))
               .build();
-      FcmAnswer answer = FcmAnswer.of(http.call(request));
-      if (answer.wantsNewToken()) {
-        token.refused(bearer);
+      FcmResponse response = FcmResponse.of(http.call(request));
+      if (response.isTokenRejected()) {
+        token.invalidate(bearer);
       }
-      return answer.outcome(clock.instant());
-    } catch (NoTokenException e) {
-      return new PushOutcome.Misconfigured(Objects.requireNonNull(e.getMessage()), KEY);
+      return response.outcome(clock.instant());
+    } catch (TokenDeniedException e) {
+      return new PushOutcome.Misconfigured(Objects.requireNonNull(e.getMessage()), KEY_REMEDY);
     } catch (IOException e) {
-      return HttpService.outcome(e);
+      return BoundedHttpClient.outcome(e);
     }
   }
 
-  private static void write(JsonGenerator json, Subscription device, Notification notification)
+  private static void write(JsonGenerator json, Subscription device, PushNotification notification)
       throws IOException {
     json.writeObjectFieldStart("message");
     json.writeStringField("token", device.address());
@@ -128,7 +128,7 @@ public final class FcmService implements PushService {
    * Writes a message that the system displays. While the device is offline, the next one for any
    * room replaces it.
    */
-  private static void writeNotification(JsonGenerator json, Notification notification)
+  private static void writeNotification(JsonGenerator json, PushNotification notification)
       throws IOException {
     String total = notification.total();
     json.writeObjectFieldStart("notification");
@@ -137,9 +137,9 @@ public final class FcmService implements PushService {
         "body", total == null ? notification.body() : notification.body() + "\n" + total);
     json.writeEndObject();
     json.writeObjectFieldStart("data");
-    NotificationJson.writeFacts(json, notification);
+    NotificationJson.writeCommonFields(json, notification);
     json.writeEndObject();
-    writeDelivery(json, notification);
+    startAndroidConfig(json, notification);
     json.writeStringField("collapse_key", notification.topic());
     json.writeObjectFieldStart("notification");
     json.writeStringField("tag", notification.topic());
@@ -151,19 +151,20 @@ public final class FcmService implements PushService {
    * Writes a data message that the app displays. It has no collapse key, because Google keeps only
    * four collapsible messages per device but 100 others.
    */
-  private static void writeData(JsonGenerator json, Notification notification) throws IOException {
+  private static void writeData(JsonGenerator json, PushNotification notification)
+      throws IOException {
     json.writeObjectFieldStart("data");
-    NotificationJson.writeFacts(json, notification);
+    NotificationJson.writeCommonFields(json, notification);
     json.writeStringField("title", notification.title());
     json.writeStringField("body", notification.body());
     json.writeStringField("topic", notification.topic());
     json.writeEndObject();
-    writeDelivery(json, notification);
+    startAndroidConfig(json, notification);
     json.writeEndObject();
   }
 
   /** Opens the Android-specific object. The caller closes it. */
-  private static void writeDelivery(JsonGenerator json, Notification notification)
+  private static void startAndroidConfig(JsonGenerator json, PushNotification notification)
       throws IOException {
     json.writeObjectFieldStart("android");
     json.writeStringField("priority", notification.urgent() ? "high" : "normal");
@@ -181,7 +182,7 @@ public final class FcmService implements PushService {
                 now.getEpochSecond(),
                 now.getEpochSecond() + 3600);
     String assertion =
-        SignedToken.sign(
+        PushJwtSigner.sign(
             account.key(), "\"typ\":\"JWT\",\"kid\":\"" + account.keyId() + "\"", claims);
     HttpRequest request =
         HttpRequest.newBuilder(account.tokenUri())
@@ -193,17 +194,17 @@ public final class FcmService implements PushService {
                         + "&assertion="
                         + assertion))
             .build();
-    HttpResponse<String> answer = http.call(request);
-    if (answer.statusCode() != 200) {
-      String why = "no token for " + account + ": " + HttpService.why(answer);
-      throw answer.statusCode() == 400 || answer.statusCode() == 401
-          ? new NoTokenException(why)
-          : new IOException(why);
+    HttpResponse<String> response = http.call(request);
+    if (response.statusCode() != 200) {
+      String description = "no token for " + account + ": " + BoundedHttpClient.describe(response);
+      throw response.statusCode() == 400 || response.statusCode() == 401
+          ? new TokenDeniedException(description)
+          : new IOException(description);
     }
-    JsonNode given = JSON.readTree(answer.body());
+    JsonNode body = JSON.readTree(response.body());
     return new Token(
-        given.path("access_token").asText(),
-        now.plusSeconds(given.path("expires_in").asLong(3600)).minus(MARGIN));
+        body.path("access_token").asText(),
+        now.plusSeconds(body.path("expires_in").asLong(3600)).minus(RENEWAL_MARGIN));
   }
 
   @Override

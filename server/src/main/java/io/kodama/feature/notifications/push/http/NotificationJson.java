@@ -3,7 +3,7 @@ package io.kodama.feature.notifications.push.http;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushNotification;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +42,8 @@ public final class NotificationJson {
    * Writes the room, sequence number and count as strings, because some services accept no other
    * type.
    */
-  public static void writeFacts(JsonGenerator json, Notification notification) throws IOException {
+  public static void writeCommonFields(JsonGenerator json, PushNotification notification)
+      throws IOException {
     json.writeStringField("room_id", notification.roomId().toString());
     json.writeStringField("seq", Long.toString(notification.seq()));
     json.writeStringField("count", Integer.toString(notification.count()));

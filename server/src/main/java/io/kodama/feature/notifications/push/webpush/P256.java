@@ -44,12 +44,12 @@ final class P256 {
     if (point.length != POINT_BYTES || point[0] != UNCOMPRESSED) {
       throw new InvalidKeySpecException("not an uncompressed point");
     }
-    ECPoint place = new ECPoint(number(point, 1), number(point, 1 + NUMBER_BYTES));
+    ECPoint coordinates = new ECPoint(number(point, 1), number(point, 1 + NUMBER_BYTES));
     ECParameterSpec curve = curve();
-    requireOnCurve(place, curve);
+    requireOnCurve(coordinates, curve);
     try {
       return (ECPublicKey)
-          KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(place, curve));
+          KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(coordinates, curve));
     } catch (InvalidKeySpecException e) {
       throw e;
     } catch (GeneralSecurityException e) {

@@ -1,6 +1,6 @@
 package io.kodama.feature.notifications.push.webpush;
 
-import io.kodama.feature.notifications.push.http.SignedToken;
+import io.kodama.feature.notifications.push.http.PushJwtSigner;
 import java.net.URI;
 import java.security.KeyPair;
 import java.security.interfaces.ECPrivateKey;
@@ -75,6 +75,6 @@ public final class VapidKey {
                 now.plus(LIFETIME).getEpochSecond(),
                 contact);
     return "vapid t=%s, k=%s"
-        .formatted(SignedToken.sign(privateKey, "\"typ\":\"JWT\"", claims), publicKey());
+        .formatted(PushJwtSigner.sign(privateKey, "\"typ\":\"JWT\"", claims), publicKey());
   }
 }

@@ -1,14 +1,14 @@
 package io.kodama.feature.notifications.push.webpush;
 
-import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.http.NotificationJson;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
-import io.kodama.platform.config.Network;
-import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.config.IpNetwork;
+import io.kodama.platform.outbound.BoundedHttpClient;
+import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.PushOutcome;
-import io.kodama.platform.outbound.Reach;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -24,20 +24,20 @@ import java.util.Objects;
 public final class WebPushService implements PushService {
 
   /** A failing or filtering DNS server can return wrong addresses, so the device is kept. */
-  private static final String REACH =
+  private static final String EGRESS_REMEDY =
       "a browser's push service is called at public addresses and with TLS only; if it is one of"
           + " your own, add its address to push.private-networks";
 
-  private static final String IDENTITY =
+  private static final String IDENTITY_REMEDY =
       "push.contact must be an address where you can be reached; a browser that asked for"
           + " notifications before the database was replaced has to ask again";
 
-  private final HttpService http;
+  private final BoundedHttpClient http;
   private final VapidKey key;
   private final String contact;
-  private final Reach reach;
+  private final EgressPolicy egressPolicy;
   private final InstantSource clock;
-  private final Encryption encryption = new Encryption();
+  private final WebPushEncryption encryption = new WebPushEncryption();
 
   /**
    * @param http owned and closed by this service
@@ -45,11 +45,15 @@ public final class WebPushService implements PushService {
    * @param networks non-public addresses that may be called
    */
   public WebPushService(
-      HttpService http, VapidKey key, String contact, List<Network> networks, InstantSource clock) {
+      BoundedHttpClient http,
+      VapidKey key,
+      String contact,
+      List<IpNetwork> networks,
+      InstantSource clock) {
     this.http = http;
     this.key = key;
     this.contact = contact;
-    this.reach = new Reach(networks);
+    this.egressPolicy = new EgressPolicy(networks);
     this.clock = clock;
   }
 
@@ -64,12 +68,13 @@ public final class WebPushService implements PushService {
   }
 
   @Override
-  public PushOutcome send(Subscription device, Notification notification)
+  public PushOutcome send(Subscription device, PushNotification notification)
       throws InterruptedException {
     URI endpoint = URI.create(device.address());
     try {
-      if (!reach.allows(endpoint)) {
-        return new PushOutcome.Foreign("not called: " + endpoint.getRawAuthority(), REACH);
+      if (!egressPolicy.allows(endpoint)) {
+        return new PushOutcome.AddressMismatch(
+            "not called: " + endpoint.getRawAuthority(), EGRESS_REMEDY);
       }
       HttpRequest request =
           HttpRequest.newBuilder(endpoint)
@@ -79,26 +84,26 @@ public final class WebPushService implements PushService {
               .header("Content-Encoding", "aes128gcm")
               .header("Content-Type", "application/octet-stream")
               .header("Authorization", key.authorization(endpoint, contact, clock.instant()))
-              .POST(BodyPublishers.ofByteArray(encrypted(device, notification)))
+              .POST(BodyPublishers.ofByteArray(encryptPayload(device, notification)))
               .build();
-      HttpResponse<String> answer = http.call(request);
-      return answer.statusCode() == 401 || answer.statusCode() == 403
-          ? new PushOutcome.Foreign(HttpService.why(answer), IDENTITY)
-          : HttpService.outcome(answer, clock.instant());
+      HttpResponse<String> response = http.call(request);
+      return response.statusCode() == 401 || response.statusCode() == 403
+          ? new PushOutcome.AddressMismatch(BoundedHttpClient.describe(response), IDENTITY_REMEDY)
+          : BoundedHttpClient.outcome(response, clock.instant());
     } catch (InvalidKeySpecException e) {
       return new PushOutcome.Gone("its key is no key");
     } catch (IOException e) {
-      return HttpService.outcome(e);
+      return BoundedHttpClient.outcome(e);
     }
   }
 
   /** Returns the encrypted payload that the web app's service worker displays. */
-  private byte[] encrypted(Subscription device, Notification notification)
+  private byte[] encryptPayload(Subscription device, PushNotification notification)
       throws InvalidKeySpecException {
     byte[] text =
         NotificationJson.object(
             json -> {
-              NotificationJson.writeFacts(json, notification);
+              NotificationJson.writeCommonFields(json, notification);
               json.writeStringField("title", notification.title());
               json.writeStringField("body", notification.body());
               json.writeStringField("topic", notification.topic());

@@ -1,6 +1,6 @@
 package io.kodama.feature.search.index.lucene;
 
-import io.kodama.feature.search.index.Places;
+import io.kodama.feature.search.index.IndexCheckpoints;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -41,28 +41,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Lucene index in one directory. It is sorted newest first, so a search can terminate after the
- * first page. Writes become visible to searches after at most {@link #STALE}. Only a search
+ * first page. Writes become visible to searches after at most {@link #MAX_STALENESS}. Only a search
  * triggers the flush for that, so an index that is not searched is cheap.
  */
 final class LuceneIndex implements SearchIndex {
 
-  private static final Duration STALE = Duration.ofMillis(300);
+  private static final Duration MAX_STALENESS = Duration.ofMillis(300);
 
   private static final double BUFFER_MB = 16;
-  private static final String PLACES = "places";
+  private static final String CHECKPOINTS_KEY = "places";
 
   /** The number of newest candidates that are ranked by relevance. */
-  private static final int CONSIDERED = 2_000;
+  private static final int MAX_RANKED_CANDIDATES = 2_000;
 
-  private static final Sort NEWEST =
-      new Sort(LongField.newSortField(Documents.ID, true, SortedNumericSelector.Type.MIN));
+  private static final Sort NEWEST_FIRST =
+      new Sort(LongField.newSortField(MessageDocuments.ID, true, SortedNumericSelector.Type.MIN));
 
   private final Path folder;
   private final Directory directory;
   private final IndexWriter writer;
   private final SearcherManager searchers;
-  private final Documents documents = new Documents();
-  private volatile long refreshed = System.nanoTime() - STALE.toNanos();
+  private final MessageDocuments documents = new MessageDocuments();
+  private volatile long lastRefreshNanos = System.nanoTime() - MAX_STALENESS.toNanos();
 
   private LuceneIndex(Path folder, Directory directory, IndexWriter writer) throws IOException {
     this.folder = folder;
@@ -80,7 +80,7 @@ final class LuceneIndex implements SearchIndex {
     Files.createDirectories(folder);
     Directory directory = FSDirectory.open(folder);
     IndexWriterConfig config = new IndexWriterConfig();
-    config.setIndexSort(NEWEST);
+    config.setIndexSort(NEWEST_FIRST);
     config.setRAMBufferSizeMB(BUFFER_MB);
     config.setMaxFullFlushMergeWaitMillis(0);
     config.setCommitOnClose(false);
@@ -88,11 +88,12 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public List<Hit> newest(List<Selection> selections, MessageId before, int limit)
+  public List<Hit> searchNewest(List<Criteria> selections, MessageId before, int limit)
       throws IOException {
     IndexSearcher searcher = acquire();
     try {
-      return hits(searcher, newest(searcher, Selections.of(selections), before.value(), limit));
+      return toHits(
+          searcher, newest(searcher, LuceneQueries.of(selections), before.value(), limit));
     } finally {
       searchers.release(searcher);
     }
@@ -101,34 +102,37 @@ final class LuceneIndex implements SearchIndex {
   private static ScoreDoc[] newest(IndexSearcher searcher, Query query, long before, int limit)
       throws IOException {
     FieldDoc after = new FieldDoc(Integer.MAX_VALUE, Float.NaN, new Object[] {before});
-    return searcher.search(query, new TopFieldCollectorManager(NEWEST, limit, after, 1)).scoreDocs;
+    return searcher.search(query, new TopFieldCollectorManager(NEWEST_FIRST, limit, after, 1))
+        .scoreDocs;
   }
 
   @Override
-  public List<Hit> best(List<Selection> selections, MessageId upTo, int skip, int limit)
+  public List<Hit> searchByRelevance(List<Criteria> selections, MessageId upTo, int skip, int limit)
       throws IOException {
-    if (skip >= CONSIDERED) {
+    if (skip >= MAX_RANKED_CANDIDATES) {
       return List.of();
     }
     IndexSearcher searcher = acquire();
     try {
-      Query query = Selections.of(selections);
-      ScoreDoc[] newest = newest(searcher, query, upTo.value() + 1, CONSIDERED);
+      Query query = LuceneQueries.of(selections);
+      ScoreDoc[] newest = newest(searcher, query, upTo.value() + 1, MAX_RANKED_CANDIDATES);
       if (newest.length == 0) {
         return List.of();
       }
       long oldest = (Long) ((FieldDoc) newest[newest.length - 1]).fields[0];
       BooleanQuery.Builder ranked = new BooleanQuery.Builder();
       ranked.add(query, Occur.FILTER);
-      ranked.add(LongField.newRangeQuery(Documents.ID, oldest, upTo.value()), Occur.FILTER);
-      Rank.of(selections, oldest, upTo.value()).forEach(each -> ranked.add(each, Occur.SHOULD));
+      ranked.add(LongField.newRangeQuery(MessageDocuments.ID, oldest, upTo.value()), Occur.FILTER);
+      RelevanceQueries.of(selections, oldest, upTo.value())
+          .forEach(each -> ranked.add(each, Occur.SHOULD));
       ScoreDoc[] best =
           searcher.search(
-                  ranked.build(), new TopScoreDocCollectorManager(skip + limit, CONSIDERED + 1))
+                  ranked.build(),
+                  new TopScoreDocCollectorManager(skip + limit, MAX_RANKED_CANDIDATES + 1))
               .scoreDocs;
       return skip >= best.length
           ? List.of()
-          : hits(searcher, Arrays.copyOfRange(best, skip, best.length));
+          : toHits(searcher, Arrays.copyOfRange(best, skip, best.length));
     } finally {
       searchers.release(searcher);
     }
@@ -136,8 +140,8 @@ final class LuceneIndex implements SearchIndex {
 
   private IndexSearcher acquire() throws IOException {
     try {
-      if (System.nanoTime() - refreshed > STALE.toNanos()) {
-        refreshed = System.nanoTime();
+      if (System.nanoTime() - lastRefreshNanos > MAX_STALENESS.toNanos()) {
+        lastRefreshNanos = System.nanoTime();
         searchers.maybeRefreshBlocking();
       }
       return searchers.acquire();
@@ -146,25 +150,27 @@ final class LuceneIndex implements SearchIndex {
     }
   }
 
-  private static List<Hit> hits(IndexSearcher searcher, ScoreDoc[] found) throws IOException {
+  private static List<Hit> toHits(IndexSearcher searcher, ScoreDoc[] found) throws IOException {
     List<LeafReaderContext> leaves = searcher.getIndexReader().leaves();
     List<Hit> hits = new ArrayList<>(found.length);
     for (ScoreDoc doc : found) {
       LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(doc.doc, leaves));
-      int place = doc.doc - leaf.docBase;
+      int leafDoc = doc.doc - leaf.docBase;
       NumericDocValues ids =
-          DocValues.unwrapSingleton(DocValues.getSortedNumeric(leaf.reader(), Documents.ID));
+          DocValues.unwrapSingleton(DocValues.getSortedNumeric(leaf.reader(), MessageDocuments.ID));
       hits.add(
           new Hit(
-              new RoomId(value(leaf.reader().getNumericDocValues(Documents.ROOM_VALUE), place)),
-              value(leaf.reader().getNumericDocValues(Documents.SEQ), place),
-              new MessageId(value(ids, place))));
+              new RoomId(
+                  readValue(
+                      leaf.reader().getNumericDocValues(MessageDocuments.ROOM_VALUE), leafDoc)),
+              readValue(leaf.reader().getNumericDocValues(MessageDocuments.SEQ), leafDoc),
+              new MessageId(readValue(ids, leafDoc))));
     }
     return hits;
   }
 
-  private static long value(@Nullable NumericDocValues values, int place) throws IOException {
-    if (values == null || !values.advanceExact(place)) {
+  private static long readValue(@Nullable NumericDocValues values, int leafDoc) throws IOException {
+    if (values == null || !values.advanceExact(leafDoc)) {
       throw new IOException("the index lacks a value: build it anew");
     }
     return values.longValue();
@@ -174,7 +180,7 @@ final class LuceneIndex implements SearchIndex {
   public void add(Collection<Message> messages) throws IOException {
     for (Message message : messages) {
       if (!message.isDeleted()) {
-        writer.addDocument(documents.of(message));
+        writer.addDocument(documents.toDocument(message));
       }
     }
   }
@@ -183,34 +189,34 @@ final class LuceneIndex implements SearchIndex {
   public void replace(Collection<Message> messages) throws IOException {
     for (Message message : messages) {
       if (message.isDeleted()) {
-        writer.deleteDocuments(Documents.key(message));
+        writer.deleteDocuments(MessageDocuments.key(message));
       } else {
-        writer.updateDocument(Documents.key(message), documents.of(message));
+        writer.updateDocument(MessageDocuments.key(message), documents.toDocument(message));
       }
     }
   }
 
   @Override
-  public void forget(RoomId room) throws IOException {
-    writer.deleteDocuments(new Term(Documents.ROOM, room.toString()));
+  public void deleteRoom(RoomId room) throws IOException {
+    writer.deleteDocuments(new Term(MessageDocuments.ROOM, room.toString()));
   }
 
   @Override
-  public Places places() {
+  public IndexCheckpoints checkpoints() {
     Iterable<Map.Entry<String, String>> data = writer.getLiveCommitData();
     if (data != null) {
       for (Map.Entry<String, String> entry : data) {
-        if (entry.getKey().equals(PLACES)) {
-          return Places.read(entry.getValue());
+        if (entry.getKey().equals(CHECKPOINTS_KEY)) {
+          return IndexCheckpoints.decode(entry.getValue());
         }
       }
     }
-    return new Places();
+    return new IndexCheckpoints();
   }
 
   @Override
-  public void commit(Places places) throws IOException {
-    writer.setLiveCommitData(Map.of(PLACES, places.write()).entrySet());
+  public void commit(IndexCheckpoints checkpoints) throws IOException {
+    writer.setLiveCommitData(Map.of(CHECKPOINTS_KEY, checkpoints.encode()).entrySet());
     writer.commit();
   }
 
@@ -220,12 +226,12 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public long messages() {
+  public long messageCount() {
     return writer.getDocStats().numDocs;
   }
 
   @Override
-  public long bytes() {
+  public long sizeInBytes() {
     try (Stream<Path> files = Files.list(folder)) {
       return files.mapToLong(file -> file.toFile().length()).sum();
     } catch (IOException e) {

@@ -2,9 +2,9 @@ package io.kodama.feature.importexport.imports.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.Seeds;
-import io.kodama.feature.importexport.imports.Heard;
-import io.kodama.feature.importexport.imports.Source.LeftOut;
+import io.kodama.SeededProperty;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.RecordingImportSink;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import java.io.IOException;
@@ -44,16 +44,16 @@ class LineSourceTest {
 
   @TempDir private Path folder;
 
-  private Heard read(String name, String text, Charset charset) {
+  private RecordingImportSink read(String name, String text, Charset charset) {
     try {
       Path file = Files.write(folder.resolve(name), text.getBytes(charset));
-      return Heard.from(new LineSource(file, charset, TOKYO));
+      return RecordingImportSink.from(new LineSource(file, charset, TOKYO));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private Heard read(String text) {
+  private RecordingImportSink read(String text) {
     return read("talk.txt", text, StandardCharsets.UTF_8);
   }
 
@@ -76,8 +76,8 @@ class LineSourceTest {
   }
 
   @Test
-  void shouldReadEveryTalkThatAPhoneSaves() {
-    Seeds.each(
+  void shouldReadEveryMobileFormat() {
+    SeededProperty.check(
         random -> {
           Format format = Format.any(random);
           StringBuilder file = new StringBuilder("[LINE] ゆずとのトーク履歴\n保存日時：2026/05/12 21:40\n");
@@ -99,9 +99,9 @@ class LineSourceTest {
             day = day.plusDays(1 + random.nextInt(40));
           }
 
-          Heard heard = read(file.toString().replace("\n", format.end()));
+          RecordingImportSink sink = read(file.toString().replace("\n", format.end()));
 
-          assertThat(heard.messages).extracting(LineSourceTest::line).isEqualTo(expected);
+          assertThat(sink.messages).extracting(LineSourceTest::line).isEqualTo(expected);
         });
   }
 
@@ -114,8 +114,8 @@ class LineSourceTest {
   }
 
   @Test
-  void shouldReadATalkFromAComputer() {
-    Heard heard =
+  void shouldReadDesktopFormat() {
+    RecordingImportSink sink =
         read(
             "川あそび.txt",
             """
@@ -129,19 +129,20 @@ class LineSourceTest {
             """,
             StandardCharsets.UTF_8);
 
-    assertThat(heard.messages)
+    assertThat(sink.messages)
         .extracting(message -> message.author() + " " + message.text())
         .containsExactly(
             "line:森野 まる おはよう", "line:森野 まる 舟は\n08:00 に来ます", "line:ゆず スタンプ", "line:森野 まる では のちほど");
-    assertThat(heard.leftOut).containsExactly(LeftOut.SYSTEM);
-    assertThat(heard.rooms.values()).extracting(SourceRoom::name).containsExactly("川あそび");
+    assertThat(sink.skipReasons).containsExactly(SkipReason.SYSTEM);
+    assertThat(sink.rooms.values()).extracting(SourceRoom::name).containsExactly("川あそび");
   }
 
   @Test
-  void shouldKnowWhoTalksWithWhom() {
-    Heard heard = read("[LINE] Chat history with Yuzu\n\nMon, 05/04/2026\n9:02PM\tMaru\tHi\n");
+  void shouldDetectParticipantsOfDirectChat() {
+    RecordingImportSink sink =
+        read("[LINE] Chat history with Yuzu\n\nMon, 05/04/2026\n9:02PM\tMaru\tHi\n");
 
-    assertThat(heard.rooms.values())
+    assertThat(sink.rooms.values())
         .singleElement()
         .satisfies(
             room -> {

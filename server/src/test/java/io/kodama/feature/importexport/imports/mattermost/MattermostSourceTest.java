@@ -2,10 +2,10 @@ package io.kodama.feature.importexport.imports.mattermost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.Seeds;
-import io.kodama.feature.importexport.imports.Bundle;
-import io.kodama.feature.importexport.imports.Heard;
-import io.kodama.feature.importexport.imports.Source.LeftOut;
+import io.kodama.SeededProperty;
+import io.kodama.feature.importexport.imports.ImportBundle;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.RecordingImportSink;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import java.io.IOException;
@@ -55,41 +55,42 @@ class MattermostSourceTest {
     folder = Files.createDirectory(above.resolve("export"));
   }
 
-  private Heard read(List<String> lines) {
+  private RecordingImportSink read(List<String> lines) {
     try {
       Files.writeString(above.resolve("secret"), "not theirs");
       Path file = Files.write(folder.resolve("export.jsonl"), lines);
-      return Heard.from(new MattermostSource(Bundle.at(file)));
+      return RecordingImportSink.from(new MattermostSource(ImportBundle.ofFile(file)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Test
-  void shouldReadLinesInWhateverOrder() {
-    Seeds.each(
+  void shouldReadLinesInAnyOrder() {
+    SeededProperty.check(
         random -> {
           List<String> lines = new ArrayList<>(LINES);
           Collections.shuffle(lines, random);
 
-          Heard heard = read(lines);
+          RecordingImportSink sink = read(lines);
 
-          assertThat(heard.texts())
+          assertThat(sink.texts())
               .containsExactlyInAnyOrder("@yuzu `@yuzu` a@yuzu 👍", "earlier", "for two");
-          assertThat(heard.rooms.values())
+          assertThat(sink.rooms.values())
               .extracting(SourceRoom::name)
               .containsExactlyInAnyOrder("All (Alder)", "All (b)", null);
-          assertThat(heard.leftOut)
-              .containsExactlyInAnyOrder(LeftOut.SYSTEM, LeftOut.UNKNOWN_TYPE, LeftOut.BROKEN);
+          assertThat(sink.skipReasons)
+              .containsExactlyInAnyOrder(
+                  SkipReason.SYSTEM, SkipReason.UNKNOWN_TYPE, SkipReason.BROKEN);
         });
   }
 
   @Test
-  void shouldPutAnAnswerBehindWhatItAnswers() {
-    Heard heard = read(LINES);
+  void shouldOrderReplyAfterItsRoot() {
+    RecordingImportSink sink = read(LINES);
 
     SourceMessage reply =
-        heard.messages.stream().filter(m -> m.text().equals("earlier")).findFirst().orElseThrow();
+        sink.messages.stream().filter(m -> m.text().equals("earlier")).findFirst().orElseThrow();
     assertThat(reply.order()).isEqualTo(1_777_600_000_000L);
     assertThat(reply.atMillis()).isEqualTo(1_777_599_999_000L);
   }
@@ -108,7 +109,7 @@ class MattermostSourceTest {
   }
 
   @Test
-  void shouldTakeNoFilesFromElsewhere() {
+  void shouldIgnoreFilesOutsideExport() {
     assertThat(read(LINES).messages)
         .flatExtracting(SourceMessage::files)
         .singleElement()
@@ -116,7 +117,7 @@ class MattermostSourceTest {
   }
 
   @Test
-  void shouldNameFilesBesideTheLines() throws IOException {
+  void shouldResolveFilesNextToExport() throws IOException {
     Files.createDirectories(folder.resolve("data/a"));
     Files.writeString(folder.resolve("data/a/plan.txt"), "plan");
     String post =

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.kodama.Fuzz;
-import io.kodama.Mutations;
-import io.kodama.feature.importexport.imports.Archive;
-import io.kodama.feature.importexport.imports.Heard;
+import io.kodama.InputMutator;
+import io.kodama.feature.importexport.imports.ImportArchive;
 import io.kodama.feature.importexport.imports.ImportLimitException;
+import io.kodama.feature.importexport.imports.RecordingImportSink;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
-import io.kodama.feature.importexport.imports.SourcePerson;
 import io.kodama.feature.importexport.imports.SourceRoom;
+import io.kodama.feature.importexport.imports.SourceUser;
 import io.kodama.platform.slack.EmojiNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class SlackExportTest {
     files.put(name, json.replace('\'', '"').getBytes(UTF_8));
   }
 
-  private Heard read() throws IOException {
+  private RecordingImportSink read() throws IOException {
     Path zip = folder.resolve("export.zip");
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
       for (var file : files.entrySet()) {
@@ -55,11 +55,11 @@ class SlackExportTest {
         out.write(file.getValue());
       }
     }
-    return Heard.from(new SlackSource(Archive.open(zip, SlackSource::isList)));
+    return RecordingImportSink.from(new SlackSource(ImportArchive.open(zip, SlackSource::isList)));
   }
 
   @Test
-  void shouldTellGuestsAndBotsFromMembers() throws IOException {
+  void shouldDistinguishGuestsAndBotsFromMembers() throws IOException {
     put(
         "users.json",
         """
@@ -72,16 +72,16 @@ class SlackExportTest {
          {'user':'U9','bot_id':'B9','bot_profile':{'name':'Jira'},'text':'b','ts':'1.2'},
          {'user':'USLACKBOT','text':'c','ts':'1.3'}]""");
 
-    assertThat(read().people.values())
-        .extracting(SourcePerson::username, SourcePerson::type)
+    assertThat(read().users.values())
+        .extracting(SourceUser::username, SourceUser::type)
         .containsExactly(
-            tuple("ivy", SourcePerson.Type.MEMBER),
-            tuple("single", SourcePerson.Type.GUEST),
-            tuple("multi", SourcePerson.Type.GUEST),
-            tuple("app", SourcePerson.Type.BOT),
-            tuple("partner", SourcePerson.Type.GUEST),
-            tuple("Jira", SourcePerson.Type.BOT),
-            tuple("slackbot", SourcePerson.Type.BOT));
+            tuple("ivy", SourceUser.Type.MEMBER),
+            tuple("single", SourceUser.Type.GUEST),
+            tuple("multi", SourceUser.Type.GUEST),
+            tuple("app", SourceUser.Type.BOT),
+            tuple("partner", SourceUser.Type.GUEST),
+            tuple("Jira", SourceUser.Type.BOT),
+            tuple("slackbot", SourceUser.Type.BOT));
   }
 
   @Test
@@ -96,16 +96,16 @@ class SlackExportTest {
          {'subtype':'bot_add','bot_id':'B1','user':'U1','ts':'1.5',
           'text':'added an integration to this channel: <https://x.example/services/B1|github>'}]""");
 
-    Heard heard = read();
+    RecordingImportSink sink = read();
 
-    assertThat(heard.messages)
-        .map(message -> heard.people.get(message.author()))
-        .extracting(SourcePerson::name, SourcePerson::type)
+    assertThat(sink.messages)
+        .map(message -> sink.users.get(message.author()))
+        .extracting(SourceUser::name, SourceUser::type)
         .containsExactly(
-            tuple("github", SourcePerson.Type.BOT),
-            tuple("ci", SourcePerson.Type.BOT),
-            tuple("ci", SourcePerson.Type.BOT),
-            tuple("ivy", SourcePerson.Type.MEMBER));
+            tuple("github", SourceUser.Type.BOT),
+            tuple("ci", SourceUser.Type.BOT),
+            tuple("ci", SourceUser.Type.BOT),
+            tuple("ivy", SourceUser.Type.MEMBER));
   }
 
   @Test
@@ -131,13 +131,13 @@ class SlackExportTest {
             'files':[{'id':'F1','name':'a.png'},{'id':'F2','name':'b.pdf'}]}]}]""");
     put("general/attachments/F2-b.pdf", "bytes");
 
-    Heard heard = read();
+    RecordingImportSink sink = read();
 
-    assertThat(heard.texts()).containsExactly("see this\n\n> the decision\n> https://x.example/p1");
-    assertThat(heard.messages.getFirst().files())
+    assertThat(sink.texts()).containsExactly("see this\n\n> the decision\n> https://x.example/p1");
+    assertThat(sink.messages.getFirst().files())
         .extracting(SourceFile::name, SourceFile::path)
         .containsExactly(tuple("a.png", null), tuple("b.pdf", "general/attachments/F2-b.pdf"));
-    assertThat(heard.skipped).isEmpty();
+    assertThat(sink.skipped).isEmpty();
   }
 
   @Test
@@ -154,9 +154,9 @@ class SlackExportTest {
       put(room + "/2026-01-01.json", "[{'user':'U1','text':'%s','ts':'1.1'}]".formatted(room));
     }
 
-    Heard heard = read();
+    RecordingImportSink sink = read();
 
-    assertThat(heard.rooms.values())
+    assertThat(sink.rooms.values())
         .extracting(SourceRoom::name, SourceRoom::kind, SourceRoom::archived)
         .containsExactly(
             tuple("shared", SourceRoom.Kind.CHANNEL, false),
@@ -164,17 +164,17 @@ class SlackExportTest {
             tuple("board", SourceRoom.Kind.GROUP, false),
             tuple("general (beta)", SourceRoom.Kind.CHANNEL, false),
             tuple("shared", SourceRoom.Kind.GROUP, false));
-    assertThat(heard.messages)
+    assertThat(sink.messages)
         .extracting(SourceMessage::room)
         .containsExactly("slack:C0", "slack:C1", "slack:C2", "slack:teams/beta/shared");
-    assertThat(heard.people.values())
-        .extracting(SourcePerson::type)
-        .containsExactly(SourcePerson.Type.MEMBER, SourcePerson.Type.GUEST);
-    assertThat(heard.skipped).isEmpty();
+    assertThat(sink.users.values())
+        .extracting(SourceUser::type)
+        .containsExactly(SourceUser.Type.MEMBER, SourceUser.Type.GUEST);
+    assertThat(sink.skipped).isEmpty();
   }
 
   @Test
-  void shouldCountAndNameWhatItSkips() throws IOException {
+  void shouldCountAndListSkippedRecords() throws IOException {
     put("users.json", "[{'name':'no id'}]");
     put(
         DAY,
@@ -184,10 +184,10 @@ class SlackExportTest {
     put("lists.json", "[]");
     put("general/2026-01-01 (1).json", "[]");
 
-    Heard heard = read();
+    RecordingImportSink sink = read();
 
-    assertThat(heard.rooms).containsOnlyKeys("slack:C1");
-    assertThat(heard.skipped)
+    assertThat(sink.rooms).containsOnlyKeys("slack:C1");
+    assertThat(sink.skipped)
         .satisfiesExactly(
             line -> assertThat(line).startsWith("PEOPLE: users.json, record 1"),
             line -> assertThat(line).startsWith("REACTIONS: " + DAY).contains(":+1:"),
@@ -199,7 +199,7 @@ class SlackExportTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"users.json", "channels.json", "emoji.json", "canvases.json", DAY})
-  void shouldRefuseAnOversizedRecordInAnyFile(String file) {
+  void shouldRejectOversizedRecordInAnyFile(String file) {
     put(file, "[{'a':[" + "0,".repeat(1_000_000) + "0]}]");
 
     assertThatThrownBy(this::read)
@@ -212,12 +212,12 @@ class SlackExportTest {
     put("users.json", "[{'id':'U1','name':'%s'}]".formatted("n".repeat(1_000_000)));
     put(DAY, "[{'user':'U1','ts':'1.1','text':'%s'}]".formatted("<@U1>".repeat(10_000)));
 
-    Fuzz.capped("mentions", () -> assertThat(read().messages).hasSize(1));
+    Fuzz.runCapped("mentions", () -> assertThat(read().messages).hasSize(1));
   }
 
   @Test
   void shouldImportOrReportEveryMessageOfADamagedExport() {
-    assertThat(EmojiNames.emoji("+1"))
+    assertThat(EmojiNames.findEmoji("+1"))
         .isPresent(); // Loads the emoji table outside the resource caps.
     String message =
         """
@@ -226,20 +226,21 @@ class SlackExportTest {
          "attachments":[{"is_share":true,"text":"b"}]}""";
     String room =
         "[{\"id\":\"C1\",\"name\":\"general\",\"members\":[\"U1\"],\"topic\":{\"value\":\"t\"}}]";
-    Fuzz.seeds(
+    Fuzz.forEachSeed(
         random -> {
-          files.put("users.json", Mutations.json(random, "[{\"id\":\"U1\",\"profile\":{}}]"));
-          files.put("channels.json", Mutations.json(random, room));
-          files.put("emoji.json", Mutations.json(random, "{\"a\":\"alias:b\"}"));
-          files.put(DAY, Mutations.json(random, "[" + message + "]"));
+          files.put(
+              "users.json", InputMutator.mutateJson(random, "[{\"id\":\"U1\",\"profile\":{}}]"));
+          files.put("channels.json", InputMutator.mutateJson(random, room));
+          files.put("emoji.json", InputMutator.mutateJson(random, "{\"a\":\"alias:b\"}"));
+          files.put(DAY, InputMutator.mutateJson(random, "[" + message + "]"));
 
-          Heard heard = read();
+          RecordingImportSink sink = read();
 
-          long skipped = heard.skipped.stream().filter(line -> line.contains(DAY)).count();
-          assertThat(heard.messages.size() + skipped).isPositive();
-          assertThat(heard.messages)
-              .allMatch(one -> heard.people.containsKey(one.author()))
-              .allMatch(one -> heard.rooms.containsKey(one.room()));
+          long skipped = sink.skipped.stream().filter(line -> line.contains(DAY)).count();
+          assertThat(sink.messages.size() + skipped).isPositive();
+          assertThat(sink.messages)
+              .allMatch(one -> sink.users.containsKey(one.author()))
+              .allMatch(one -> sink.rooms.containsKey(one.room()));
         });
   }
 }

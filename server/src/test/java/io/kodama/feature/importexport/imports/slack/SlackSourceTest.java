@@ -3,14 +3,14 @@ package io.kodama.feature.importexport.imports.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.kodama.Seeds;
-import io.kodama.feature.importexport.imports.Archive;
-import io.kodama.feature.importexport.imports.Heard;
-import io.kodama.feature.importexport.imports.Source.LeftOut;
+import io.kodama.SeededProperty;
+import io.kodama.feature.importexport.imports.ImportArchive;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.RecordingImportSink;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
-import io.kodama.feature.importexport.imports.SourcePerson;
 import io.kodama.feature.importexport.imports.SourceRoom;
+import io.kodama.feature.importexport.imports.SourceUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -101,38 +101,39 @@ class SlackSourceTest {
     out.closeArchiveEntry();
   }
 
-  private Heard read(Path zip) {
+  private RecordingImportSink read(Path zip) {
     try {
-      return Heard.from(new SlackSource(Archive.open(zip, SlackSource::isList)));
+      return RecordingImportSink.from(
+          new SlackSource(ImportArchive.open(zip, SlackSource::isList)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Test
-  void shouldReadTheSameWhoeverPackedIt() {
-    Seeds.each(
+  void shouldReadExportRegardlessOfZipTool() {
+    SeededProperty.check(
         random -> {
-          Heard heard = read(pack(random));
+          RecordingImportSink sink = read(pack(random));
 
-          assertThat(heard.texts())
+          assertThat(sink.texts())
               .containsExactlyInAnyOrder("@maru 十時に #ops/がんばる", "はい", "passed", "", "secret");
-          assertThat(heard.rooms.values())
+          assertThat(sink.rooms.values())
               .extracting(SourceRoom::id, SourceRoom::kind, SourceRoom::archived)
               .containsExactlyInAnyOrder(
                   tuple("slack:C1", SourceRoom.Kind.CHANNEL, false),
                   tuple("slack:C2", SourceRoom.Kind.CHANNEL, true),
                   tuple("slack:D1", SourceRoom.Kind.DIRECT, false));
-          assertThat(heard.leftOut)
-              .containsExactlyInAnyOrder(LeftOut.SYSTEM, LeftOut.NO_TIME, LeftOut.CUT_OFF);
+          assertThat(sink.skipReasons)
+              .containsExactlyInAnyOrder(SkipReason.SYSTEM, SkipReason.NO_TIME, SkipReason.CUT_OFF);
         });
   }
 
   @Test
-  void shouldBringWhatMessagesAreBesidesTheirText() {
-    Heard heard = read(pack(new Random(1)));
+  void shouldImportMessageMetadata() {
+    RecordingImportSink sink = read(pack(new Random(1)));
 
-    assertThat(heard.messages)
+    assertThat(sink.messages)
         .filteredOn(message -> message.room().equals("slack:C1"))
         .satisfiesExactly(
             first -> assertThat(first.pinned()).isTrue(),
@@ -141,17 +142,17 @@ class SlackSourceTest {
               assertThat(reply.reactions()).hasSize(2);
               assertThat(reply.editedMillis()).isEqualTo(1_777_600_010_000L);
             });
-    assertThat(heard.messages)
+    assertThat(sink.messages)
         .flatExtracting(SourceMessage::files)
         .extracting(SourceMessage.SourceFile::path)
         .containsExactly("__uploads/F1/図.png");
-    assertThat(heard.people.values())
-        .extracting(SourcePerson::username, SourcePerson::isActive)
+    assertThat(sink.users.values())
+        .extracting(SourceUser::username, SourceUser::isActive)
         .containsExactlyInAnyOrder(tuple("yuzu", true), tuple("maru", false), tuple("ci", true));
   }
 
   @Test
-  void shouldReadTheEmojiThatSomebodyPutBesideIt() {
+  void shouldReadCustomEmojiAddedToExport() {
     files.put(
         "emoji.json",
         """

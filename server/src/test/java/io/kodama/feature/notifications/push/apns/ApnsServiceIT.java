@@ -2,10 +2,10 @@ package io.kodama.feature.notifications.push.apns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.feature.notifications.push.http.Samples;
-import io.kodama.feature.notifications.push.http.StandIn;
-import io.kodama.feature.notifications.push.http.StandIn.Request;
-import io.kodama.feature.notifications.push.http.Tokens;
+import io.kodama.feature.notifications.push.http.FakePushServer;
+import io.kodama.feature.notifications.push.http.FakePushServer.Request;
+import io.kodama.feature.notifications.push.http.SampleNotifications;
+import io.kodama.feature.notifications.push.http.TestJwts;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
 import io.kodama.platform.config.PushConfig.Apns;
@@ -31,7 +31,7 @@ class ApnsServiceIT {
   private static final Subscription IPHONE =
       new Subscription(PushKind.APNS, "00fc13adff785122", null, null, "ja");
 
-  private static StandIn standIn;
+  private static FakePushServer pushServer;
   private static KeyPair keys;
   private static Path keyFile;
 
@@ -43,22 +43,22 @@ class ApnsServiceIT {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(256);
     keys = generator.generateKeyPair();
-    keyFile = Files.writeString(folder.resolve("key.p8"), Tokens.pem(keys));
-    standIn = new StandIn(folder);
+    keyFile = Files.writeString(folder.resolve("key.p8"), TestJwts.pem(keys));
+    pushServer = new FakePushServer(folder);
   }
 
   @AfterAll
   static void stop() {
-    standIn.close();
+    pushServer.close();
   }
 
   @BeforeEach
   void open() throws Exception {
-    standIn.forget();
+    pushServer.reset();
     service =
         new ApnsService(
-            standIn.client(),
-            new Apns(keyFile, "ABC123DEFG", "DEF123GHIJ", "com.example.kodama", standIn.url()),
+            pushServer.client(),
+            new Apns(keyFile, "ABC123DEFG", "DEF123GHIJ", "com.example.kodama", pushServer.url()),
             clock::get);
   }
 
@@ -68,14 +68,15 @@ class ApnsServiceIT {
   }
 
   private String bearer() throws InterruptedException {
-    return standIn.take().header("authorization").substring("bearer ".length());
+    return pushServer.take().header("authorization").substring("bearer ".length());
   }
 
   @Test
-  void shouldSendByHttp2WithATokenOfOurs() throws Exception {
-    assertThat(service.send(IPHONE, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+  void shouldSendOverHttp2WithProviderToken() throws Exception {
+    assertThat(service.send(IPHONE, SampleNotifications.NOTIFICATION))
+        .isEqualTo(new PushOutcome.Accepted());
 
-    Request request = standIn.take();
+    Request request = pushServer.take();
     assertThat(request.version()).isEqualTo("HTTP_2");
     assertThat(request.method()).isEqualTo("POST");
     assertThat(request.path()).isEqualTo("/3/device/00fc13adff785122");
@@ -85,8 +86,8 @@ class ApnsServiceIT {
     assertThat(request.header("apns-expiration"))
         .isEqualTo(Long.toString(NOON.plus(Duration.ofHours(2)).getEpochSecond()));
     assertThat(request.header("apns-collapse-id")).isEqualTo("room-5");
-    Tokens.Opened token =
-        Tokens.open(
+    TestJwts.VerifiedJwt token =
+        TestJwts.verify(
             request.header("authorization").substring("bearer ".length()), keys.getPublic());
     assertThat(token.header()).hasToString("{\"alg\":\"ES256\",\"kid\":\"ABC123DEFG\"}");
     assertThat(token.claims())
@@ -99,74 +100,76 @@ class ApnsServiceIT {
   }
 
   @Test
-  void shouldTellOfOtherRoomsToo() throws Exception {
-    service.send(IPHONE, Samples.LONGEST);
+  void shouldIncludeSummaryOfOtherRooms() throws Exception {
+    service.send(IPHONE, SampleNotifications.LARGEST);
 
-    Request request = standIn.take();
+    Request request = pushServer.take();
     assertThat(request.text()).contains("\"subtitle\":\"50件の会話に新着メッセージ計5000件\",");
-    assertThat(request.body()).hasSizeLessThan(Samples.LONGEST_PAYLOAD);
+    assertThat(request.body()).hasSizeLessThan(SampleNotifications.MAX_PAYLOAD_BYTES);
     assertThat(request.header("apns-collapse-id")).hasSizeLessThan(64);
   }
 
   @Test
-  void shouldKeepATokenForAsLongAsAppleWants() throws Exception {
-    service.send(IPHONE, Samples.NOTIFICATION);
+  void shouldReuseProviderTokenForFortyMinutes() throws Exception {
+    service.send(IPHONE, SampleNotifications.NOTIFICATION);
     clock.set(NOON.plus(Duration.ofMinutes(39)));
-    service.send(IPHONE, Samples.NOTIFICATION);
+    service.send(IPHONE, SampleNotifications.NOTIFICATION);
     clock.set(NOON.plus(Duration.ofMinutes(41)));
-    service.send(IPHONE, Samples.NOTIFICATION);
+    service.send(IPHONE, SampleNotifications.NOTIFICATION);
 
     String first = bearer();
     assertThat(bearer()).isEqualTo(first);
     assertThat(bearer()).isNotEqualTo(first);
   }
 
-  private PushOutcome answerTo(int status, String body) throws InterruptedException {
-    standIn.willAnswer(status, body);
-    return service.send(IPHONE, Samples.NOTIFICATION);
+  private PushOutcome outcomeOf(int status, String body) throws InterruptedException {
+    pushServer.willRespond(status, body);
+    return service.send(IPHONE, SampleNotifications.NOTIFICATION);
   }
 
   @Test
-  void shouldForgetADeviceOnlyWhenAppleSaysThatItIsGone() throws Exception {
-    assertThat(answerTo(410, "{\"reason\":\"Unregistered\",\"timestamp\":1777636800000}"))
+  void shouldReturnGoneOnlyForUnregisteredOrExpiredToken() throws Exception {
+    assertThat(outcomeOf(410, "{\"reason\":\"Unregistered\",\"timestamp\":1777636800000}"))
         .isInstanceOfSatisfying(
             PushOutcome.Gone.class, gone -> assertThat(gone.since()).isEqualTo(NOON));
-    assertThat(answerTo(410, "{\"reason\":\"ExpiredToken\"}")).isInstanceOf(PushOutcome.Gone.class);
+    assertThat(outcomeOf(410, "{\"reason\":\"ExpiredToken\"}"))
+        .isInstanceOf(PushOutcome.Gone.class);
     for (String reason : List.of("BadDeviceToken", "DeviceTokenNotForTopic")) {
-      assertThat(answerTo(400, "{\"reason\":\"" + reason + "\"}"))
+      assertThat(outcomeOf(400, "{\"reason\":\"" + reason + "\"}"))
           .isInstanceOfSatisfying(
-              PushOutcome.Foreign.class,
+              PushOutcome.AddressMismatch.class,
               foreign -> assertThat(foreign.remedy()).contains("push.apns-url", "push.apns-topic"));
     }
-    assertThat(answerTo(400, "{\"reason\":\"BadTopic\"}"))
+    assertThat(outcomeOf(400, "{\"reason\":\"BadTopic\"}"))
         .isInstanceOf(PushOutcome.Misconfigured.class);
-    assertThat(answerTo(403, "{\"reason\":\"InvalidProviderToken\"}"))
+    assertThat(outcomeOf(403, "{\"reason\":\"InvalidProviderToken\"}"))
         .isInstanceOf(PushOutcome.Misconfigured.class);
-    assertThat(answerTo(413, "{\"reason\":\"PayloadTooLarge\"}"))
-        .isInstanceOf(PushOutcome.Refused.class);
-    assertThat(answerTo(404, "{\"reason\":\"BadPath\"}")).isInstanceOf(PushOutcome.Refused.class);
+    assertThat(outcomeOf(413, "{\"reason\":\"PayloadTooLarge\"}"))
+        .isInstanceOf(PushOutcome.Rejected.class);
+    assertThat(outcomeOf(404, "{\"reason\":\"BadPath\"}")).isInstanceOf(PushOutcome.Rejected.class);
   }
 
   @Test
-  void shouldWaitForAsLongAsAppleWants() throws Exception {
-    assertThat(answerTo(429, "{\"reason\":\"TooManyRequests\"}"))
-        .isInstanceOf(PushOutcome.TooMany.class);
-    assertThat(answerTo(503, "{\"reason\":\"Shutdown\"}"))
+  void shouldBackOffAsApnsRequires() throws Exception {
+    assertThat(outcomeOf(429, "{\"reason\":\"TooManyRequests\"}"))
+        .isInstanceOf(PushOutcome.DeviceRateLimited.class);
+    assertThat(outcomeOf(503, "{\"reason\":\"Shutdown\"}"))
         .isInstanceOfSatisfying(
-            PushOutcome.Later.class,
+            PushOutcome.RetryLater.class,
             later -> assertThat(later.first()).isEqualTo(Duration.ofMinutes(15)));
-    standIn.willHang();
-    assertThat(service.send(IPHONE, Samples.NOTIFICATION)).isInstanceOf(PushOutcome.Later.class);
+    pushServer.willHang();
+    assertThat(service.send(IPHONE, SampleNotifications.NOTIFICATION))
+        .isInstanceOf(PushOutcome.RetryLater.class);
   }
 
   @Test
-  void shouldNotChangeATokenThatAppleRefusesBeforeItMay() throws Exception {
-    assertThat(answerTo(403, "{\"reason\":\"ExpiredProviderToken\"}"))
-        .isInstanceOf(PushOutcome.Later.class);
+  void shouldNotRenewRejectedTokenWithinTwentyMinutes() throws Exception {
+    assertThat(outcomeOf(403, "{\"reason\":\"ExpiredProviderToken\"}"))
+        .isInstanceOf(PushOutcome.RetryLater.class);
     clock.set(NOON.plus(Duration.ofMinutes(19)));
-    service.send(IPHONE, Samples.NOTIFICATION);
+    service.send(IPHONE, SampleNotifications.NOTIFICATION);
     clock.set(NOON.plus(Duration.ofMinutes(20)));
-    service.send(IPHONE, Samples.NOTIFICATION);
+    service.send(IPHONE, SampleNotifications.NOTIFICATION);
 
     String first = bearer();
     assertThat(bearer()).isEqualTo(first);

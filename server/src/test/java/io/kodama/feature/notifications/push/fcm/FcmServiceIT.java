@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.feature.notifications.push.http.Samples;
-import io.kodama.feature.notifications.push.http.StandIn;
-import io.kodama.feature.notifications.push.http.StandIn.Request;
-import io.kodama.feature.notifications.push.http.Tokens;
+import io.kodama.feature.notifications.push.http.FakePushServer;
+import io.kodama.feature.notifications.push.http.FakePushServer.Request;
+import io.kodama.feature.notifications.push.http.SampleNotifications;
+import io.kodama.feature.notifications.push.http.TestJwts;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
@@ -40,7 +40,7 @@ class FcmServiceIT {
   private static final Subscription ANDROID =
       new Subscription(PushKind.FCM, "fMEP0vJqS0:APA91bHqX", null, null, "en");
 
-  private static StandIn standIn;
+  private static FakePushServer pushServer;
   private static KeyPair keys;
   private static Path account;
 
@@ -51,7 +51,7 @@ class FcmServiceIT {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     keys = generator.generateKeyPair();
-    standIn = new StandIn(folder);
+    pushServer = new FakePushServer(folder);
     account = folder.resolve("account.json");
     Files.write(
         account,
@@ -61,22 +61,22 @@ class FcmServiceIT {
                     "type", "service_account",
                     "project_id", "kodama-test",
                     "private_key_id", "k1",
-                    "private_key", Tokens.pem(keys),
+                    "private_key", TestJwts.pem(keys),
                     "client_email", "push@kodama-test.example",
-                    "token_uri", standIn.url() + "/token")));
+                    "token_uri", pushServer.url() + "/token")));
   }
 
   @AfterAll
   static void stop() {
-    standIn.close();
+    pushServer.close();
   }
 
   @BeforeEach
   void open() throws Exception {
-    standIn.forget();
+    pushServer.reset();
     service =
         new FcmService(
-            standIn.client(), new Fcm(account, standIn.url()), InstantSource.fixed(NOON));
+            pushServer.client(), new Fcm(account, pushServer.url()), InstantSource.fixed(NOON));
   }
 
   @AfterEach
@@ -85,19 +85,22 @@ class FcmServiceIT {
   }
 
   @Test
-  void shouldGetATokenOnceAndSend() throws Exception {
-    standIn.willAnswer(200, TOKEN.formatted("a"));
-    standIn.willAnswer(200, "{\"name\":\"projects/kodama-test/messages/1\"}");
+  void shouldFetchAccessTokenOnceAndSend() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
+    pushServer.willRespond(200, "{\"name\":\"projects/kodama-test/messages/1\"}");
 
-    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
-    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+    assertThat(service.send(ANDROID, SampleNotifications.NOTIFICATION))
+        .isEqualTo(new PushOutcome.Accepted());
+    assertThat(service.send(ANDROID, SampleNotifications.NOTIFICATION))
+        .isEqualTo(new PushOutcome.Accepted());
 
-    Request grant = standIn.take();
+    Request grant = pushServer.take();
     assertThat(grant.path()).isEqualTo("/token");
     assertThat(grant.header("content-type")).isEqualTo("application/x-www-form-urlencoded");
     String form = URLDecoder.decode(grant.text(), StandardCharsets.UTF_8);
     assertThat(form).startsWith(GRANT);
-    Tokens.Opened assertion = Tokens.open(form.substring(GRANT.length()), keys.getPublic());
+    TestJwts.VerifiedJwt assertion =
+        TestJwts.verify(form.substring(GRANT.length()), keys.getPublic());
     assertThat(assertion.header())
         .hasToString("{\"alg\":\"RS256\",\"typ\":\"JWT\",\"kid\":\"k1\"}");
     assertThat(assertion.claims())
@@ -105,9 +108,9 @@ class FcmServiceIT {
             ("{\"iss\":\"push@kodama-test.example\","
                     + "\"scope\":\"https://www.googleapis.com/auth/firebase.messaging\","
                     + "\"aud\":\"%s/token\",\"iat\":%d,\"exp\":%d}")
-                .formatted(standIn.url(), NOON.getEpochSecond(), NOON.getEpochSecond() + 3600));
+                .formatted(pushServer.url(), NOON.getEpochSecond(), NOON.getEpochSecond() + 3600));
     for (int i = 0; i < 2; i++) {
-      Request message = standIn.take();
+      Request message = pushServer.take();
       assertThat(message.method()).isEqualTo("POST");
       assertThat(message.path()).isEqualTo("/v1/projects/kodama-test/messages:send");
       assertThat(message.header("authorization")).isEqualTo("Bearer ya29.a");
@@ -123,15 +126,15 @@ class FcmServiceIT {
   }
 
   @Test
-  void shouldSendDataToAnAppThatShowsItItself() throws Exception {
-    standIn.willAnswer(200, TOKEN.formatted("a"));
+  void shouldSendDataMessageForDataPayload() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
     Subscription app =
         new Subscription(PushKind.FCM, "fMEP0vJqS0:APA91bHqX", null, null, "en", Payload.DATA);
 
-    service.send(app, Samples.NOTIFICATION);
+    service.send(app, SampleNotifications.NOTIFICATION);
 
-    standIn.take();
-    assertThat(standIn.take().text())
+    pushServer.take();
+    assertThat(pushServer.take().text())
         .isEqualTo(
             "{\"message\":{\"token\":\"fMEP0vJqS0:APA91bHqX\","
                 + "\"data\":{\"room_id\":\"5\",\"seq\":\"12\",\"count\":\"3\",\"title\":\"花見\","
@@ -140,84 +143,87 @@ class FcmServiceIT {
   }
 
   @Test
-  void shouldTellOfOtherRoomsWhereTheSystemShowsANotification() throws Exception {
-    standIn.willAnswer(200, TOKEN.formatted("a"));
+  void shouldIncludeSummaryOfOtherRoomsInNotification() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
 
-    service.send(ANDROID, Samples.LONGEST);
+    service.send(ANDROID, SampleNotifications.LARGEST);
 
-    standIn.take();
-    Request message = standIn.take();
+    pushServer.take();
+    Request message = pushServer.take();
     assertThat(message.text()).contains("…\\n50件の会話に新着メッセージ計5000件\"}");
-    assertThat(message.body()).hasSizeLessThan(Samples.LONGEST_PAYLOAD);
+    assertThat(message.body()).hasSizeLessThan(SampleNotifications.MAX_PAYLOAD_BYTES);
   }
 
   @Test
-  void shouldGetAnotherTokenWhenOneIsRefused() throws Exception {
-    standIn.willAnswer(200, TOKEN.formatted("a"));
-    standIn.willAnswer(
+  void shouldRefreshRejectedAccessToken() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
+    pushServer.willRespond(
         401, "{\"error\":{\"code\":401,\"status\":\"UNAUTHENTICATED\",\"message\":\"…\"}}");
-    standIn.willAnswer(200, TOKEN.formatted("b"));
+    pushServer.willRespond(200, TOKEN.formatted("b"));
 
-    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isInstanceOf(PushOutcome.Later.class);
-    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+    assertThat(service.send(ANDROID, SampleNotifications.NOTIFICATION))
+        .isInstanceOf(PushOutcome.RetryLater.class);
+    assertThat(service.send(ANDROID, SampleNotifications.NOTIFICATION))
+        .isEqualTo(new PushOutcome.Accepted());
 
-    standIn.take();
-    standIn.take();
-    standIn.take();
-    assertThat(standIn.take().header("authorization")).isEqualTo("Bearer ya29.b");
+    pushServer.take();
+    pushServer.take();
+    pushServer.take();
+    assertThat(pushServer.take().header("authorization")).isEqualTo("Bearer ya29.b");
   }
 
   @Test
-  void shouldForgetADeviceOnlyWhenItsTokenIsNoMore() throws Exception {
-    standIn.willAnswer(200, TOKEN.formatted("a"));
-    assertThat(answerTo(404, error(404, "NOT_FOUND", "UNREGISTERED")))
+  void shouldReturnGoneOnlyForInvalidRegistrationToken() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
+    assertThat(outcomeOf(404, error(404, "NOT_FOUND", "UNREGISTERED")))
         .isInstanceOf(PushOutcome.Gone.class);
     assertThat(
-            answerTo(
+            outcomeOf(
                 400,
                 "{\"error\":{\"code\":400,\"status\":\"INVALID_ARGUMENT\",\"message\":\"The"
                     + " registration token is not a valid FCM registration token\"}}"))
         .isInstanceOf(PushOutcome.Gone.class);
-    assertThat(answerTo(400, error(400, "INVALID_ARGUMENT", "INVALID_ARGUMENT")))
-        .isInstanceOf(PushOutcome.Refused.class);
-    assertThat(answerTo(403, error(403, "PERMISSION_DENIED", "SENDER_ID_MISMATCH")))
-        .isInstanceOf(PushOutcome.Foreign.class);
-    assertThat(answerTo(401, error(401, "UNAUTHENTICATED", "THIRD_PARTY_AUTH_ERROR")))
-        .isInstanceOf(PushOutcome.Foreign.class);
-    assertThat(answerTo(403, "{\"error\":{\"code\":403,\"status\":\"PERMISSION_DENIED\"}}"))
+    assertThat(outcomeOf(400, error(400, "INVALID_ARGUMENT", "INVALID_ARGUMENT")))
+        .isInstanceOf(PushOutcome.Rejected.class);
+    assertThat(outcomeOf(403, error(403, "PERMISSION_DENIED", "SENDER_ID_MISMATCH")))
+        .isInstanceOf(PushOutcome.AddressMismatch.class);
+    assertThat(outcomeOf(401, error(401, "UNAUTHENTICATED", "THIRD_PARTY_AUTH_ERROR")))
+        .isInstanceOf(PushOutcome.AddressMismatch.class);
+    assertThat(outcomeOf(403, "{\"error\":{\"code\":403,\"status\":\"PERMISSION_DENIED\"}}"))
         .isInstanceOf(PushOutcome.Misconfigured.class);
-    assertThat(answerTo(404, "<html>no such project</html>"))
+    assertThat(outcomeOf(404, "<html>no such project</html>"))
         .isInstanceOf(PushOutcome.Misconfigured.class);
   }
 
-  private PushOutcome answerTo(int status, String body) throws InterruptedException {
-    standIn.willAnswer(status, body);
-    return service.send(ANDROID, Samples.NOTIFICATION);
+  private PushOutcome outcomeOf(int status, String body) throws InterruptedException {
+    pushServer.willRespond(status, body);
+    return service.send(ANDROID, SampleNotifications.NOTIFICATION);
   }
 
   @Test
-  void shouldWaitForAsLongAsGoogleWants() throws Exception {
-    standIn.willAnswer(200, TOKEN.formatted("a"));
-    standIn.willAnswer(
+  void shouldBackOffAsFcmRequires() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
+    pushServer.willRespond(
         429, error(429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED"), "Retry-After", "90");
-    assertThat(service.send(ANDROID, Samples.NOTIFICATION))
+    assertThat(service.send(ANDROID, SampleNotifications.NOTIFICATION))
         .isInstanceOfSatisfying(
-            PushOutcome.Later.class,
+            PushOutcome.RetryLater.class,
             later -> {
               assertThat(later.retryAfter()).isEqualTo(Duration.ofSeconds(90));
               assertThat(later.first()).isEqualTo(Duration.ofMinutes(1));
             });
-    assertThat(answerTo(503, error(503, "UNAVAILABLE", "UNAVAILABLE")))
+    assertThat(outcomeOf(503, error(503, "UNAVAILABLE", "UNAVAILABLE")))
         .isInstanceOfSatisfying(
-            PushOutcome.Later.class,
+            PushOutcome.RetryLater.class,
             later -> assertThat(later.first()).isEqualTo(Duration.ofSeconds(10)));
-    standIn.willHang();
-    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isInstanceOf(PushOutcome.Later.class);
+    pushServer.willHang();
+    assertThat(service.send(ANDROID, SampleNotifications.NOTIFICATION))
+        .isInstanceOf(PushOutcome.RetryLater.class);
   }
 
   @Test
-  void shouldNameTheKeyThatGoogleDoesNotTake() throws Exception {
-    assertThat(answerTo(400, "{\"error\":\"invalid_grant\"}"))
+  void shouldReportRejectedKeyFile() throws Exception {
+    assertThat(outcomeOf(400, "{\"error\":\"invalid_grant\"}"))
         .isInstanceOfSatisfying(
             PushOutcome.Misconfigured.class,
             wrong -> assertThat(wrong.remedy()).contains("push.fcm-key-file"));
@@ -232,10 +238,10 @@ class FcmServiceIT {
   }
 
   @Test
-  void shouldRefuseAFileThatIsNoAccount(@TempDir Path folder) throws IOException {
+  void shouldRejectInvalidServiceAccountFile(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("other.json"), "{\"project_id\":\"x\"}");
 
-    assertThatThrownBy(() -> ServiceAccount.read(file))
+    assertThatThrownBy(() -> FcmServiceAccount.read(file))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("not the JSON file of a service account");
   }

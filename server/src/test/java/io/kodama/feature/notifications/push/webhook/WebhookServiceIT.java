@@ -2,9 +2,9 @@ package io.kodama.feature.notifications.push.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.feature.notifications.push.http.Samples;
-import io.kodama.feature.notifications.push.http.StandIn;
-import io.kodama.feature.notifications.push.http.StandIn.Request;
+import io.kodama.feature.notifications.push.http.FakePushServer;
+import io.kodama.feature.notifications.push.http.FakePushServer.Request;
+import io.kodama.feature.notifications.push.http.SampleNotifications;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
 import io.kodama.platform.config.PushConfig.Webhook;
@@ -23,7 +23,7 @@ class WebhookServiceIT {
 
   /** The test vector of the Standard Webhooks libraries. */
   @Test
-  void shouldSignAsTheStandardSays() {
+  void shouldMatchStandardWebhooksTestVector() {
     assertThat(
             StandardWebhook.signature(
                 StandardWebhook.key(SECRET),
@@ -34,19 +34,19 @@ class WebhookServiceIT {
   }
 
   @Test
-  void shouldCallTheServerOfTheOperator(@TempDir Path folder) throws Exception {
+  void shouldPostToConfiguredUrl(@TempDir Path folder) throws Exception {
     Subscription subscription = new Subscription(PushKind.WEBHOOK, "pager-17", null, null, "en");
-    try (StandIn standIn = new StandIn(folder);
-        WebhookService service =
-            new WebhookService(
-                standIn.client(),
-                new Webhook(standIn.url() + "/hook", SECRET),
+    try (FakePushServer pushServer = new FakePushServer(folder);
+        WebhookPushService service =
+            new WebhookPushService(
+                pushServer.client(),
+                new Webhook(pushServer.url() + "/hook", SECRET),
                 InstantSource.fixed(Instant.ofEpochSecond(1614265330)))) {
 
-      assertThat(service.send(subscription, Samples.NOTIFICATION))
+      assertThat(service.send(subscription, SampleNotifications.NOTIFICATION))
           .isEqualTo(new PushOutcome.Accepted());
 
-      Request request = standIn.take();
+      Request request = pushServer.take();
       assertThat(request.method() + " " + request.path()).isEqualTo("POST /hook");
       assertThat(request.header("content-type")).isEqualTo("application/json");
       assertThat(request.header("webhook-id")).isEqualTo("5-7-phone-12");
@@ -62,15 +62,15 @@ class WebhookServiceIT {
                   + "\"body\":\"3 new messages, Ann: on my way\",\"topic\":\"room-5\","
                   + "\"urgent\":true,\"lifetime\":7200}");
 
-      standIn.willAnswer(410, "");
-      assertThat(service.send(subscription, Samples.NOTIFICATION))
+      pushServer.willRespond(410, "");
+      assertThat(service.send(subscription, SampleNotifications.NOTIFICATION))
           .isInstanceOf(PushOutcome.Gone.class);
-      standIn.willAnswer(404, "");
-      assertThat(service.send(subscription, Samples.NOTIFICATION))
-          .isInstanceOf(PushOutcome.Later.class);
-      standIn.willAnswer(400, "");
-      assertThat(service.send(subscription, Samples.NOTIFICATION))
-          .isInstanceOf(PushOutcome.Refused.class);
+      pushServer.willRespond(404, "");
+      assertThat(service.send(subscription, SampleNotifications.NOTIFICATION))
+          .isInstanceOf(PushOutcome.RetryLater.class);
+      pushServer.willRespond(400, "");
+      assertThat(service.send(subscription, SampleNotifications.NOTIFICATION))
+          .isInstanceOf(PushOutcome.Rejected.class);
     }
   }
 }

@@ -27,7 +27,7 @@ class VapidKeyTest {
           + "164i3MrAIxHF6YK5h4SDYic-dRuU_RCPCfA5aq9ojSwk5Y2EmClBPs";
 
   /** Verifies the signature and returns the claims. */
-  static String verified(String authorization) throws GeneralSecurityException {
+  static String verifiedClaims(String authorization) throws GeneralSecurityException {
     Matcher parts = FORM.matcher(authorization);
     assertThat(parts.matches()).as(authorization).isTrue();
     Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
@@ -38,8 +38,8 @@ class VapidKeyTest {
   }
 
   @Test
-  void shouldBeVerifiedAsTheExampleOfTheStandardIs() throws GeneralSecurityException {
-    assertThat(verified(EXAMPLE)).contains("\"aud\":\"https://push.example.net\"");
+  void shouldSignLikeRfcExample() throws GeneralSecurityException {
+    assertThat(verifiedClaims(EXAMPLE)).contains("\"aud\":\"https://push.example.net\"");
     String text = VapidKey.generate();
     VapidKey key = VapidKey.parse(text);
 
@@ -47,7 +47,7 @@ class VapidKeyTest {
         key.authorization(
             URI.create("https://push.example.net:8443/x?y=z"), "mailto:push@example.com", NOW);
 
-    assertThat(verified(authorization))
+    assertThat(verifiedClaims(authorization))
         .isEqualTo(
             "{\"aud\":\"https://push.example.net:8443\",\"exp\":%d,\"sub\":\"mailto:push@example.com\"}"
                 .formatted(NOW.getEpochSecond() + 12 * 3600));
@@ -56,7 +56,7 @@ class VapidKeyTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoKeyWithoutRepeatingIt() {
+  void shouldRejectInvalidKeyWithoutLeakingIt() {
     assertThatThrownBy(() -> VapidKey.parse("secret")).hasMessageNotContaining("secret");
     assertThatThrownBy(() -> VapidKey.parse("c2VjcmV0.AAAA")).hasMessage("not a VAPID key");
   }

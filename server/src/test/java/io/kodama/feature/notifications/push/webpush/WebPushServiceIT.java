@@ -2,14 +2,14 @@ package io.kodama.feature.notifications.push.webpush;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.feature.notifications.push.http.Samples;
-import io.kodama.feature.notifications.push.http.StandIn;
-import io.kodama.feature.notifications.push.http.StandIn.Request;
+import io.kodama.feature.notifications.push.http.FakePushServer;
+import io.kodama.feature.notifications.push.http.FakePushServer.Request;
+import io.kodama.feature.notifications.push.http.SampleNotifications;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
-import io.kodama.platform.config.Network;
-import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.config.IpNetwork;
+import io.kodama.platform.outbound.BoundedHttpClient;
+import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.PushOutcome;
-import io.kodama.platform.outbound.Reach;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,44 +27,44 @@ class WebPushServiceIT {
   private static final InstantSource NOON =
       InstantSource.fixed(Instant.parse("2026-05-01T12:00:00Z"));
 
-  private static StandIn standIn;
+  private static FakePushServer pushServer;
   private static WebPushService service;
   private static final VapidKey KEY = VapidKey.parse(VapidKey.generate());
 
-  private final Browser browser = new Browser();
+  private final FakeWebPushClient browser = new FakeWebPushClient();
   private final Subscription subscription;
 
   WebPushServiceIT() {
-    subscription = browser.subscription(standIn.url() + "/push/abc?x=1");
+    subscription = browser.subscription(pushServer.url() + "/push/abc?x=1");
   }
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    standIn = new StandIn(folder);
-    service = service(standIn.client(), List.of(Network.parse("127.0.0.0/8")));
+    pushServer = new FakePushServer(folder);
+    service = service(pushServer.client(), List.of(IpNetwork.parse("127.0.0.0/8")));
   }
 
-  private static WebPushService service(HttpService http, List<Network> networks) {
+  private static WebPushService service(BoundedHttpClient http, List<IpNetwork> networks) {
     return new WebPushService(http, KEY, "mailto:push@example.com", networks, NOON);
   }
 
   @AfterAll
   static void stop() throws Exception {
     service.close();
-    standIn.close();
+    pushServer.close();
   }
 
   private PushOutcome send() throws InterruptedException {
-    return service.send(subscription, Samples.NOTIFICATION);
+    return service.send(subscription, SampleNotifications.NOTIFICATION);
   }
 
   @Test
-  void shouldSendWhatOnlyTheBrowserCanRead() throws Exception {
-    standIn.willAnswer(201, "");
+  void shouldSendPayloadEncryptedForBrowser() throws Exception {
+    pushServer.willRespond(201, "");
 
     assertThat(send()).isEqualTo(new PushOutcome.Accepted());
 
-    Request request = standIn.take();
+    Request request = pushServer.take();
     assertThat(request.method()).isEqualTo("POST");
     assertThat(request.path()).isEqualTo("/push/abc?x=1");
     assertThat(request.header("ttl")).isEqualTo("7200");
@@ -73,8 +73,8 @@ class WebPushServiceIT {
     assertThat(request.header("content-encoding")).isEqualTo("aes128gcm");
     assertThat(request.header("content-type")).isEqualTo("application/octet-stream");
     assertThat(request.header("authorization")).endsWith(", k=" + KEY.publicKey());
-    assertThat(VapidKeyTest.verified(request.header("authorization")))
-        .contains("\"aud\":\"" + standIn.url() + "\"", "\"sub\":\"mailto:push@example.com\"");
+    assertThat(VapidKeyTest.verifiedClaims(request.header("authorization")))
+        .contains("\"aud\":\"" + pushServer.url() + "\"", "\"sub\":\"mailto:push@example.com\"");
     assertThat(request.text()).doesNotContain("花見", "room");
     assertThat(browser.decrypt(request.body()))
         .isEqualTo(
@@ -83,40 +83,41 @@ class WebPushServiceIT {
   }
 
   @Test
-  void shouldTellApartWhatCanBeMendedByWaiting() throws Exception {
-    standIn.willAnswer(410, "push subscription has unsubscribed or expired");
+  void shouldDistinguishRetryableFromPermanentFailures() throws Exception {
+    pushServer.willRespond(410, "push subscription has unsubscribed or expired");
     assertThat(send()).isInstanceOf(PushOutcome.Gone.class);
-    standIn.willAnswer(404, "");
+    pushServer.willRespond(404, "");
     assertThat(send()).isInstanceOf(PushOutcome.Gone.class);
-    standIn.willAnswer(413, "");
-    assertThat(send()).isInstanceOf(PushOutcome.Refused.class);
-    standIn.willAnswer(403, "{\"reason\":\"BadJwtToken\"}");
-    assertThat(send()).isInstanceOf(PushOutcome.Foreign.class);
-    standIn.willAnswer(429, "slow down", "Retry-After", "120");
-    assertThat(send()).isEqualTo(new PushOutcome.Later("429 slow down", Duration.ofMinutes(2)));
-    standIn.willAnswer(503, "", "Retry-After", "Fri, 1 May 2026 12:00:30 GMT");
-    assertThat(send()).isEqualTo(new PushOutcome.Later("503 ", Duration.ofSeconds(30)));
-    standIn.willAnswer(500, "oops", "Retry-After", "soon");
-    assertThat(send()).isEqualTo(new PushOutcome.Later("500 oops", null));
-    standIn.willHang();
-    assertThat(send()).isInstanceOf(PushOutcome.Later.class);
-    standIn.willAnswer(302, "", "Location", standIn.url() + "/elsewhere");
-    assertThat(send()).isInstanceOf(PushOutcome.Refused.class);
-    standIn.willAnswer(200, "x".repeat(100_000));
-    assertThat(send()).isInstanceOf(PushOutcome.Later.class);
+    pushServer.willRespond(413, "");
+    assertThat(send()).isInstanceOf(PushOutcome.Rejected.class);
+    pushServer.willRespond(403, "{\"reason\":\"BadJwtToken\"}");
+    assertThat(send()).isInstanceOf(PushOutcome.AddressMismatch.class);
+    pushServer.willRespond(429, "slow down", "Retry-After", "120");
+    assertThat(send())
+        .isEqualTo(new PushOutcome.RetryLater("429 slow down", Duration.ofMinutes(2)));
+    pushServer.willRespond(503, "", "Retry-After", "Fri, 1 May 2026 12:00:30 GMT");
+    assertThat(send()).isEqualTo(new PushOutcome.RetryLater("503 ", Duration.ofSeconds(30)));
+    pushServer.willRespond(500, "oops", "Retry-After", "soon");
+    assertThat(send()).isEqualTo(new PushOutcome.RetryLater("500 oops", null));
+    pushServer.willHang();
+    assertThat(send()).isInstanceOf(PushOutcome.RetryLater.class);
+    pushServer.willRespond(302, "", "Location", pushServer.url() + "/elsewhere");
+    assertThat(send()).isInstanceOf(PushOutcome.Rejected.class);
+    pushServer.willRespond(200, "x".repeat(100_000));
+    assertThat(send()).isInstanceOf(PushOutcome.RetryLater.class);
     for (int i = 0; i < 10; i++) {
-      assertThat(standIn.take().path()).isEqualTo("/push/abc?x=1");
+      assertThat(pushServer.take().path()).isEqualTo("/push/abc?x=1");
     }
   }
 
   @Test
-  void shouldNotCallMachinesBehindTheFirewall() throws Exception {
-    try (WebPushService strict = service(standIn.client(), List.of())) {
-      assertThat(strict.send(subscription, Samples.NOTIFICATION))
-          .isInstanceOf(PushOutcome.Foreign.class);
-      assertThat(standIn.waiting()).isZero();
+  void shouldBlockPrivateNetworks() throws Exception {
+    try (WebPushService strict = service(pushServer.client(), List.of())) {
+      assertThat(strict.send(subscription, SampleNotifications.NOTIFICATION))
+          .isInstanceOf(PushOutcome.AddressMismatch.class);
+      assertThat(pushServer.requestCount()).isZero();
     }
-    Reach reach = new Reach(List.of(Network.parse("10.1.0.0/16")));
+    EgressPolicy egressPolicy = new EgressPolicy(List.of(IpNetwork.parse("10.1.0.0/16")));
     for (String url :
         List.of(
             "https://127.0.0.1/",
@@ -131,10 +132,10 @@ class WebPushServiceIT {
             "https://[fd00::1]/",
             "https://[2002:a00:1::]/",
             "http://8.8.8.8/")) {
-      assertThat(reach.allows(URI.create(url))).as(url).isFalse();
+      assertThat(egressPolicy.allows(URI.create(url))).as(url).isFalse();
     }
     for (String url : List.of("https://8.8.8.8/", "https://[2a00:1450::1]/", "http://10.1.2.3/")) {
-      assertThat(reach.allows(URI.create(url))).as(url).isTrue();
+      assertThat(egressPolicy.allows(URI.create(url))).as(url).isTrue();
     }
   }
 }

@@ -1,0 +1,102 @@
+package io.kodama.bench.wire;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/**
+ * A minimal keep-alive HTTP connection for sequential requests by one user. It uses little CPU
+ * because the generator competes with the server. Not thread-safe.
+ */
+public final class KeepAliveHttpClient implements AutoCloseable {
+
+  private static final int TIMEOUT_MS = 30_000;
+
+  private final Socket socket;
+  private final InputStream in;
+  private final String headers;
+  private byte[] body = {};
+
+  public KeepAliveHttpClient(URI api, String token) throws IOException {
+    this.socket = new Socket(api.getHost(), api.getPort() > 0 ? api.getPort() : 80);
+    this.socket.setTcpNoDelay(true);
+    this.socket.setSoTimeout(TIMEOUT_MS);
+    this.in = new BufferedInputStream(socket.getInputStream(), 64 * 1024);
+    this.headers =
+        " HTTP/1.1\r\nHost: " + api.getRawAuthority() + "\r\nAuthorization: Bearer " + token;
+  }
+
+  /**
+   * Sends a GET request and returns the response body.
+   *
+   * @throws IOException on an I/O error or if the server rejects the request
+   */
+  public byte[] get(String path) throws IOException {
+    int status = execute("GET " + path + headers + "\r\n\r\n");
+    if (status != 200) {
+      throw new IOException(status + " " + new String(body, StandardCharsets.UTF_8));
+    }
+    return body;
+  }
+
+  /**
+   * Sends a PATCH request and returns the status code.
+   *
+   * @param json the body, in ASCII
+   */
+  public int patch(String path, String json) throws IOException {
+    return send("PATCH", path, json);
+  }
+
+  /** Sends a POST request and returns the status code. */
+  public int post(String path, String json) throws IOException {
+    return send("POST", path, json);
+  }
+
+  private int send(String method, String path, String json) throws IOException {
+    return execute(
+        method
+            + " "
+            + path
+            + headers
+            + "\r\nContent-Type: application/json\r\nContent-Length: "
+            + json.length()
+            + "\r\n\r\n"
+            + json);
+  }
+
+  private int execute(String request) throws IOException {
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    int status = Integer.parseInt(readLine().split(" ", 3)[1]);
+    int length = 0;
+    for (String header = readLine(); !header.isEmpty(); header = readLine()) {
+      if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
+        length = Integer.parseInt(header.substring(header.indexOf(':') + 1).strip());
+      }
+    }
+    body = in.readNBytes(length);
+    return status;
+  }
+
+  private String readLine() throws IOException {
+    StringBuilder line = new StringBuilder(64);
+    for (int c = in.read(); c != '\n'; c = in.read()) {
+      if (c < 0) {
+        throw new IOException("the server closed the connection");
+      }
+      if (c != '\r') {
+        line.append((char) c);
+      }
+    }
+    return line.toString();
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

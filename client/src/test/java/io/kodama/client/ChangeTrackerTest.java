@@ -1,0 +1,44 @@
+package io.kodama.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.client.ChangeTracker.FetchRequest;
+import io.kodama.client.frame.Changes;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ChangeTrackerTest {
+
+  private final ChangeTracker tracker =
+      new ChangeTracker(true, Set.of("a"), Cursors.inMemory(), _ -> 1, new Random(1));
+
+  private static Changes changes(long afterRev, long rev, boolean hasMore) {
+    return new Changes("a", afterRev, rev, List.of(), hasMore);
+  }
+
+  @Test
+  void shouldAcceptPushedChangesOnlyWhenTheyAdvance() {
+    assertThat(tracker.onPushed(changes(0, 2, false))).isTrue();
+    assertThat(tracker.onPushed(changes(1, 2, false))).as("once").isFalse();
+    assertThat(tracker.onPushed(changes(3, 4, false))).as("3 is missing").isFalse();
+  }
+
+  /**
+   * A pushed change would not identify the user's own reactions to a message that the first page
+   * omitted.
+   */
+  @Test
+  void shouldIgnorePushedChangesBetweenFetchedPages() throws InterruptedException {
+    assertThat(tracker.resume("a", 201)).isTrue();
+    assertThat(tracker.onFetched(tracker.next(), changes(0, 200, true))).isTrue();
+
+    assertThat(tracker.onPushed(changes(199, 202, false))).isFalse();
+
+    FetchRequest next = tracker.next();
+    assertThat(next).isEqualTo(new FetchRequest("a", 200, 1));
+    assertThat(tracker.onFetched(next, changes(200, 202, false))).isTrue();
+    assertThat(tracker.onPushed(changes(202, 203, false))).isTrue();
+  }
+}

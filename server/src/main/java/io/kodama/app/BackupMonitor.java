@@ -1,0 +1,105 @@
+package io.kodama.app;
+
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * Tracks the time of the newest backup, whichever tool created it. Polls once a minute on a
+ * dedicated thread, because backups may be on slow remote storage. The getters are thread-safe.
+ */
+final class BackupMonitor implements AutoCloseable {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+
+  private final Callable<List<Instant>> times;
+  private final PeriodicTask pollTask = new PeriodicTask("backup-watch", POLL_INTERVAL, this::poll);
+  private volatile Optional<Instant> newest = Optional.empty();
+  private volatile Optional<Instant> oldest = Optional.empty();
+
+  /**
+   * @param times returns the creation times of the existing backups
+   */
+  BackupMonitor(Callable<List<Instant>> times) {
+    this.times = times;
+  }
+
+  void start(Metrics metrics) {
+    metrics.registerBackupTime(
+        this, monitor -> monitor.newest.map(time -> time.toEpochMilli() / 1e3).orElse(Double.NaN));
+    pollTask.start();
+  }
+
+  Optional<Instant> newest() {
+    return newest;
+  }
+
+  /** Returns the time of the oldest retained backup. */
+  Optional<Instant> oldest() {
+    return oldest;
+  }
+
+  private void poll() {
+    try {
+      List<Instant> found = times.call();
+      newest = found.stream().max(Comparator.naturalOrder());
+      oldest = found.stream().min(Comparator.naturalOrder());
+    } catch (Exception e) {
+      pollTask.failed(e);
+      newest = Optional.empty();
+      oldest = Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the modification times of a folder's entries. Empty files are ignored as failed dumps.
+   * In a folder written by {@code kodama backup take}, only base backups count, not the WAL
+   * archive.
+   */
+  static List<Instant> backupTimesIn(Path folder) throws IOException {
+    Path baseBackups = folder.resolve("base");
+    try (Stream<Path> entries = Files.list(Files.isDirectory(baseBackups) ? baseBackups : folder)) {
+      return entries.filter(BackupMonitor::isBackup).map(BackupMonitor::lastModified).toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private static boolean isBackup(Path entry) {
+    String name = entry.getFileName().toString();
+    return !name.startsWith(".")
+        && !name.equals("unfinished")
+        && (Files.isDirectory(entry) || size(entry) > 0);
+  }
+
+  private static long size(Path file) {
+    try {
+      return Files.size(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Instant lastModified(Path entry) {
+    try {
+      return Files.getLastModifiedTime(entry).toInstant();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    pollTask.close();
+  }
+}

@@ -1,0 +1,87 @@
+package io.kodama.app;
+
+import io.kodama.platform.http.Readiness;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.DiskSpace;
+import io.kodama.platform.runtime.DiskSpace.Level;
+import io.kodama.platform.telemetry.Metrics;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Monitors the disk of the data folder. Reports low or exhausted space through the log, metrics and
+ * readiness, and logs the recovery. One thread polls; reads are thread-safe and non-blocking.
+ */
+final class DiskMonitor implements AutoCloseable {
+
+  /** The name of the {@link Readiness} check. */
+  static final String CHECK_NAME = "disk";
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  private final BackgroundJob job = new BackgroundJob("disk-watch");
+  private final Path folder;
+  private final Supplier<DiskSpace> disk;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("disk-watch").daemon().factory());
+  private volatile DiskSpace latest;
+  private volatile Level level = Level.ROOM;
+
+  /**
+   * @param disk measures the folder's disk
+   */
+  DiskMonitor(Path folder, Supplier<DiskSpace> disk) {
+    this.folder = folder.toAbsolutePath().normalize();
+    this.disk = disk;
+    latest = disk.get();
+  }
+
+  void start(Metrics metrics, Readiness readiness) {
+    metrics.registerDisk(
+        this, monitor -> monitor.latest.freeBytes(), monitor -> monitor.latest.totalBytes());
+    readiness.add(CHECK_NAME, () -> level != Level.FULL);
+    poll();
+    timer.scheduleWithFixedDelay(
+        job.guard(this::poll),
+        POLL_INTERVAL.toMillis(),
+        POLL_INTERVAL.toMillis(),
+        TimeUnit.MILLISECONDS);
+  }
+
+  /** Checks the disk once. Must not be called concurrently. */
+  void poll() {
+    DiskSpace now = disk.get();
+    latest = now;
+    Level before = level;
+    level = now.level(before);
+    if (level == before) {
+      return;
+    }
+    switch (level) {
+      case FULL ->
+          LOG.error(
+              "the disk of {} is full ({}): messages are refused until there is room",
+              folder,
+              now.describeFree());
+      case LOW ->
+          LOG.warn(
+              "the disk of {} is nearly full ({}): make room, or messages will be refused",
+              folder,
+              now.describeFree());
+      case ROOM -> LOG.info("the disk of {} has room again ({})", folder, now.describeFree());
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+}

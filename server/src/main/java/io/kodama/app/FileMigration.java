@@ -1,0 +1,101 @@
+package io.kodama.app;
+
+import io.kodama.feature.attachments.BlobMigrator;
+import io.kodama.feature.attachments.BlobMigrator.Totals;
+import io.kodama.feature.attachments.BlobStores;
+import io.kodama.feature.attachments.FileStore;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.blob.s3.S3BlobStore;
+import io.kodama.platform.blob.s3.S3RejectedException;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.function.Consumer;
+
+/**
+ * Migrates an installation's files between the local folder and S3, whether or not its servers are
+ * running.
+ */
+public final class FileMigration {
+
+  private FileMigration() {}
+
+  /**
+   * Runs the migration.
+   *
+   * @param toS3 true to migrate from the folder to S3, false for the reverse
+   * @param deleteSource whether to delete files from the source
+   * @param progress receives progress messages
+   * @return whether every file is at the destination
+   */
+  public static boolean run(
+      Installation installation,
+      Config config,
+      boolean toS3,
+      boolean deleteSource,
+      Consumer<String> progress)
+      throws StartupException {
+    if (config.s3().isEmpty() || config.filesDir().isEmpty()) {
+      throw new StartupException(
+          "files move between files.dir and files.s3.bucket: set both, here and at the servers");
+    }
+    if (config.s3().get().isFirst() != toS3) {
+      throw new StartupException(
+          "new files still go to the other place: set files.place to %s here and at the servers first"
+              .formatted(toS3 ? "s3" : "folder"));
+    }
+    try (Lifecycle lifecycle = new Lifecycle()) {
+      BlobStore folder = BlobStores.openFolder(config.filesDir().get());
+      S3BlobStore store =
+          BlobStores.openS3(config.s3().get(), new Metrics(), InstantSource.system(), lifecycle);
+      store.ensureBucket();
+      long total = new FileStore(installation.stores().database()).count();
+      BlobMigrator migrator =
+          new BlobMigrator(
+              toS3 ? folder : store,
+              toS3 ? store : folder,
+              new FileStore(installation.stores().database()));
+      Totals result =
+          migrator.migrate(deleteSource, totals -> progress.accept(progressLine(totals, total)));
+      progress.accept(summary(result));
+      return result.lost() + result.damaged() == 0;
+    } catch (S3RejectedException e) {
+      throw BlobStores.rejected(config.s3().get(), e);
+    } catch (IOException e) {
+      throw new StartupException(
+          "files cannot be moved now (%s); what is moved stays: try again"
+              .formatted(StartupException.rootMessage(e)),
+          e);
+    }
+  }
+
+  private static String progressLine(Totals totals, long total) {
+    return "%d of %d files, %d copied, %d left"
+        .formatted(
+            totals.examined(), total, totals.copied(), Math.max(0, total - totals.examined()));
+  }
+
+  private static String summary(Totals result) {
+    StringBuilder text =
+        new StringBuilder(
+            "%d files: %d copied now, %d removed from where they were"
+                .formatted(result.examined(), result.copied(), result.removed()));
+    if (result.inBothStores() > 0) {
+      text.append(
+          ". %d are at both places: remove them from the old one with --remove"
+              .formatted(result.inBothStores()));
+    }
+    if (result.lost() > 0) {
+      text.append(". %d are at neither place".formatted(result.lost()));
+    }
+    if (result.damaged() > 0) {
+      text.append(
+          ". %d have other bytes than were sent, and stay; the log names them"
+              .formatted(result.damaged()));
+    }
+    return text.append('.').toString();
+  }
+}

@@ -1,0 +1,138 @@
+package io.kodama.app;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.store.RemoteMessageStoreProvider;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects to the external message store. Its library is in the folder {@code cassandra} next to
+ * the server's jar and is loaded only here, so a server without this store does not need it.
+ */
+final class RemoteStoreConnector {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteStoreConnector.class);
+  private static final String LIBRARY_FOLDER = "cassandra";
+
+  private RemoteStoreConnector() {}
+
+  /**
+   * Attaches the configured store, waiting for it to start. If none is configured, verifies that no
+   * messages are stored in one. Blocking.
+   *
+   * @return the connected store, which is closed with the stores
+   * @throws StartupException if it does not respond in time or its library is missing
+   */
+  static Optional<RemoteMessageStoreProvider.ConnectedStore> open(
+      Config config, CoreStores stores, Duration timeout, Metrics metrics) throws StartupException {
+    if (config.cassandra().isEmpty()) {
+      if (stores.database().needsRemoteStore()) {
+        throw new StartupException(
+            "cassandra.nodes is not set, but messages of this installation lie in a Cassandra: name"
+                + " its nodes, or bring them back with `kodama history move --to postgres` first");
+      }
+      return Optional.empty();
+    }
+    CassandraConfig cassandra = config.cassandra().get();
+    RemoteMessageStoreProvider.ConnectedStore connected = connect(cassandra, timeout);
+    stores
+        .database()
+        .useRemoteStore(
+            new InstrumentedRemoteStore(connected, metrics),
+            cassandra.takesNew(),
+            cassandra.stay());
+    return Optional.of(connected);
+  }
+
+  private static RemoteMessageStoreProvider.ConnectedStore connect(
+      CassandraConfig config, Duration timeout) throws StartupException {
+    RemoteMessageStoreProvider service = loadService();
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), RandomGenerator.getDefault());
+    long deadline = System.nanoTime() + timeout.toNanos();
+    String nodes = String.join(", ", config.nodes());
+    for (boolean isFirst = true; ; isFirst = false) {
+      try {
+        return service.connect(config);
+      } catch (StoreUnavailableException e) {
+        if (System.nanoTime() - deadline > 0) {
+          throw StartupException.unreachable("Cassandra", nodes, "cassandra.nodes", e);
+        }
+        if (isFirst) {
+          LOG.info("waiting for Cassandra at {}: {}", nodes, StartupException.rootMessage(e));
+        }
+        StartupException.pause(backoff.next());
+      }
+    }
+  }
+
+  private static RemoteMessageStoreProvider loadService() throws StartupException {
+    Optional<RemoteMessageStoreProvider> loaded =
+        ServiceLoader.load(
+                RemoteMessageStoreProvider.class, RemoteStoreConnector.class.getClassLoader())
+            .findFirst();
+    return loaded.isPresent() ? loaded.get() : loadFromLibraryFolder();
+  }
+
+  /**
+   * The class loader is never closed, because its classes are needed for the life of the server.
+   */
+  private static RemoteMessageStoreProvider loadFromLibraryFolder() throws StartupException {
+    Path folder = serverCodePath().resolveSibling(LIBRARY_FOLDER);
+    URLClassLoader library =
+        new URLClassLoader(
+            "cassandra",
+            jars(folder).toArray(URL[]::new),
+            RemoteStoreConnector.class.getClassLoader());
+    return ServiceLoader.load(RemoteMessageStoreProvider.class, library)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new StartupException(
+                    "cassandra.nodes is set, but the library for it is not in %s: bring it there, or leave the setting away"
+                        .formatted(folder)));
+  }
+
+  private static List<URL> jars(Path folder) throws StartupException {
+    List<URL> jars = new ArrayList<>();
+    if (Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.jar")) {
+        for (Path jar : files) {
+          jars.add(jar.toUri().toURL());
+        }
+      } catch (IOException e) {
+        throw new StartupException("the folder %s cannot be read".formatted(folder), e);
+      }
+    }
+    return jars;
+  }
+
+  /** Returns the path of the server's jar or class folder. */
+  private static Path serverCodePath() throws StartupException {
+    try {
+      return Path.of(
+          RemoteStoreConnector.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new StartupException("nobody knows where the server's jar is", e);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.kodama.app;
+
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.gateway.Gateway;
+import io.kodama.core.worker.Worker;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Starts the gateway and the worker. Called by the thread that starts the server. */
+final class RoleStarter {
+
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  /** How long a gateway may take to start receiving. */
+  private static final Duration GATEWAY_OPEN_TIMEOUT = Duration.ofSeconds(30);
+
+  private final Config config;
+  private final ServerPorts ports;
+  private final AccessTokens tokens;
+
+  private final Metrics metrics;
+
+  RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metrics metrics) {
+    this.config = config;
+    this.ports = ports;
+    this.tokens = tokens;
+
+    this.metrics = metrics;
+  }
+
+  /**
+   * Opens a gateway that receives all messages committed from now on. The caller drains and closes
+   * it.
+   */
+  Gateway openGateway(Lifecycle lifecycle) throws StartupException {
+    Gateway gateway =
+        new Gateway(
+            ports.forGateway(),
+            tokens,
+            config.gateway(),
+            config.live(),
+            config.http().origins(),
+            config.serverName(),
+            CLOCK,
+            metrics);
+    lifecycle.onStop("the gateway", gateway::close);
+    try {
+      gateway
+          .open()
+          .toCompletableFuture()
+          .get(GATEWAY_OPEN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return gateway;
+    } catch (ExecutionException | TimeoutException e) {
+      throw new StartupException(
+          "the gateway cannot receive messages (%s); see whether its dependencies answer, and start it again"
+              .formatted(StartupException.rootMessage(e)),
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartupException("interrupted while the gateway started", e);
+    }
+  }
+
+  void startWorker(Lifecycle lifecycle) throws StartupException {
+    Worker worker =
+        new Worker(
+            ports.source(),
+            ports.stores().messages(),
+            ports.delivery(),
+            ports.workerRoster(),
+            config.worker(),
+            metrics);
+    lifecycle.onStop("the worker", worker::close);
+    worker.start();
+  }
+}

@@ -1,0 +1,54 @@
+package io.kodama.app;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.balance.WorkerRegistry;
+import io.kodama.core.delivery.DeliveryInbox;
+import io.kodama.core.feature.Adapters;
+import io.kodama.core.gateway.GatewayPorts;
+import io.kodama.core.ingest.IngestSource;
+import io.kodama.platform.http.Readiness;
+import io.kodama.platform.operations.ProcessSampleRegistry;
+import io.kodama.platform.runtime.StartupException;
+import java.util.function.LongSupplier;
+
+/**
+ * The ports of this process, backed by the adapters of a composition. Each port is opened on first
+ * use, so that a process has only the connections that its roles need, and then registers with
+ * {@link Readiness}. Not thread-safe.
+ */
+interface ServerPorts extends Adapters, AutoCloseable {
+
+  CoreStores stores();
+
+  /** Generates system-wide unique ids. Not available in a gateway-only process. */
+  LongSupplier ids();
+
+  IngestSource source() throws StartupException;
+
+  DeliveryInbox inbox() throws StartupException;
+
+  WorkerRegistry workerRoster() throws StartupException;
+
+  ProcessSampleRegistry sampleBoard() throws StartupException;
+
+  /** Closes the producer side of the ingest log, if it is open, while workers are still running. */
+  void rejectDrafts();
+
+  /** Closes everything that was opened. */
+  @Override
+  void close();
+
+  default GatewayPorts forGateway() throws StartupException {
+    return new GatewayPorts(
+        ingest(),
+        inbox(),
+        delivery(),
+        presence(),
+        live(),
+        receipts(),
+        stores().rooms(),
+        stores().messages(),
+        stores().changes(),
+        stores().profiles());
+  }
+}

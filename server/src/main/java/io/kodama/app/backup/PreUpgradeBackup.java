@@ -1,0 +1,69 @@
+package io.kodama.app.backup;
+
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.FileTree;
+import io.kodama.platform.runtime.StartupException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Backs up the database before a new release migrates its schema. The previous release cannot read
+ * the new schema, so this copy is the way to roll back. Uploaded files are not copied, because both
+ * releases can use them.
+ */
+public final class PreUpgradeBackup {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PreUpgradeBackup.class);
+
+  private PreUpgradeBackup() {}
+
+  /**
+   * Writes the backup.
+   *
+   * @param config the configuration of an installation whose database is running
+   * @param schema the current schema version
+   * @throws StartupException if there is not enough space, in which case the schema must not be
+   *     migrated
+   */
+  public static void write(Config config, String schema) throws StartupException {
+    if (!config.backup().beforeUpgrade()) {
+      return;
+    }
+    Path folder = config.dataDir().resolve("before-upgrade");
+    try {
+      long needed = FileTree.size(config.dataDir().resolve("postgres").resolve("data"));
+      Files.createDirectories(folder);
+      long free = Files.getFileStore(folder).getUsableSpace();
+      if (free < needed) {
+        throw new StartupException(
+            "this release changes the database, which the one before cannot read then, and there is no room for a copy in %s (%,d MB free, %,d needed): make room, or have a backup and set backup.before-upgrade to false"
+                .formatted(folder, free / 1_000_000, needed / 1_000_000));
+      }
+      List<Path> earlier = listFiles(folder);
+      Path file = folder.resolve("kodama-schema-" + schema + ".tar.gz");
+      LOG.info("copying the database to {} before it is changed: {} MB", file, needed / 1_000_000);
+      BackupWriter.write(config, file, BackupWriter.Contents.DATABASE);
+      for (Path old : earlier) {
+        if (!old.equals(file)) {
+          Files.deleteIfExists(old);
+        }
+      }
+    } catch (IOException e) {
+      throw new StartupException(
+          "the database cannot be copied to %s before it is changed (%s)"
+              .formatted(folder, StartupException.rootMessage(e)),
+          e);
+    }
+  }
+
+  private static List<Path> listFiles(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+}

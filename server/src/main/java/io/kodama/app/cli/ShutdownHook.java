@@ -1,0 +1,69 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Server;
+import java.time.Duration;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The shutdown hook for SIGTERM and SIGINT. Closes the server gracefully and exits with 0, because
+ * the stop was requested. Exits with 1 if closing hangs past a timeout.
+ */
+final class ShutdownHook implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ShutdownHook.class);
+
+  /** The time allowed in addition to draining clients: the sum of the components' timeouts. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
+
+  private final AutoCloseable server;
+  private final Duration timeout;
+  private final IntConsumer exit;
+
+  /**
+   * @param exit halts the process with a status
+   */
+  ShutdownHook(AutoCloseable server, Duration timeout, IntConsumer exit) {
+    this.server = server;
+    this.timeout = timeout;
+    this.exit = exit;
+  }
+
+  /**
+   * @param drain how long clients may take to reconnect elsewhere
+   */
+  static void install(Server server, Duration drain) {
+    ShutdownHook shutdown =
+        new ShutdownHook(server, drain.plus(CLOSE_TIMEOUT), Runtime.getRuntime()::halt);
+    Runtime.getRuntime().addShutdownHook(new Thread(shutdown, "shutdown"));
+  }
+
+  @Override
+  public void run() {
+    LOG.info("stopping");
+    Thread watchdog =
+        Thread.ofPlatform().name("shutdown-watchdog").daemon().start(this::haltOnTimeout);
+    int status = 0;
+    try {
+      server.close();
+      LOG.info("stopped");
+    } catch (Exception e) {
+      LOG.atError().setCause(e).log("the server did not stop cleanly");
+      status = 1;
+    }
+    watchdog.interrupt();
+    exit.accept(status);
+  }
+
+  private void haltOnTimeout() {
+    try {
+      Thread.sleep(timeout);
+    } catch (InterruptedException stopped) {
+      return;
+    }
+    LOG.error(
+        "stopping took longer than {}; giving up, which loses nothing that was acked", timeout);
+    exit.accept(1);
+  }
+}

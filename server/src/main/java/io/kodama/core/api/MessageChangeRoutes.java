@@ -1,0 +1,130 @@
+package io.kodama.core.api;
+
+import static io.kodama.core.rest.Permission.READ;
+import static io.kodama.core.rest.Permission.WRITE;
+
+import io.kodama.core.protocol.MessagePageLimit;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.ChangePage;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.model.Message;
+import io.kodama.model.MessageText;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Edits, deletes and pins messages, and lists the changes since a revision. */
+public final class MessageChangeRoutes implements Routes {
+
+  /** The path of a single message. */
+  public static final String MESSAGE_PATH = "/rooms/:room_id/messages/:seq";
+
+  private final MessageChangeStore store;
+  private final MessageChangeService changes;
+  private final RoomAccess access;
+
+  public MessageChangeRoutes(
+      MessageChangeStore store, MessageChangeService changes, RoomAccess access) {
+    this.store = store;
+    this.changes = changes;
+    this.access = access;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("PATCH", MESSAGE_PATH, WRITE, this::edit),
+        Endpoint.of("DELETE", MESSAGE_PATH, WRITE, this::delete),
+        Endpoint.of("PUT", MESSAGE_PATH + "/pin", WRITE, call -> pin(call, true)),
+        Endpoint.of("DELETE", MESSAGE_PATH + "/pin", WRITE, call -> pin(call, false)),
+        Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::listPins),
+        Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::listChanges));
+  }
+
+  public record EditMessageRequest(@Nullable String content, @Nullable Long rev) {}
+
+  record PinnedMessagesResponse(List<Message> messages) {}
+
+  record ChangesResponse(List<Message> messages, long rev, boolean hasMore) {}
+
+  private ApiResponse edit(ApiRequest call) {
+    EditMessageRequest body = call.body(EditMessageRequest.class);
+    String content = validateContent(Objects.requireNonNullElse(body.content(), ""));
+    Long rev = body.rev() == null ? null : RequestFields.seq(body.rev(), "rev");
+    try {
+      Message message =
+          changes.submit(requireMembership(call), call.seqInPath(), new Change.Edit(content, rev));
+      return ApiResponse.ok(store.withOwnReactions(call.userId(), List.of(message)).getFirst());
+    } catch (ApiException problem) {
+      // A conflict includes the current message, which requires the read right.
+      throw problem.code() == Code.CHANGED && !call.requireUser().mayRead()
+          ? ApiException.of(Code.CHANGED, problem.detail())
+          : problem;
+    }
+  }
+
+  /**
+   * Validates the characters only. The length limit, and whether empty content is allowed, depend
+   * on the message.
+   */
+  private static String validateContent(String text) {
+    return switch (MessageText.check(null, text)) {
+      case OK, TOO_LONG, EMPTY -> text;
+      case NOT_TEXT ->
+          throw ApiException.invalid("content holds a NUL character or a lone surrogate");
+    };
+  }
+
+  private ApiResponse delete(ApiRequest call) {
+    changes.submit(requireMembership(call), call.seqInPath(), new Change.Delete());
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse pin(ApiRequest call, boolean pinned) {
+    Membership membership = requireMembership(call);
+    if (membership.room().type() == RoomType.CHANNEL && membership.role() == Role.MEMBER) {
+      throw ApiException.notAllowed("in a channel this is for its owner and admins");
+    }
+    changes.submit(membership, call.seqInPath(), new Change.Pin(pinned));
+    return ApiResponse.noContent();
+  }
+
+  private Membership requireMembership(ApiRequest call) {
+    return access.requireMember(call.roomInPath(), call.userId());
+  }
+
+  private ApiResponse listPins(ApiRequest call) {
+    RoomId room = requireMembership(call).room().roomId();
+    return ApiResponse.ok(
+        new PinnedMessagesResponse(store.withOwnReactions(call.userId(), store.listPinned(room))));
+  }
+
+  private ApiResponse listChanges(ApiRequest call) {
+    Long after = RequestFields.required(call.queryNumber("after_rev"), "after_rev");
+    Long minSeq = call.queryNumber("min_seq");
+    int limit = call.limit(200, 50);
+    RoomId room = requireMembership(call).room().roomId();
+    ChangePage page = store.listChangesAfter(room, after, minSeq == null ? 0 : minSeq, limit);
+    if (after > page.lastRev()) {
+      throw ApiException.of(Code.UNKNOWN_REV, "the room has no such change: read it anew");
+    }
+    List<Message> fitting = MessagePageLimit.first(page.messages(), MessagePageLimit.MAX_BYTES);
+    boolean isTruncated = fitting.size() < page.messages().size();
+    return ApiResponse.ok(
+        new ChangesResponse(
+            store.withOwnReactions(call.userId(), fitting),
+            isTruncated ? fitting.getLast().revision().rev() : page.rev(),
+            isTruncated || page.hasMore()));
+  }
+}

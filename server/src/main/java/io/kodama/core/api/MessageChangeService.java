@@ -1,0 +1,143 @@
+package io.kodama.core.api;
+
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.MessageChangeStore.RejectionReason;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.RequestBatcher;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Applies changes to messages and signals them to the gateways. Concurrent changes in a room share
+ * one transaction and one signal, because thousands of users may react to the same message.
+ * Thread-safe and blocking.
+ */
+public final class MessageChangeService {
+
+  private static final int BATCH_SIZE = 200;
+
+  /** A busy room delays only the rooms in the same lane. */
+  private static final int LANES = 4;
+
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  private final MessageChangeStore store;
+  private final RoomChangePublisher publisher;
+  private final ApiRateLimits limits;
+  private final TeamSettingsService rules;
+  private final InstantSource clock;
+  private final List<RequestBatcher<ChangeRequest, Outcome>> lanes;
+
+  public MessageChangeService(
+      MessageChangeStore store,
+      RoomChangePublisher publisher,
+      ApiRateLimits limits,
+      TeamSettingsService rules,
+      InstantSource clock) {
+    this.store = store;
+    this.publisher = publisher;
+    this.limits = limits;
+    this.rules = rules;
+    this.clock = clock;
+    this.lanes =
+        Stream.generate(
+                () -> new RequestBatcher<ChangeRequest, Outcome>(BATCH_SIZE, _ -> 1, this::apply))
+            .limit(LANES)
+            .toList();
+  }
+
+  /**
+   * Applies a change on behalf of a room member and returns the updated message. Throws a {@link
+   * ApiException} if the change is rejected.
+   */
+  public Message submit(Membership member, long seq, Change change) {
+    UserId user = member.userId();
+    limits.checkMessageChange(user);
+    Room room = member.room();
+    if (room.archived()) {
+      throw ApiException.notAllowed(Reason.ARCHIVED.text());
+    }
+    boolean isModerator = room.type() != RoomType.DIRECT && member.role() != Role.MEMBER;
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    return submit(
+        new ChangeRequest(
+            room.roomId(), seq, user, change, isModerator, notBefore(change, now), now));
+  }
+
+  /** Returns the creation time of the oldest message that the change may apply to. */
+  private Instant notBefore(Change change, Instant now) {
+    Duration window = change instanceof Change.Edit ? rules.current().editWindow() : Duration.ZERO;
+    return window.isZero() ? Instant.EPOCH : now.minus(window);
+  }
+
+  private Message submit(ChangeRequest requested) {
+    Outcome outcome;
+    try {
+      outcome = lanes.get(Math.floorMod(requested.roomId().hashCode(), LANES)).submit(requested);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiException.busy("the server is stopping", RETRY_AFTER);
+    }
+    return switch (outcome) {
+      case Outcome.Done(Message message) -> message;
+      case Outcome.Conflict(Message message) ->
+          throw ApiException.editConflict(
+              store.withOwnReactions(requested.userId(), List.of(message)).getFirst());
+      case Outcome.Rejected(RejectionReason refusal) -> throw toProblem(refusal);
+    };
+  }
+
+  private List<Outcome> apply(List<ChangeRequest> requested) {
+    List<Outcome> outcomes = store.apply(requested);
+    Map<RoomId, Long> revs = new HashMap<>();
+    for (Outcome outcome : outcomes) {
+      if (outcome instanceof Outcome.Done(Message message) && message.revision().rev() > 0) {
+        revs.merge(message.roomId(), message.revision().rev(), Math::max);
+      }
+    }
+    revs.forEach((room, rev) -> publisher.publishSignal(new RoomSignal.MessagesChanged(room, rev)));
+    return outcomes;
+  }
+
+  private static ApiException toProblem(RejectionReason refusal) {
+    return switch (refusal) {
+      case NO_MESSAGE -> ApiException.notFound("message");
+      case NOT_ALLOWED -> ApiException.notAllowed("this is for its author");
+      case TOO_LATE -> ApiException.notAllowed("the time in which it could be edited is over");
+      case NAMES_TOO_MANY -> ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());
+      case TOO_LONG -> ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
+      case BLANK -> ApiException.invalid("content shows nothing");
+      case DELETED -> ApiException.of(Code.DELETED, "the message was deleted");
+      case TOO_MANY_REACTIONS ->
+          ApiException.invalid(
+              "a message takes at most "
+                  + MessageChangeRules.MAX_REACTIONS
+                  + " different reactions");
+      case TOO_MANY_PINS ->
+          ApiException.invalid(
+              "a room takes at most " + MessageChangeRules.MAX_PINS + " pinned messages");
+    };
+  }
+}

@@ -1,0 +1,179 @@
+package io.kodama.core.auth;
+
+import io.kodama.core.store.AccountStatus;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.Credential.Holder;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.TokenStore.RevokedSession;
+import io.kodama.core.user.UserStore;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a signed credential is still valid. It knows revoked sessions, tokens and API
+ * keys, and the {@link AccountStatus} of every user whose status ever changed. Tokens are verified
+ * without a database query, so each process polls for changes twice a second. While the database is
+ * unavailable, no new revocations are found and a token lasts until it expires.
+ *
+ * <p>Thread-safe; only {@link #start} creates a thread, a virtual one.
+ */
+public final class RevocationCache implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RevocationCache.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** Exceeds the clock skew between servers. */
+  private static final Duration POLL_OVERLAP = Duration.ofMinutes(2);
+
+  /** A file link outlives the access token that requested it by up to this time. */
+  private static final Duration LINK_LIFETIME = Duration.ofHours(2);
+
+  /** How long a revoked session is remembered. */
+  private final Duration retention;
+
+  private final InstantSource clock;
+  private final ConcurrentHashMap<Long, Instant> revoked = new ConcurrentHashMap<>();
+  private volatile Set<UserId> blockedUsers = Set.of();
+  private final ConcurrentHashMap<UserId, AccountStatus> statuses = new ConcurrentHashMap<>();
+  private final List<Consumer<UserId>> listeners = new CopyOnWriteArrayList<>();
+  private volatile Set<Long> revokedApiKeys = Set.of();
+  private volatile @Nullable Poller poller;
+  private volatile @Nullable PeriodicTask pollTask;
+
+  /**
+   * @param tokenTtl the lifetime of a session's access token
+   */
+  public RevocationCache(Duration tokenTtl, InstantSource clock) {
+    this.retention = tokenTtl.compareTo(LINK_LIFETIME) > 0 ? tokenTtl : LINK_LIFETIME;
+    this.clock = clock;
+  }
+
+  /** Whether the credential, its owner, an issuer or its API key was revoked. Does not block. */
+  public boolean isRevoked(Credential credential) {
+    Holder owner = credential.owner();
+    if (owner != null && !revoked.isEmpty() && revoked.containsKey(owner.id())) {
+      return true;
+    }
+    return (credential.apiKeyId() != 0 && revokedApiKeys.contains(credential.apiKeyId()))
+        || !credential.isAcceptedBy(statuses::get);
+  }
+
+  /** Whether all tokens of a user are rejected by {@link #blockedUsers}. */
+  boolean isBlocked(UserId user) {
+    return blockedUsers.contains(user);
+  }
+
+  /** Returns the user's account status, or null if it has never changed. */
+  @Nullable AccountStatus statusOf(UserId user) {
+    return statuses.get(user);
+  }
+
+  /**
+   * Applies a status in this process immediately. Other processes apply it at their next poll. A
+   * stale status never replaces a newer one.
+   */
+  public void applyStatus(AccountStatus status) {
+    AccountStatus before = statuses.get(status.userId());
+    AccountStatus effective =
+        statuses.merge(
+            status.userId(),
+            status,
+            (existing, incoming) ->
+                incoming.since().isBefore(existing.since()) ? existing : incoming);
+    if (effective.deactivated() && (before == null || !before.deactivated())) {
+      listeners.forEach(listener -> listener.accept(status.userId()));
+    }
+  }
+
+  /**
+   * Registers a listener for future deactivations. It is called on any thread and must not block.
+   */
+  void onDeactivated(Consumer<UserId> listener) {
+    listeners.add(listener);
+  }
+
+  /** Rejects all tokens of these users, replacing the previous set. */
+  public void setBlockedUsers(Collection<UserId> users) {
+    blockedUsers = Set.copyOf(users);
+  }
+
+  /** Loads the revocations and starts polling for new ones. */
+  public void start(TokenStore tokens, UserStore users) {
+    Poller started = new Poller(tokens, users);
+    poller = started;
+    refresh();
+    PeriodicTask task = new PeriodicTask("revocations", POLL_INTERVAL, started::poll);
+    pollTask = task;
+    task.startDelayed();
+  }
+
+  /**
+   * Polls now, so that a revocation is in effect in this process before its request completes.
+   * Blocks. If the database is unavailable, the next periodic poll finds the revocation.
+   */
+  public void refresh() {
+    Poller started = poller;
+    try {
+      if (started != null) {
+        started.poll();
+      }
+    } catch (StoreUnavailableException e) {
+      LOG.warn("revocations could not be loaded and will be retried: {}", e.toString());
+    }
+  }
+
+  @Override
+  public void close() {
+    PeriodicTask running = pollTask;
+    if (running != null) {
+      running.close();
+    }
+  }
+
+  /** Reads what changed since the previous poll. One poll runs at a time. */
+  private final class Poller {
+
+    private final TokenStore tokens;
+    private final UserStore users;
+    private Instant revokedUntil = clock.instant().minus(retention);
+    private Instant changedUntil = Instant.EPOCH.plus(POLL_OVERLAP);
+
+    Poller(TokenStore tokens, UserStore users) {
+      this.tokens = tokens;
+      this.users = users;
+    }
+
+    synchronized void poll() {
+      Instant now = clock.instant();
+      for (RevokedSession session : tokens.listRevokedSince(revokedUntil.minus(POLL_OVERLAP))) {
+        revoked.put(session.id(), session.revokedAt());
+      }
+      revokedUntil = now;
+      Instant cutoff = now.minus(retention).minus(POLL_OVERLAP);
+      revoked.values().removeIf(at -> at.isBefore(cutoff));
+      users
+          .listStatusChangesSince(changedUntil.minus(POLL_OVERLAP))
+          .forEach(RevocationCache.this::applyStatus);
+      changedUntil = now;
+      revokedApiKeys =
+          tokens.listApiKeys().stream()
+              .filter(key -> key.revokedAt().isPresent())
+              .map(TokenStore.ApiKey::id)
+              .collect(Collectors.toUnmodifiableSet());
+    }
+  }
+}

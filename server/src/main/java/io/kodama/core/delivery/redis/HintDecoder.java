@@ -1,0 +1,148 @@
+package io.kodama.core.delivery.redis;
+
+import io.kodama.core.delivery.ConnectionDirective;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.model.DraftRejection;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decodes item bodies into hints; see {@link HintEncoder}. Throws on malformed input. */
+final class HintDecoder {
+
+  private HintDecoder() {}
+
+  static ReceivedHint decode(HintType kind, WireReader in) {
+    return switch (kind) {
+      case MESSAGES -> committed(in);
+      case READ_MOVED ->
+          new ReceivedHint.Signal(new RoomSignal.ReadMoved(room(in), user(in), in.varint()));
+      case READ_AGAIN ->
+          new ReceivedHint.Signal(new RoomSignal.ReadAgain(room(in), user(in), in.varint()));
+      case MARKED_UNREAD ->
+          new ReceivedHint.Signal(
+              new RoomSignal.MarkedUnread(room(in), user(in), in.varint(), in.varint()));
+      case TYPING ->
+          new ReceivedHint.Signal(new RoomSignal.Typing(room(in), user(in), in.octet() == 1));
+      case MESSAGES_CHANGED ->
+          new ReceivedHint.Signal(new RoomSignal.MessagesChanged(room(in), in.varint()));
+      case MEMBERS_ADDED -> new ReceivedHint.Changed(in.fixed(), membersAdded(in));
+      case MEMBERS_REMOVED ->
+          new ReceivedHint.Changed(in.fixed(), new RoomChange.MembersRemoved(room(in), users(in)));
+      case ROLE_CHANGED ->
+          new ReceivedHint.Changed(
+              in.fixed(), new RoomChange.RoleChanged(room(in), user(in), Role.valueOf(in.text())));
+      case ROOM_UPDATED ->
+          new ReceivedHint.Changed(
+              in.fixed(), new RoomChange.Updated(withTrailingFields(roomData(in), in)));
+      case ROOM_DELETED -> new ReceivedHint.Changed(in.fixed(), new RoomChange.Deleted(room(in)));
+      case DRAFT_REFUSED ->
+          new ReceivedHint.Direct(
+              new ConnectionDirective.DraftRejected(
+                  in.fixed(), room(in), in.uuid(), DraftRejection.valueOf(in.text())));
+      case STATE_CHANGED ->
+          new ReceivedHint.State(
+              new StateChange(
+                  user(in),
+                  StateChange.Topic.valueOf(in.text()),
+                  in.octet() == 1 ? room(in) : null));
+      case REPLACED -> new ReceivedHint.Direct(new ConnectionDirective.Replaced(in.fixed()));
+    };
+  }
+
+  private static ReceivedHint committed(WireReader in) {
+    Instant at = Instant.ofEpochMilli(in.fixed());
+    List<Message> messages = new ArrayList<>();
+    List<Message> run = new ArrayList<>();
+    MessageExtensionCodec extension = new MessageExtensionCodec();
+    while (in.hasMore()) {
+      long room = in.fixed();
+      long remaining = in.varint();
+      if (remaining == 0) {
+        extension.addChunk(room);
+        continue;
+      }
+      messages.addAll(extension.applyTo(run));
+      run.clear();
+      extension = new MessageExtensionCodec();
+      for (; remaining > 0; remaining--) {
+        run.add(message(new RoomId(room), in));
+      }
+    }
+    messages.addAll(extension.applyTo(run));
+    return new ReceivedHint.Committed(messages, at);
+  }
+
+  private static Message message(RoomId room, WireReader in) {
+    return new Message(
+        room,
+        in.varint(),
+        new MessageId(in.fixed()),
+        user(in),
+        in.uuid(),
+        in.text(),
+        in.text(),
+        Instant.ofEpochMilli(in.varint()));
+  }
+
+  private static Room roomData(WireReader in) {
+    RoomId room = room(in);
+    RoomType type = RoomType.valueOf(in.text());
+    boolean isNamed = in.octet() == 1;
+    String name = in.text();
+    return new Room(
+        room,
+        type,
+        isNamed ? name : null,
+        (int) in.varint(),
+        in.varint(),
+        0,
+        Instant.ofEpochMilli(in.varint()));
+  }
+
+  private static RoomChange.MembersAdded membersAdded(WireReader in) {
+    Room room = roomData(in);
+    List<UserId> users = users(in);
+    return new RoomChange.MembersAdded(withTrailingFields(room, in), users);
+  }
+
+  /** Reads the trailing fields, which earlier versions omit partly or entirely. */
+  private static Room withTrailingFields(Room room, WireReader in) {
+    return in.hasMore()
+        ? new Room(
+            room.roomId(),
+            room.type(),
+            room.name(),
+            room.membersCount(),
+            room.lastSeq(),
+            in.varint(),
+            room.createdAt(),
+            in.hasMore() && in.octet() == 1)
+        : room;
+  }
+
+  private static RoomId room(WireReader in) {
+    return new RoomId(in.fixed());
+  }
+
+  private static UserId user(WireReader in) {
+    return new UserId(in.fixed());
+  }
+
+  private static List<UserId> users(WireReader in) {
+    List<UserId> users = new ArrayList<>();
+    for (long remaining = in.varint(); remaining > 0; remaining--) {
+      users.add(user(in));
+    }
+    return users;
+  }
+}

@@ -1,0 +1,180 @@
+package io.kodama.core.delivery.redis;
+
+import io.kodama.core.delivery.ConnectionDirective;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.model.Message;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Encodes hints as {@link HintEnvelope} items, which {@link HintDecoder} reads. Times have
+ * millisecond precision.
+ */
+final class HintEncoder {
+
+  /**
+   * The size at which a run of messages is split, so that an envelope never has to hold a large
+   * run.
+   */
+  private static final int MAX_RUN_BYTES = 64 << 10;
+
+  private static final int MESSAGE_BYTES = 256;
+
+  private HintEncoder() {}
+
+  /** Messages of one room in ascending order: the smallest part of a hint that is never split. */
+  record MessageRun(RoomId room, EncodedBytes messages) {}
+
+  /** Groups messages into runs, with rooms in order of first occurrence. */
+  static List<MessageRun> runs(List<Message> messages) {
+    Map<RoomId, List<Message>> byRoom = new LinkedHashMap<>();
+    messages.forEach(m -> byRoom.computeIfAbsent(m.roomId(), id -> new ArrayList<>()).add(m));
+    List<MessageRun> runs = new ArrayList<>(byRoom.size());
+    byRoom.forEach((room, ofRoom) -> addRuns(room, ofRoom, runs));
+    return runs;
+  }
+
+  private static void addRuns(RoomId room, List<Message> messages, List<MessageRun> runs) {
+    WireWriter out = new WireWriter(MESSAGE_BYTES);
+    WireWriter extension = new WireWriter(0);
+    int count = 0;
+    for (Message message : messages) {
+      write(out, message);
+      if (!message.placement().isPlain()
+          || !message.mentions().isEmpty()
+          || !message.files().isEmpty()
+          || !message.buttons().isEmpty()) {
+        MessageExtensionCodec.write(extension, count, message);
+      }
+      count++;
+      if (out.size() >= MAX_RUN_BYTES) {
+        runs.add(run(room, count, out, extension));
+        out = new WireWriter(MESSAGE_BYTES);
+        extension = new WireWriter(0);
+        count = 0;
+      }
+    }
+    if (count > 0) {
+      runs.add(run(room, count, out, extension));
+    }
+  }
+
+  private static MessageRun run(RoomId room, int count, WireWriter messages, WireWriter extension) {
+    WireWriter out = new WireWriter(messages.size() + 20);
+    out.fixed(room.value()).varint(count).raw(messages.toBytes());
+    MessageExtensionCodec.append(out, extension);
+    return new MessageRun(room, new EncodedBytes(out));
+  }
+
+  private static void write(WireWriter out, Message message) {
+    out.varint(message.seq())
+        .fixed(message.messageId().value())
+        .fixed(message.userId().value())
+        .uuid(message.clientId())
+        .text(message.messageType())
+        .text(message.content())
+        .varint(message.timestamp().toEpochMilli());
+  }
+
+  /** Encodes committed messages as an item. */
+  static EncodedBytes committed(Instant at, List<EncodedBytes> runs) {
+    int size = Long.BYTES + runs.stream().mapToInt(EncodedBytes::length).sum();
+    WireWriter body = new WireWriter(size).fixed(at.toEpochMilli());
+    runs.forEach(run -> run.writeTo(body));
+    return item(HintType.MESSAGES, body);
+  }
+
+  static EncodedBytes signal(RoomSignal signal) {
+    WireWriter body = new WireWriter(32).fixed(signal.roomId().value());
+    return switch (signal) {
+      case RoomSignal.ReadMoved(var _, UserId user, long seq) ->
+          item(HintType.READ_MOVED, body.fixed(user.value()).varint(seq));
+      case RoomSignal.ReadAgain(var _, UserId user, long seq) ->
+          item(HintType.READ_AGAIN, body.fixed(user.value()).varint(seq));
+      case RoomSignal.MarkedUnread(var _, UserId user, long readSeq, long unread) ->
+          item(HintType.MARKED_UNREAD, body.fixed(user.value()).varint(readSeq).varint(unread));
+      case RoomSignal.Typing(var _, UserId user, boolean isTyping) ->
+          item(HintType.TYPING, body.fixed(user.value()).octet(isTyping ? 1 : 0));
+      case RoomSignal.MessagesChanged(var _, long rev) ->
+          item(HintType.MESSAGES_CHANGED, body.varint(rev));
+    };
+  }
+
+  static EncodedBytes changed(long id, RoomChange change) {
+    WireWriter body = new WireWriter(64).fixed(id);
+    return switch (change) {
+      case RoomChange.MembersAdded(Room room, List<UserId> users) -> {
+        write(body, room);
+        write(body, users);
+        yield item(HintType.MEMBERS_ADDED, writeTrailingFields(body, room));
+      }
+      case RoomChange.MembersRemoved(RoomId room, List<UserId> users) -> {
+        write(body.fixed(room.value()), users);
+        yield item(HintType.MEMBERS_REMOVED, body);
+      }
+      case RoomChange.RoleChanged(RoomId room, UserId user, var role) ->
+          item(
+              HintType.ROLE_CHANGED,
+              body.fixed(room.value()).fixed(user.value()).text(role.name()));
+      case RoomChange.Updated(Room room) -> {
+        write(body, room);
+        yield item(HintType.ROOM_UPDATED, writeTrailingFields(body, room));
+      }
+      case RoomChange.Deleted(RoomId room) -> item(HintType.ROOM_DELETED, body.fixed(room.value()));
+    };
+  }
+
+  static EncodedBytes stateChanged(StateChange change) {
+    WireWriter body = new WireWriter(32).fixed(change.userId().value()).text(change.topic().name());
+    RoomId room = change.roomId();
+    return item(
+        HintType.STATE_CHANGED, room == null ? body.octet(0) : body.octet(1).fixed(room.value()));
+  }
+
+  static EncodedBytes direct(ConnectionDirective directive) {
+    WireWriter body = new WireWriter(64).fixed(directive.connectionId());
+    return switch (directive) {
+      case ConnectionDirective.DraftRejected refused ->
+          item(
+              HintType.DRAFT_REFUSED,
+              body.fixed(refused.roomId().value())
+                  .uuid(refused.clientId())
+                  .text(refused.reason().name()));
+      case ConnectionDirective.Replaced _ -> item(HintType.REPLACED, body);
+    };
+  }
+
+  private static void write(WireWriter out, Room room) {
+    String name = room.name();
+    out.fixed(room.roomId().value())
+        .text(room.type().name())
+        .octet(name == null ? 0 : 1)
+        .text(name == null ? "" : name)
+        .varint(room.membersCount())
+        .varint(room.lastSeq())
+        .varint(room.createdAt().toEpochMilli());
+  }
+
+  /** Writes the fields that earlier versions do not read, which must come last. */
+  private static WireWriter writeTrailingFields(WireWriter out, Room room) {
+    return out.varint(room.lastRev()).octet(room.archived() ? 1 : 0);
+  }
+
+  private static void write(WireWriter out, List<UserId> users) {
+    out.varint(users.size());
+    users.forEach(user -> out.fixed(user.value()));
+  }
+
+  private static EncodedBytes item(HintType kind, WireWriter body) {
+    WireWriter out = new WireWriter(body.size() + 11);
+    return new EncodedBytes(out.octet(kind.code()).varint(body.size()).raw(body.toBytes()));
+  }
+}

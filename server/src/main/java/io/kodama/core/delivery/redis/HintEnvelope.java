@@ -1,0 +1,57 @@
+package io.kodama.core.delivery.redis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The payload of one publish to one gateway: a version (1 byte), the publisher (8 bytes), the
+ * envelope's sequence number from this publisher to this gateway (varint), and then items. An item
+ * is a {@link HintType} (1 byte), the length of its body (varint) and its body.
+ *
+ * @param publisher a random id that changes with each process start
+ * @param number consecutive from 1, so a gap indicates a loss
+ * @param isComplete whether every item could be decoded
+ */
+record HintEnvelope(long publisher, long number, List<ReceivedHint> hints, boolean isComplete) {
+
+  private static final int VERSION = 1;
+
+  /** Writes the header of an envelope. */
+  static WireWriter writeHeader(long publisher, long number) {
+    return new WireWriter(1024).octet(VERSION).fixed(publisher).varint(number);
+  }
+
+  /** Decodes an envelope. Returns empty if it has another version or is malformed. */
+  static Optional<HintEnvelope> decode(byte[] bytes) {
+    try {
+      WireReader in = new WireReader(bytes);
+      if (in.octet() != VERSION) {
+        return Optional.empty();
+      }
+      long publisher = in.fixed();
+      long number = in.varint();
+      List<ReceivedHint> hints = new ArrayList<>();
+      boolean isComplete = true;
+      while (in.hasMore()) {
+        isComplete &= readItem(in.octet(), in.slice(), hints);
+      }
+      return Optional.of(new HintEnvelope(publisher, number, hints, isComplete));
+    } catch (RuntimeException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean readItem(int code, WireReader body, List<ReceivedHint> hints) {
+    HintType kind = HintType.of(code);
+    if (kind == null) {
+      return false;
+    }
+    try {
+      hints.add(HintDecoder.decode(kind, body));
+      return true;
+    } catch (RuntimeException unreadable) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.kodama.core.delivery.redis;
+
+import java.util.HexFormat;
+
+/** The Redis keys and channels of delivery. {@link RedisDelivery} documents their contents. */
+final class RedisDeliveryKeys {
+
+  static final String GATEWAYS = "kodama:delivery:gateways";
+
+  /** Must match the prefix in the Lua scripts. */
+  static final String ROOM_PREFIX = "kodama:delivery:room:";
+
+  private RedisDeliveryKeys() {}
+
+  /** Returns a gateway's channel. */
+  static String gatewayChannel(GatewayAddress address) {
+    return "kodama:delivery:to:" + address;
+  }
+
+  /** Returns the channel on which a publisher receives acknowledgements of changes. */
+  static String replyChannel(long publisher) {
+    return "kodama:delivery:re:" + HexFormat.of().toHexDigits(publisher);
+  }
+}

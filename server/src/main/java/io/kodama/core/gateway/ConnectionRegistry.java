@@ -1,0 +1,137 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.telemetry.Metrics;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * All connections of this gateway, indexed by event loop, by id and, once authenticated, by user.
+ * Thread-safe.
+ */
+final class ConnectionRegistry {
+
+  private final BackgroundJob job = new BackgroundJob("connection-timers");
+  private final int maximum;
+  private final Duration tick;
+  private final InstantSource clock;
+  private final Metrics metrics;
+  private final AtomicInteger open = new AtomicInteger();
+  private final AtomicLong nextId = new AtomicLong();
+  private final Map<EventLoop, LoopShard> shards = new ConcurrentHashMap<>();
+  private final Map<Long, GatewayConnection> byId = new ConcurrentHashMap<>();
+  private final Map<UserId, Set<GatewayConnection>> byUser = new ConcurrentHashMap<>();
+
+  /**
+   * @param maximum the maximum number of concurrent sockets
+   * @param tick see {@link GatewayIntervals#tick}
+   */
+  ConnectionRegistry(int maximum, Duration tick, InstantSource clock, Metrics metrics) {
+    this.maximum = maximum;
+    this.tick = tick;
+    this.clock = clock;
+    this.metrics = metrics;
+  }
+
+  /**
+   * Reserves a slot for a socket, which {@link #remove} releases. Returns false if none is free.
+   */
+  boolean tryReserveSlot() {
+    if (open.incrementAndGet() > maximum) {
+      open.decrementAndGet();
+      return false;
+    }
+    return true;
+  }
+
+  /** Releases the slot of a socket whose upgrade failed. */
+  void releaseSlot() {
+    open.decrementAndGet();
+  }
+
+  long newId() {
+    return nextId.incrementAndGet();
+  }
+
+  LoopShard shard(EventLoop loop) {
+    return shards.computeIfAbsent(loop, l -> new LoopShard(l, tick, clock, metrics, job));
+  }
+
+  void add(GatewayConnection connection) {
+    byId.put(connection.id(), connection);
+  }
+
+  void remove(GatewayConnection connection) {
+    byId.remove(connection.id());
+    open.decrementAndGet();
+  }
+
+  /** Registers a connection to receive the changes that affect the user. */
+  void register(UserId user, GatewayConnection connection) {
+    byUser.compute(
+        user,
+        (id, known) -> {
+          Set<GatewayConnection> all = known == null ? ConcurrentHashMap.newKeySet(2) : known;
+          all.add(connection);
+          return all;
+        });
+  }
+
+  void unregister(UserId user, GatewayConnection connection) {
+    byUser.computeIfPresent(
+        user,
+        (id, known) -> {
+          known.remove(connection);
+          return known.isEmpty() ? null : known;
+        });
+  }
+
+  /** Returns the connection with this id, unless it has closed. */
+  Optional<GatewayConnection> find(long id) {
+    return Optional.ofNullable(byId.get(id));
+  }
+
+  Collection<GatewayConnection> ofUser(UserId user) {
+    return byUser.getOrDefault(user, Set.of());
+  }
+
+  /** Closes the connections of a user whose tokens were revoked. */
+  void disconnectUser(UserId user) {
+    for (GatewayConnection connection : ofUser(user)) {
+      connection.shard().execute(() -> connection.close(CloseCode.NOT_AUTHENTICATED));
+    }
+  }
+
+  List<UserId> users() {
+    return List.copyOf(byUser.keySet());
+  }
+
+  Collection<LoopShard> shards() {
+    return shards.values();
+  }
+
+  /** Returns the number of sockets, whether authenticated or not. */
+  int count() {
+    return open.get();
+  }
+
+  /** Returns the total number of sockets opened so far. */
+  long totalOpened() {
+    return nextId.get();
+  }
+
+  long outboxBytes() {
+    return shards.values().stream().mapToLong(LoopShard::outboxBytes).sum();
+  }
+}

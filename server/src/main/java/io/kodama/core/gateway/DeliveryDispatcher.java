@@ -1,0 +1,122 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.ConnectionDirective;
+import io.kodama.core.delivery.DeliveryInbox.Receiver;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.intake.QueueDelayAdmissionControl;
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
+import io.kodama.model.Message;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** Dispatches each kind of delivery hint to its handler. */
+public final class DeliveryDispatcher implements Receiver {
+
+  private final ConnectionRegistry connections;
+  private final RoomFeeds feeds;
+  private final MessageChangeDispatcher revisions;
+  private final RoomChangeApplier changes;
+  private final GatewayReconciler reconciler;
+  private final QueueDelayAdmissionControl delay;
+
+  DeliveryDispatcher(
+      ConnectionRegistry connections,
+      RoomFeeds feeds,
+      MessageChangeDispatcher revisions,
+      RoomChangeApplier changes,
+      GatewayReconciler reconciler,
+      QueueDelayAdmissionControl delay) {
+    this.connections = connections;
+    this.feeds = feeds;
+    this.revisions = revisions;
+    this.changes = changes;
+    this.reconciler = reconciler;
+    this.delay = delay;
+  }
+
+  @Override
+  public void onMessages(List<Message> messages, Instant committedAt) {
+    messages.forEach(message -> delay.onStored(MessageKey.of(message)));
+    feeds.accept(messages, committedAt);
+  }
+
+  @Override
+  public void onSignal(RoomSignal signal) {
+    switch (signal) {
+      case RoomSignal.ReadMoved(var room, var user, long seq) ->
+          feeds.broadcast(RoomFrame.signal(room, ServerFrames.read(room, user, seq), null));
+      case RoomSignal.ReadAgain(var room, var user, long seq) ->
+          sendToUser(room, user, false, ServerFrames.read(room, user, seq));
+      case RoomSignal.MarkedUnread(var room, var user, long readSeq, long unread) ->
+          sendToUser(room, user, true, ServerFrames.unread(room, readSeq, unread));
+      case RoomSignal.Typing(var room, var user, boolean isTyping) ->
+          feeds.broadcast(RoomFrame.signal(room, ServerFrames.typing(room, user, isTyping), user));
+      case RoomSignal.MessagesChanged(var room, long rev) -> revisions.onRevision(room, rev);
+    }
+  }
+
+  /**
+   * Sends a frame to a member's own connections.
+   *
+   * @param requiresChanges whether to send only to connections that subscribed to changes
+   */
+  private void sendToUser(RoomId room, UserId user, boolean requiresChanges, byte[] frame) {
+    for (GatewayConnection connection : connections.ofUser(user)) {
+      connection
+          .shard()
+          .execute(
+              () -> {
+                if (connection.isSubscribed(room)
+                    && (connection.wantsChanges() || !requiresChanges)) {
+                  connection.send(frame);
+                }
+              });
+    }
+  }
+
+  @Override
+  public CompletionStage<Void> onChange(RoomChange change) {
+    return changes.apply(change);
+  }
+
+  @Override
+  public void onStateChange(StateChange change) {
+    for (GatewayConnection connection : connections.ofUser(change.userId())) {
+      connection.sendState(change.topic(), change.roomId());
+    }
+  }
+
+  @Override
+  public void onDirective(ConnectionDirective directive) {
+    connections
+        .find(directive.connectionId())
+        .ifPresent(
+            connection -> connection.shard().execute(() -> applyDirective(connection, directive)));
+  }
+
+  private static void applyDirective(GatewayConnection connection, ConnectionDirective directive) {
+    switch (directive) {
+      case ConnectionDirective.DraftRejected rejected ->
+          connection.sendError(
+              GatewayErrors.code(Reason.of(rejected.reason())),
+              Reason.of(rejected.reason()).text(),
+              new ErrorSubject(rejected.clientId().toString(), rejected.roomId().toString()),
+              null);
+      case ConnectionDirective.Replaced _ -> connection.close(CloseCode.REPLACED);
+    }
+  }
+
+  @Override
+  public void onPossibleLoss() {
+    reconciler.onPossibleLoss();
+  }
+}

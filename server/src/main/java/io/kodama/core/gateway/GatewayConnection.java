@@ -1,0 +1,684 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.gateway.ConnectionState.AwaitingHello;
+import io.kodama.core.gateway.ConnectionState.Closing;
+import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.gateway.ConnectionState.Joining;
+import io.kodama.core.gateway.ConnectionState.Open;
+import io.kodama.core.gateway.live.LiveConnection;
+import io.kodama.core.gateway.live.LiveSession;
+import io.kodama.core.gateway.socket.SocketWriter;
+import io.kodama.core.gateway.socket.WebSocketFrames;
+import io.kodama.core.gateway.socket.WriteQueue;
+import io.kodama.core.intake.SubmissionQueue;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.ClientFrameParser;
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.ProtocolFeature;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One WebSocket connection: its state machine ({@link ConnectionState}), room subscriptions and
+ * write queue. Only this class closes the socket. All methods run on its event loop, and other
+ * threads submit work with {@link LoopShard#execute}.
+ */
+public final class GatewayConnection extends SimpleChannelInboundHandler<WebSocketFrame>
+    implements LiveConnection {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GatewayConnection.class);
+
+  /** How long a client may take to read the close frame and close its side. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The close timeout for a slow client, whose close frame is queued behind unread data. */
+  private static final Duration SLOW_CLIENT_CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The progress of draining this connection. */
+  private enum DrainState {
+    NO,
+    ASKED,
+    /**
+     * The connection closes as soon as all its messages are acknowledged, and may not send new
+     * ones.
+     */
+    WHEN_ANSWERED
+  }
+
+  private final long id;
+  private final Channel channel;
+  private final SocketWriter writer;
+  private final LoopShard shard;
+  private final FrameHandlers handlers;
+  private final WriteQueue writeQueue;
+  private final ConnectionRateLimits rateLimits;
+  private final RoomSubscriptions subscriptions;
+  private final IdleTimer idleTimer;
+  private final Backpressure backpressure;
+  private final SubmissionQueue sendQueue;
+
+  private ConnectionState state;
+  private int index;
+  private boolean unflushed;
+
+  /** Whether the socket has unflushed data that bypassed the queue. */
+  private boolean wroteDirectly;
+
+  private boolean wantsChanges;
+  private boolean wantsProfileChanges;
+
+  /** Set by the first {@code hello}. */
+  private volatile List<ProtocolFeature> features = List.of();
+
+  private DrainState drainState = DrainState.NO;
+
+  /** The number of received messages that are not acknowledged yet. */
+  private int unacknowledged;
+
+  private @Nullable HistoryQueue history;
+  private @Nullable PresenceSubscription watch;
+  private @Nullable LiveSession live;
+
+  GatewayConnection(long id, Channel channel, LoopShard shard, FrameHandlers handlers) {
+    this.id = id;
+    this.channel = channel;
+    this.writer = new SocketWriter(channel);
+    this.shard = shard;
+    this.handlers = handlers;
+    this.writeQueue = new WriteQueue(handlers.config().outboxBytes());
+    this.rateLimits = new ConnectionRateLimits(handlers.config());
+    this.subscriptions = new RoomSubscriptions(this, shard, handlers.feeds());
+    this.idleTimer = new IdleTimer(handlers.config().heartbeat(), shard.tickPeriod(), id);
+    this.backpressure = new Backpressure(channel);
+    this.sendQueue = new SubmissionQueue(shard::execute);
+    this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
+  }
+
+  long id() {
+    return id;
+  }
+
+  LoopShard shard() {
+    return shard;
+  }
+
+  int index() {
+    return index;
+  }
+
+  void setIndex(int newIndex) {
+    index = newIndex;
+  }
+
+  int outboxBytes() {
+    return writeQueue.bytes();
+  }
+
+  /** Returns the client's identity, or null before the welcome and after closing. */
+  @Nullable Identity identity() {
+    return state instanceof Open open ? open.identity() : null;
+  }
+
+  boolean isUser(@Nullable UserId user) {
+    return user != null && state instanceof Open open && open.identity().userId().equals(user);
+  }
+
+  // --- inbound frames
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+    idleTimer.reset();
+    if (state instanceof Closing) {
+      return;
+    }
+    switch (frame) {
+      case TextWebSocketFrame text ->
+          handle(ClientFrameParser.parse(ByteBufUtil.getBytes(text.content())));
+      case BinaryWebSocketFrame _ -> close(CloseCode.NOT_TEXT);
+      case PingWebSocketFrame ping -> pong(ping.content());
+      case CloseWebSocketFrame _ -> close(CloseCode.NORMAL);
+      default -> {} // a pong, which only resets the idle timer
+    }
+  }
+
+  /** A pong may be skipped while an earlier one is still pending (RFC 6455, 5.5.3). */
+  private void pong(ByteBuf payload) {
+    if (writer.isWritable()) {
+      writer.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload));
+    }
+  }
+
+  private void handle(ClientFrame frame) {
+    switch (state) {
+      case AwaitingHello _ -> {
+        if (frame instanceof ClientFrame.Hello hello) {
+          join(hello);
+        } else {
+          String reason =
+              frame instanceof ClientFrame.Malformed malformed
+                  ? malformed.reason()
+                  : "the first frame must be hello";
+          refuse(frame, ErrorCode.BAD_REQUEST, reason, null);
+          close(CloseCode.NOT_AUTHENTICATED);
+        }
+      }
+      case Joining joining -> {
+        joining.earlyFrames().add(() -> handle(frame));
+        if (joining.earlyFrames().size() == Joining.MAX_EARLY_FRAMES) {
+          channel.config().setAutoRead(false);
+        }
+      }
+      case Open(Identity identity) -> handle(frame, identity);
+      case Closing _ -> {}
+    }
+  }
+
+  private void handle(ClientFrame frame, Identity identity) {
+    Duration wait = rateLimits.tryAcquire(frame, System.nanoTime());
+    if (wait != null) {
+      refuse(frame, ErrorCode.RATE_LIMITED, "too many frames", wait);
+      return;
+    }
+    switch (frame) {
+      case ClientFrame.Send _ when drainState == DrainState.WHEN_ANSWERED ->
+          refuse(frame, ErrorCode.BUSY, "the server is restarting", Duration.ofMillis(1));
+      case ClientFrame.Send _ when !handlers.handshake().mayWrite(identity) ->
+          refuse(frame, ErrorCode.BAD_REQUEST, "this bot may only read", null);
+      case ClientFrame.Send send -> handlers.sender().send(this, identity, send);
+      case ClientFrame.Question request -> historyQueue().add(request);
+      case ClientFrame.Read read -> handlers.signals().read(this, identity, read);
+      case ClientFrame.Delivered delivered ->
+          handlers.signals().delivered(this, identity, delivered);
+      case ClientFrame.Typing typing -> handlers.signals().typing(this, identity, typing);
+      case ClientFrame.WatchPresence watched -> watch(watched);
+      case ClientFrame.Watch watched -> live().watch(watched);
+      case ClientFrame.Event _ when !handlers.handshake().mayWrite(identity) ->
+          refuse(frame, ErrorCode.NOT_ALLOWED, "this bot may only read", null);
+      case ClientFrame.Event event -> live().publish(event);
+      case ClientFrame.Ping _ -> send(ServerFrames.pong(handlers.clock().instant()));
+      case ClientFrame.Hello hello -> handlers.handshake().renewToken(this, identity, hello);
+      case ClientFrame.Malformed malformed ->
+          refuse(frame, ErrorCode.BAD_REQUEST, malformed.reason(), null);
+    }
+  }
+
+  private HistoryQueue historyQueue() {
+    HistoryQueue queue = history;
+    if (queue == null) {
+      queue = new HistoryQueue(this, handlers.history());
+      history = queue;
+    }
+    return queue;
+  }
+
+  private LiveSession live() {
+    LiveSession session = live;
+    if (session == null) {
+      session = handlers.live().openSession(this, shard::flushedNanos);
+      live = session;
+    }
+    return session;
+  }
+
+  private void watch(ClientFrame.WatchPresence frame) {
+    int maxWatched = handlers.config().maxWatched();
+    if (frame.userIds().size() > maxWatched) {
+      refuse(frame, ErrorCode.BAD_REQUEST, "at most " + maxWatched + " users can be watched", null);
+      return;
+    }
+    PresenceSubscription previous = watch;
+    watch = handlers.watches().replace(this, previous, frame.userIds());
+  }
+
+  // The methods that live events need. Valid only while the connection is open.
+
+  @Override
+  public Channel channel() {
+    return channel;
+  }
+
+  @Override
+  public SocketWriter writer() {
+    return writer;
+  }
+
+  @Override
+  public boolean isIdle() {
+    return writeQueue.isEmpty() && state instanceof Open;
+  }
+
+  @Override
+  public String sessionId() {
+    return open().session().id();
+  }
+
+  @Override
+  public UserId userId() {
+    return open().userId();
+  }
+
+  private Identity open() {
+    if (state instanceof Open(Identity identity)) {
+      return identity;
+    }
+    throw new IllegalStateException("the connection is not open");
+  }
+
+  @Override
+  public boolean isMember(RoomId room) {
+    return subscriptions.has(room);
+  }
+
+  @Override
+  public void reject(
+      ClientFrame.Live frame,
+      String room,
+      ErrorCode code,
+      String message,
+      @Nullable Duration retryAfter) {
+    String name = frame instanceof ClientFrame.Event event ? event.name() : null;
+    sendError(
+        code, message, new ErrorSubject(null, room.isEmpty() ? null : room, name), retryAfter);
+  }
+
+  /** Unsubscribes from a room that the user has left. Returns false if it was not subscribed. */
+  boolean leaveRoom(RoomId room) {
+    if (live != null) {
+      live.removedFrom(room);
+    }
+    return subscriptions.unsubscribe(room);
+  }
+
+  /** Responds to a frame with an error that identifies the frame's subject. */
+  void refuse(ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
+    sendError(code, message, GatewayErrors.subject(frame), retryAfter);
+  }
+
+  void sendError(
+      ErrorCode code, String message, ErrorSubject subject, @Nullable Duration retryAfter) {
+    handlers.metrics().recordRejected(GatewayErrors.metric(code));
+    send(ServerFrames.error(code, message, subject, retryAfter));
+  }
+
+  // --- joining and rooms
+
+  private void join(ClientFrame.Hello hello) {
+    if (hello.batch()) {
+      writeQueue.mergeFrames();
+    }
+    wantsChanges = hello.changes();
+    wantsProfileChanges = hello.people();
+    features = hello.features();
+    state = new Joining(System.nanoTime() + JOIN_TIMEOUT.toNanos());
+    handlers.handshake().start(this, hello);
+  }
+
+  /**
+   * Applies a change of the user's rooms, immediately or right after the welcome.
+   *
+   * @return false if it will never be applied because the connection is closing
+   */
+  boolean applyRoomChange(Runnable change) {
+    return switch (state) {
+      case Open _ -> {
+        change.run();
+        yield true;
+      }
+      case Joining joining -> {
+        if (joining.changes().size() == Joining.MAX_CHANGES) {
+          close(CloseCode.TRY_AGAIN_LATER);
+          yield false;
+        }
+        joining.changes().add(change);
+        yield true;
+      }
+      case AwaitingHello _, Closing _ -> false;
+    };
+  }
+
+  /**
+   * Opens the connection: subscribes to the rooms, sends the welcome, and applies the buffered
+   * changes.
+   *
+   * @return false if the connection has closed, in which case the caller releases its resources
+   */
+  boolean open(HandshakeResult joined) {
+    if (!(state instanceof Joining joining)) {
+      return false;
+    }
+    channel.config().setAutoRead(true);
+    state = new Open(joined.identity());
+    joined.rooms().forEach(room -> subscriptions.subscribe(room.feed(), room.stored()));
+    send(
+        ServerFrames.welcome(
+            handlers.handshake().buildWelcome(joined, subscriptions::initialHead, features)));
+    joining.changes().forEach(Runnable::run);
+    joining.earlyFrames().forEach(Runnable::run);
+    return true;
+  }
+
+  void renew(Identity identity) {
+    if (state instanceof Open) {
+      state = new Open(identity);
+    }
+  }
+
+  /** Counts a message. Returns null if it may be sent now, otherwise the time to wait. */
+  @Nullable Duration waitBeforeNextMessage() {
+    return rateLimits.tryAcquireMessage(System.nanoTime());
+  }
+
+  /** Returns the queue of the client's messages that are being appended to the ingest log. */
+  SubmissionQueue sendQueue() {
+    return sendQueue;
+  }
+
+  /** Returns whether the client subscribed to message changes. */
+  boolean wantsChanges() {
+    return wantsChanges;
+  }
+
+  /** Returns the accepted features. Thread-safe. */
+  List<ProtocolFeature> features() {
+    return features;
+  }
+
+  boolean isSubscribed(RoomId room) {
+    return subscriptions.has(room);
+  }
+
+  /** Returns the room subscriptions, which exist from {@link #open} until closing. */
+  RoomSubscriptions subscriptions() {
+    return subscriptions;
+  }
+
+  // --- outbound frames
+
+  /** Sends a profile change frame if the client subscribed to them. */
+  void sendProfileChanges(byte[] frame) {
+    if (wantsProfileChanges && state instanceof Open) {
+      send(frame);
+    }
+  }
+
+  /**
+   * Sends a {@code state} frame if the client requested them. Thread-safe. It is not needed before
+   * the welcome, because the client fetches its state afterwards.
+   */
+  void sendState(StateChange.Topic topic, @Nullable RoomId room) {
+    if (features.contains(ProtocolFeature.STATE)) {
+      shard.execute(
+          () -> {
+            if (state instanceof Open) {
+              send(ServerFrames.state(topic.wireName(), room));
+            }
+          });
+    }
+  }
+
+  /** Queues a text frame. Closes the connection if the client reads too slowly. */
+  void send(byte[] text) {
+    if (state instanceof Closing) {
+      return;
+    }
+    if (!writeQueue.offer(text)) {
+      handlers.metrics().recordSlowClose();
+      close(CloseCode.TOO_SLOW);
+      return;
+    }
+    updateBackpressure();
+    if (!unflushed) {
+      unflushed = true;
+      shard.flushSoon(this);
+    }
+  }
+
+  /**
+   * Writes a frame that is shared with other connections, without copying it.
+   *
+   * @param frame remains owned by the caller
+   * @return false if other data must be written first, in which case the frame must be queued
+   */
+  boolean writeShared(ByteBuf frame) {
+    if (unflushed || !writeQueue.isEmpty() || !(state instanceof Open) || !writer.isWritable()) {
+      return false;
+    }
+    writer.write(frame.retain());
+    wroteDirectly = true;
+    unflushed = true;
+    shard.flushSoon(this);
+    return true;
+  }
+
+  /** Writes as much of the write queue as the socket accepts. */
+  void flush() {
+    unflushed = false;
+    boolean wroteBefore = wroteDirectly;
+    wroteDirectly = false;
+    if (writeQueued() || wroteBefore) {
+      writer.flush();
+      if (backpressure.isPaused()) {
+        idleTimer.reset(); // reading is paused, but the client is accepting data
+        updateBackpressure();
+      }
+    }
+    if (history != null && !(state instanceof Closing)) {
+      history.proceed();
+    }
+    if (live != null) {
+      live.proceed();
+    }
+  }
+
+  private void updateBackpressure() {
+    if (state instanceof Open) {
+      backpressure.update(unacknowledged, writeQueue.bytes());
+    }
+  }
+
+  private boolean writeQueued() {
+    boolean written = false;
+    while (!writeQueue.isEmpty() && writer.isWritable()) {
+      writer.write(writeQueue.next(channel.alloc()));
+      written = true;
+    }
+    return written;
+  }
+
+  /** Returns whether the write queue has space for a large response. */
+  boolean hasWriteCapacity() {
+    return writeQueue.bytes() <= handlers.config().outboxBytes() / 4;
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (writer.isWritable()) {
+      flush();
+    }
+  }
+
+  // --- timers
+
+  /** Called by {@link LoopShard#tick()}. */
+  void tick(long now, Instant time) {
+    switch (state) {
+      case AwaitingHello(long deadline) -> {
+        if (now - deadline > 0) {
+          close(CloseCode.NOT_AUTHENTICATED);
+        }
+      }
+      case Joining(long deadline, _, _) -> {
+        if (now - deadline > 0) {
+          close(CloseCode.TRY_AGAIN_LATER);
+        }
+      }
+      case Open(Identity identity) -> {
+        if (handlers.handshake().isTokenInvalid(identity, time)) {
+          close(CloseCode.NOT_AUTHENTICATED);
+        } else {
+          checkIdle();
+        }
+      }
+      case Closing(long deadline) -> {
+        if (now - deadline > 0) {
+          channel.close();
+        }
+      }
+    }
+  }
+
+  private void checkIdle() {
+    switch (idleTimer.tick()) {
+      case NOTHING -> {}
+      case PING -> {
+        if (writer.isWritable()) {
+          writer.writeAndFlush(WebSocketFrames.ping(channel.alloc()));
+        }
+      }
+      case CLOSE -> close(CloseCode.NO_HEARTBEAT);
+    }
+  }
+
+  // --- closing
+
+  /** Records that a message from the client was submitted to the ingest log. */
+  void onSubmitted() {
+    unacknowledged++;
+    updateBackpressure();
+  }
+
+  /** Records that a submitted message was acknowledged or rejected. */
+  void onAcknowledged() {
+    unacknowledged--;
+    updateBackpressure();
+    if (drainState == DrainState.WHEN_ANSWERED) {
+      closeWhenAcknowledged();
+    }
+  }
+
+  /**
+   * Asks the client to reconnect after a delay. Returns false if it was already asked or is not
+   * open.
+   */
+  boolean requestReconnect(Duration after) {
+    if (drainState != DrainState.NO || !(state instanceof Open)) {
+      return false;
+    }
+    drainState = DrainState.ASKED;
+    send(ServerFrames.reconnect(after));
+    return true;
+  }
+
+  void closeWhenAcknowledged() {
+    drainState = DrainState.WHEN_ANSWERED;
+    if (unacknowledged == 0) {
+      close(CloseCode.RESTARTING);
+    }
+  }
+
+  /** Returns whether the client has not sent {@code hello} yet. */
+  boolean isAwaitingHello() {
+    return state instanceof AwaitingHello;
+  }
+
+  /** Closes the connection. This is the only server-side way to end it. Idempotent. */
+  void close(CloseCode code) {
+    if (state instanceof Closing) {
+      return;
+    }
+    Identity identity = identity();
+    LOG.atDebug()
+        .addKeyValue("connectionId", id)
+        .addKeyValue("userId", identity == null ? null : identity.userId())
+        .addKeyValue("code", code.number())
+        .log("closing");
+    boolean slow = code == CloseCode.TOO_SLOW;
+    if (!slow) {
+      writeQueued();
+    }
+    writeQueue.clear();
+    release(slow ? SLOW_CLIENT_CLOSE_TIMEOUT : CLOSE_TIMEOUT);
+    writer
+        .writeLast(WebSocketFrames.close(channel.alloc(), code))
+        .addListener(
+            (ChannelFutureListener)
+                written -> {
+                  if (written.isSuccess() && channel instanceof DuplexChannel duplex) {
+                    duplex.shutdownOutput();
+                  } else {
+                    channel.close();
+                  }
+                });
+  }
+
+  /** Releases everything that the connection holds. The socket may stay open a little longer. */
+  private void release(Duration closeTimeout) {
+    ConnectionState previous = state;
+    state = new Closing(System.nanoTime() + closeTimeout.toNanos());
+    channel.config().setAutoRead(true);
+    subscriptions.unsubscribeAll();
+    if (watch != null) {
+      handlers.watches().cancel(watch);
+      watch = null;
+    }
+    history = null;
+    if (live != null) {
+      live.close();
+      live = null;
+    }
+    if (previous instanceof Joining joining) {
+      joining.changes().forEach(Runnable::run); // running them releases their resources
+    }
+    if (previous instanceof Open(Identity identity)) {
+      handlers.handshake().unregister(this, identity.session());
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    if (!(state instanceof Closing)) {
+      release(CLOSE_TIMEOUT);
+    }
+    shard.remove(this);
+    handlers.connections().remove(this);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof IOException || cause instanceof PrematureChannelClosureException) {
+      channel.close(); // the client is gone, so no close frame is sent
+      return;
+    }
+    CloseCode code = GatewayErrors.closeCode(cause);
+    if (code == CloseCode.INTERNAL_ERROR) {
+      LOG.atError().addKeyValue("connectionId", id).setCause(cause).log("a connection failed");
+    }
+    close(code);
+  }
+}

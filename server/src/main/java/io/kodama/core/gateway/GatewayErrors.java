@@ -1,0 +1,91 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
+import io.kodama.model.RoomId;
+import io.kodama.platform.telemetry.Metrics.RejectionReason;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Maps rejections and failures to protocol error codes, close codes and metric labels. */
+final class GatewayErrors {
+
+  private GatewayErrors() {}
+
+  static ErrorCode code(Reason reason) {
+    return switch (reason) {
+      case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
+      case TOO_LONG -> ErrorCode.TOO_LARGE;
+      // Must stay BAD_REQUEST: released clients retry a message that is rejected with a code they
+      // do not know.
+      case ARCHIVED,
+          EMPTY,
+          NOT_TEXT,
+          BAD_TYPE,
+          RESERVED_TYPE,
+          NO_SUCH_MESSAGE,
+          NO_SUCH_FILE,
+          TOO_MANY_FILES,
+          NAMES_TOO_MANY,
+          UNSTORABLE ->
+          ErrorCode.BAD_REQUEST;
+    };
+  }
+
+  static RejectionReason metric(ErrorCode code) {
+    return switch (code) {
+      case BAD_REQUEST, NOT_FOUND, NOT_ALLOWED, UNKNOWN_REV -> RejectionReason.BAD_REQUEST;
+      case NOT_MEMBER -> RejectionReason.NOT_MEMBER;
+      case TOO_LARGE -> RejectionReason.TOO_LARGE;
+      case RATE_LIMITED -> RejectionReason.RATE_LIMITED;
+      case BUSY -> RejectionReason.BUSY;
+      case INTERNAL -> RejectionReason.INTERNAL;
+    };
+  }
+
+  /** Returns the subject of a rejected frame, for the error frame. */
+  static ErrorSubject subject(ClientFrame frame) {
+    return switch (frame) {
+      case ClientFrame.Send send -> new ErrorSubject(send.clientText(), text(send.roomId()));
+      case ClientFrame.Question question -> new ErrorSubject(null, question.roomText());
+      case ClientFrame.Read read -> new ErrorSubject(null, text(read.roomId()));
+      case ClientFrame.Delivered delivered -> new ErrorSubject(null, text(delivered.roomId()));
+      case ClientFrame.Typing typing -> new ErrorSubject(null, text(typing.roomId()));
+      case ClientFrame.Event event -> new ErrorSubject(null, event.roomText(), event.name());
+      case ClientFrame.Malformed(_, _, ClientFrame.Named(var room, var name)) ->
+          new ErrorSubject(null, room, name);
+      case ClientFrame.Malformed malformed -> new ErrorSubject(malformed.clientId(), null);
+      case ClientFrame.Hello _,
+          ClientFrame.WatchPresence _,
+          ClientFrame.Watch _,
+          ClientFrame.Ping _ ->
+          ErrorSubject.NONE;
+    };
+  }
+
+  private static @Nullable String text(Optional<RoomId> room) {
+    return room.map(RoomId::toString).orElse(null);
+  }
+
+  /** Returns the close code for a connection that failed with this exception. */
+  static CloseCode closeCode(Throwable failure) {
+    return switch (failure) {
+      case TooLongFrameException _ -> CloseCode.FRAME_TOO_LARGE;
+      case CorruptedWebSocketFrameException corrupted -> {
+        int status = corrupted.closeStatus().code();
+        if (status == CloseCode.FRAME_TOO_LARGE.number()) {
+          yield CloseCode.FRAME_TOO_LARGE;
+        }
+        yield status == CloseCode.INVALID_UTF8.number()
+            ? CloseCode.INVALID_UTF8
+            : CloseCode.PROTOCOL_ERROR;
+      }
+      default -> CloseCode.INTERNAL_ERROR;
+    };
+  }
+}

@@ -1,0 +1,146 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.RoomPosition;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.BackgroundJob;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles the gateway's state with the store. Every few seconds it compares each room's newest
+ * message and change, which detects silently lost hints. When the delivery bus reports a possible
+ * loss, it also compares every user's room memberships. Runs on one virtual thread.
+ */
+public final class GatewayReconciler implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GatewayReconciler.class);
+  private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final int ROOM_BATCH_SIZE = 1_000;
+
+  private final BackgroundJob job = new BackgroundJob("reconciler");
+  private final ConnectionRegistry connections;
+  private final RoomFeeds feeds;
+  private final MessageChangeDispatcher revisions;
+  private final RoomChangeApplier changes;
+  private final RoomStore rooms;
+  private final MessageStore messages;
+  private final Duration period;
+  private final Semaphore losses = new Semaphore(0);
+  private final Thread thread = Thread.ofVirtual().name("reconciler").unstarted(this::run);
+
+  GatewayReconciler(
+      ConnectionRegistry connections,
+      RoomFeeds feeds,
+      MessageChangeDispatcher revisions,
+      RoomChangeApplier changes,
+      RoomStore rooms,
+      MessageStore messages,
+      Duration period) {
+    this.connections = connections;
+    this.feeds = feeds;
+    this.revisions = revisions;
+    this.changes = changes;
+    this.rooms = rooms;
+    this.messages = messages;
+    this.period = period;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Signals that hints may have been lost up to now. Callable from any thread. */
+  void onPossibleLoss() {
+    losses.release();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+
+  private void run() {
+    boolean fullCheckPending = false;
+    while (!Thread.currentThread().isInterrupted()) {
+      try {
+        boolean loss =
+            losses.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS) || fullCheckPending;
+        losses.drainPermits();
+        fullCheckPending = loss;
+        compareRooms(loss);
+        if (loss) {
+          LOG.info("hints may have been lost: the rooms of all users are compared with the store");
+          compareMembers();
+        }
+        fullCheckPending = false;
+      } catch (InterruptedException e) {
+        return;
+      } catch (RuntimeException | Error e) {
+        if (!Thread.currentThread().isInterrupted()) {
+          job.failed(e);
+        }
+      }
+    }
+  }
+
+  private void compareRooms(boolean certain) {
+    List<RoomId> all = feeds.rooms();
+    for (int from = 0; from < all.size(); from += ROOM_BATCH_SIZE) {
+      List<RoomId> batch = all.subList(from, Math.min(all.size(), from + ROOM_BATCH_SIZE));
+      Map<RoomId, RoomHead> heads = messages.findHeads(batch);
+      feeds.compare(heads, certain);
+      revisions.compare(heads);
+    }
+  }
+
+  private void compareMembers() throws InterruptedException {
+    for (UserId user : connections.users()) {
+      for (GatewayConnection connection : connections.ofUser(user)) {
+        compareMember(user, connection);
+        connection.sendState(StateChange.Topic.ALL, null);
+      }
+    }
+  }
+
+  private void compareMember(UserId user, GatewayConnection connection)
+      throws InterruptedException {
+    CompletableFuture<Set<RoomId>> subscribedRooms = new CompletableFuture<>();
+    connection.shard().execute(() -> subscribedRooms.complete(connection.subscriptions().rooms()));
+    Set<RoomId> subscribed;
+    try {
+      subscribed = subscribedRooms.get(LOOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IllegalStateException("an event loop does not answer", e);
+    }
+    Set<RoomId> stored =
+        rooms.listPositions(user).stream().map(RoomPosition::roomId).collect(Collectors.toSet());
+    Set<RoomId> left = new HashSet<>(subscribed);
+    left.removeAll(stored);
+    left.forEach(room -> changes.removed(room, List.of(user)));
+    Set<RoomId> joined = new HashSet<>(stored);
+    joined.removeAll(subscribed);
+    for (RoomId id : joined) {
+      Room room = rooms.find(id).orElse(null);
+      if (room != null) {
+        changes.added(room, List.of(user));
+      }
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.store.RoomHead;
+import java.util.List;
+
+/**
+ * The state loaded for a connection before its welcome.
+ *
+ * @param rooms ordered by most recent activity, each retained for the connection
+ */
+record HandshakeResult(Identity identity, List<JoinedRoom> rooms) {
+
+  /**
+   * @param stored the room's head in the store, read after the subscription was active
+   * @param readSeq the user's read marker
+   */
+  record JoinedRoom(RoomFeed feed, RoomHead stored, long readSeq) {}
+}

@@ -1,0 +1,61 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Departure;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Polls the store for users who recently left a room and unsubscribes their connections. A removal
+ * hint can be lost undetectably, if the publishing server is cut off from the bus or crashes
+ * between its commit and the publish. Runs one small query per second on a virtual thread.
+ */
+final class MemberRemovalPoller implements AutoCloseable {
+
+  /**
+   * Exceeds both the clock skew between servers and the longest store outage that goes undetected.
+   */
+  private static final Duration WINDOW = Duration.ofMinutes(2);
+
+  private final ConnectionRegistry connections;
+  private final RoomChangeApplier changes;
+  private final RoomStore rooms;
+  private final InstantSource clock;
+  private final PeriodicTask pollTask;
+  private Set<Departure> handled = Set.of();
+
+  MemberRemovalPoller(
+      ConnectionRegistry connections,
+      RoomChangeApplier changes,
+      RoomStore rooms,
+      InstantSource clock,
+      Duration period) {
+    this.connections = connections;
+    this.changes = changes;
+    this.rooms = rooms;
+    this.clock = clock;
+    this.pollTask = new PeriodicTask("departures", period, this::poll);
+  }
+
+  void start() {
+    pollTask.startDelayed();
+  }
+
+  @Override
+  public void close() {
+    pollTask.close();
+  }
+
+  private void poll() {
+    List<Departure> recent = rooms.listDeparturesSince(clock.instant().minus(WINDOW));
+    for (Departure departure : recent) {
+      if (!handled.contains(departure) && !connections.ofUser(departure.userId()).isEmpty()) {
+        changes.removed(departure.roomId(), List.of(departure.userId()));
+      }
+    }
+    handled = Set.copyOf(recent);
+  }
+}

@@ -1,0 +1,134 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.MessagePageLimit;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.store.ChangePage;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.Backoff;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers message changes to the connections that requested them. The gateway is only notified
+ * that a room has a newer revision. It reads the changes from the store once for all local
+ * subscribers and delivers them after the messages they apply to. Thread-safe; each room is read on
+ * its own virtual thread.
+ */
+final class MessageChangeDispatcher {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MessageChangeDispatcher.class);
+
+  /** Changed messages per read and per frame. */
+  private static final int BATCH_SIZE = 100;
+
+  /** A frame is sent to many connections and must fit into each write queue. */
+  private static final int MAX_BYTES = 32 * 1024;
+
+  /**
+   * If the gateway lags by more changes than this, only the newest are delivered. Clients detect
+   * the gap and request what they need.
+   */
+  private static final int MAX_LAG = 2_000;
+
+  private final MessageChangeStore store;
+  private final RoomFeeds feeds;
+  private final Executor virtualThreads;
+
+  MessageChangeDispatcher(MessageChangeStore store, RoomFeeds feeds, Executor virtualThreads) {
+    this.store = store;
+    this.feeds = feeds;
+    this.virtualThreads = virtualThreads;
+  }
+
+  /** Checks the room heads read from the store for undelivered changes. */
+  void compare(Map<RoomId, RoomHead> stored) {
+    stored.forEach((room, head) -> onRevision(room, head.rev()));
+  }
+
+  /** Records that a room has reached this revision and starts delivery if needed. */
+  void onRevision(RoomId room, long rev) {
+    RoomFeed feed = feeds.find(room);
+    if (feed != null && feed.revs().announce(rev)) {
+      virtualThreads.execute(() -> deliverAll(feed));
+    }
+  }
+
+  /** Delivers changes until the room has caught up. Runs on a virtual thread. */
+  private void deliverAll(RoomFeed feed) {
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
+    boolean done = false;
+    try {
+      while (!done) {
+        done = deliverBatch(feed, backoff);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Delivers one batch and returns true if nothing is left. */
+  private boolean deliverBatch(RoomFeed feed, Backoff backoff) throws InterruptedException {
+    if (feeds.find(feed.roomId()) != feed) {
+      return true;
+    }
+    try {
+      long after = feed.revs().delivered();
+      long known = feed.revs().completeUpTo();
+      ChangePage page = store.listChangesAfter(feed.roomId(), after, 0, BATCH_SIZE);
+      if (page.lastRev() - after > MAX_LAG) {
+        after = page.lastRev() - BATCH_SIZE;
+        known = after;
+        page = store.listChangesAfter(feed.roomId(), after, 0, BATCH_SIZE);
+      }
+      if (page.messages().isEmpty()) {
+        feed.revs().reset(page.lastRev());
+        return true;
+      }
+      List<Message> fitting = MessagePageLimit.first(page.messages(), MAX_BYTES);
+      long rev =
+          fitting.size() < page.messages().size() ? fitting.getLast().revision().rev() : page.rev();
+      List<OwnReaction> own = store.listReactionChanges(feed.roomId(), known, rev);
+      feeds.awaitDispatched(feed, fitting.stream().mapToLong(Message::seq).max().orElse(0));
+      dispatchToShards(feed, frame(feed.roomId(), after, rev, fitting, own));
+      backoff.reset();
+      return feed.revs().markDelivered(rev, rev >= page.lastRev());
+    } catch (StoreUnavailableException e) {
+      LOG.atDebug().log("changes of room {} wait for the store: {}", feed.roomId(), e.toString());
+      Thread.sleep(backoff.next());
+      return false;
+    } catch (RuntimeException e) {
+      LOG.atError()
+          .addKeyValue("roomId", feed.roomId())
+          .setCause(e)
+          .log("changes could not be told, trying again");
+      Thread.sleep(backoff.next());
+      return false;
+    }
+  }
+
+  private static void dispatchToShards(RoomFeed feed, ChangesFrame frame) {
+    for (LoopShard shard : feed.shards()) {
+      shard.execute(() -> shard.deliver(frame));
+    }
+  }
+
+  private static ChangesFrame frame(
+      RoomId room, long after, long rev, List<Message> messages, List<OwnReaction> own) {
+    Function<List<Message>, byte[]> encoding =
+        personalized -> ServerFrames.changes(room, after, rev, personalized, false);
+    return new ChangesFrame(
+        room, encoding.apply(messages), new PersonalizedFrames(messages, own, encoding));
+  }
+}

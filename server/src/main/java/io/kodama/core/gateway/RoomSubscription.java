@@ -1,0 +1,49 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.store.RoomHead;
+
+/** A connection's subscription to a room. Confined to the connection's event loop. */
+public final class RoomSubscription {
+
+  private final GatewayConnection connection;
+  private final RoomFeed feed;
+  private final RoomHead initialHead;
+  private final long after;
+  private int index;
+
+  /**
+   * @param initialHead the room head at the time of subscription; the live stream starts after it
+   */
+  RoomSubscription(GatewayConnection connection, RoomFeed feed, RoomHead initialHead) {
+    this.connection = connection;
+    this.feed = feed;
+    this.initialHead = initialHead;
+    this.after = initialHead.seq();
+  }
+
+  GatewayConnection connection() {
+    return connection;
+  }
+
+  RoomFeed feed() {
+    return feed;
+  }
+
+  /** Returns the newest {@code seq} reported to the client when it subscribed. */
+  long after() {
+    return after;
+  }
+
+  RoomHead initialHead() {
+    return initialHead;
+  }
+
+  /** Returns the index in the room's subscription list. */
+  int index() {
+    return index;
+  }
+
+  void setIndex(int newIndex) {
+    index = newIndex;
+  }
+}

@@ -1,0 +1,102 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.RoomId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The room subscriptions of one connection. Each subscription owns one reference to its feed and
+ * releases it on removal. Confined to the connection's event loop.
+ */
+final class RoomSubscriptions {
+
+  private final GatewayConnection connection;
+  private final LoopShard shard;
+  private final RoomFeeds feeds;
+  private final Map<RoomId, RoomSubscription> subscriptions = new HashMap<>(4);
+
+  /** Rooms whose membership is being verified before subscribing. */
+  private final Set<RoomId> pending = new HashSet<>(1);
+
+  RoomSubscriptions(GatewayConnection connection, LoopShard shard, RoomFeeds feeds) {
+    this.connection = connection;
+    this.shard = shard;
+    this.feeds = feeds;
+  }
+
+  boolean has(RoomId room) {
+    return subscriptions.containsKey(room);
+  }
+
+  /** Returns a snapshot of the subscribed rooms. */
+  Set<RoomId> rooms() {
+    return Set.copyOf(subscriptions.keySet());
+  }
+
+  /** Returns the room head at the time of subscription. */
+  RoomHead initialHead(RoomId room) {
+    RoomSubscription subscription = subscriptions.get(room);
+    return subscription == null ? RoomHead.START : subscription.initialHead();
+  }
+
+  /** Returns a room head that is at least as new as everything sent to the client so far. */
+  RoomHead currentHead(RoomId room) {
+    RoomSubscription subscription = subscriptions.get(room);
+    return subscription == null
+        ? RoomHead.START
+        : new RoomHead(
+            Math.max(subscription.after(), subscription.feed().position()),
+            subscription.feed().revs().newest(subscription.initialHead().rev()));
+  }
+
+  /**
+   * Subscribes to a room.
+   *
+   * @param feed already retained for this connection
+   */
+  void subscribe(RoomFeed feed, RoomHead stored) {
+    subscriptions.put(feed.roomId(), shard.subscribe(connection, feed, stored));
+  }
+
+  /** Marks a room as pending while the user's membership is verified. */
+  void markPending(RoomId room) {
+    pending.add(room);
+  }
+
+  /**
+   * Subscribes to a pending room.
+   *
+   * @return false if the user has been removed or is already subscribed; the caller must then
+   *     release the feed
+   */
+  boolean subscribeIfPending(RoomFeed feed, RoomHead stored) {
+    if (!pending.remove(feed.roomId()) || subscriptions.containsKey(feed.roomId())) {
+      return false;
+    }
+    subscribe(feed, stored);
+    return true;
+  }
+
+  /** Unsubscribes from a room. Returns false if the connection was not subscribed. */
+  boolean unsubscribe(RoomId room) {
+    pending.remove(room);
+    RoomSubscription subscription = subscriptions.remove(room);
+    if (subscription == null) {
+      return false;
+    }
+    shard.unsubscribe(subscription);
+    feeds.release(List.of(subscription.feed()));
+    return true;
+  }
+
+  void unsubscribeAll() {
+    subscriptions.values().forEach(shard::unsubscribe);
+    feeds.release(subscriptions.values().stream().map(RoomSubscription::feed).toList());
+    subscriptions.clear();
+    pending.clear();
+  }
+}

@@ -1,0 +1,114 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.intake.Intake;
+import io.kodama.core.intake.MessageAuthor;
+import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.intake.SubmissionOutcome;
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.intake.SubmissionQueue;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.model.Draft;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits {@code send} frames to the {@link Intake} and translates each outcome into an {@code ack}
+ * or {@code error} frame. Runs on the connection's event loop.
+ */
+public final class SendFrameHandler {
+
+  private final Intake intake;
+  private final ArchivedRooms archive;
+  private final String gatewayId;
+
+  SendFrameHandler(Intake intake, ArchivedRooms archive, String gatewayId) {
+    this.intake = intake;
+    this.archive = archive;
+    this.gatewayId = gatewayId;
+  }
+
+  /**
+   * The connection's user as an author. Room membership is taken from the connection's
+   * subscriptions.
+   */
+  private record ConnectionAuthor(
+      GatewayConnection connection, UserId userId, Draft.Origin origin, ArchivedRooms archive)
+      implements MessageAuthor {
+
+    @Override
+    public @Nullable Duration acquirePermit() {
+      return connection.waitBeforeNextMessage();
+    }
+
+    @Override
+    public boolean isMemberOf(RoomId room) {
+      return connection.isSubscribed(room);
+    }
+
+    @Override
+    public boolean isArchived(RoomId room) {
+      return archive.contains(room);
+    }
+
+    @Override
+    public long newestSeq(RoomId room) {
+      return connection.subscriptions().currentHead(room).seq();
+    }
+
+    @Override
+    public SubmissionQueue submissionQueue() {
+      return connection.sendQueue();
+    }
+  }
+
+  void send(GatewayConnection connection, Identity identity, ClientFrame.Send send) {
+    MessageSubmission submission =
+        new MessageSubmission(
+            send.roomId().orElse(null),
+            send.clientId(),
+            send.messageType(),
+            send.content(),
+            send.placement(),
+            send.fileIds());
+    MessageAuthor author =
+        new ConnectionAuthor(
+            connection, identity.userId(), new Draft.Origin(gatewayId, connection.id()), archive);
+    CompletableFuture<SubmissionOutcome> outcome =
+        intake.submit(submission, author).toCompletableFuture();
+    if (outcome.isDone()) {
+      respond(connection, send, outcome.join());
+      return;
+    }
+    connection.onSubmitted();
+    outcome.thenAccept(
+        result ->
+            connection
+                .shard()
+                .execute(
+                    () -> {
+                      respond(connection, send, result);
+                      connection.onAcknowledged();
+                    }));
+  }
+
+  private static void respond(
+      GatewayConnection connection, ClientFrame.Send send, SubmissionOutcome outcome) {
+    switch (outcome) {
+      case SubmissionOutcome.Accepted(Instant timestamp) ->
+          connection.send(ServerFrames.ack(send.clientText(), timestamp));
+      case SubmissionOutcome.Busy(Duration retryAfter) ->
+          connection.refuse(send, ErrorCode.BUSY, "cannot accept now", retryAfter);
+      case SubmissionOutcome.RateLimited(Duration retryAfter) ->
+          connection.refuse(send, ErrorCode.RATE_LIMITED, "too many frames", retryAfter);
+      case SubmissionOutcome.Rejected(Reason reason) ->
+          connection.refuse(send, GatewayErrors.code(reason), reason.text(), null);
+    }
+  }
+}

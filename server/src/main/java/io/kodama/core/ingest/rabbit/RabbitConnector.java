@@ -1,0 +1,201 @@
+package io.kodama.core.ingest.rabbit;
+
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.AuthenticationFailureException;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.ResolvedInetAddress;
+import com.rabbitmq.client.ShutdownSignalException;
+import com.rabbitmq.client.SocketConfigurators;
+import com.rabbitmq.client.impl.DefaultExceptionHandler;
+import io.kodama.platform.runtime.HostResolver;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.security.GeneralSecurityException;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens connections to the nodes of a RabbitMQ cluster. Thread-safe.
+ *
+ * <p>The client library runs two daemon threads per connection, one for reading and one for
+ * heartbeats. The reading thread passes frames to consumers. Automatic recovery is disabled because
+ * it loses track of unconfirmed publishes.
+ */
+final class RabbitConnector {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RabbitConnector.class);
+  private static final int CONNECT_TIMEOUT_MILLIS = 3000;
+  private static final int HANDSHAKE_TIMEOUT_MILLIS = 5000;
+  private static final int CALL_TIMEOUT_MILLIS = 10_000;
+
+  /** An unresponsive peer is disconnected after two intervals. */
+  private static final int HEARTBEAT_SECONDS = 10;
+
+  private static final ExecutorService CONSUMER_EXECUTOR = new DirectExecutor();
+
+  private final List<ConnectionFactory> nodes;
+  private final String name;
+  private final HostResolver lookup;
+  private final AtomicInteger nextNode = new AtomicInteger();
+
+  /**
+   * @param urls {@code amqp[s]://user:password@host:port[/vhost]}
+   * @param name the client name that RabbitMQ shows for this process
+   * @throws UnusableBrokerException if a URL is invalid
+   */
+  RabbitConnector(List<String> urls, String name) {
+    this(urls, name, new HostResolver());
+  }
+
+  RabbitConnector(List<String> urls, String name, HostResolver lookup) {
+    this.name = name;
+    this.lookup = lookup;
+    ThreadFactory threads = Thread.ofPlatform().name("rabbit-", 0).daemon().factory();
+    this.nodes = urls.stream().map(url -> createFactory(url, threads)).toList();
+  }
+
+  /**
+   * Tries each node once, in round-robin order. Nodes whose host name does not resolve are skipped.
+   *
+   * @param purpose shown in RabbitMQ's connection list
+   * @throws IOException if no node is reachable; earlier failures are attached to the last as
+   *     suppressed exceptions
+   */
+  RabbitConnection connect(String purpose) throws IOException {
+    IOException failure = new IOException("rabbit.urls is empty");
+    lookup.prefetch(nodes.stream().map(ConnectionFactory::getHost).toList());
+    for (int i = 0; i < nodes.size(); i++) {
+      ConnectionFactory node = nodes.get(Math.floorMod(nextNode.getAndIncrement(), nodes.size()));
+      try {
+        return connect(node, purpose);
+      } catch (IOException e) {
+        if (i > 0) {
+          e.addSuppressed(failure);
+        }
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  private RabbitConnection connect(ConnectionFactory node, String purpose) throws IOException {
+    AtomicReference<Socket> socket = new AtomicReference<>();
+    ConnectionFactory factory = node.clone();
+    factory.setSocketConfigurator(SocketConfigurators.defaultConfigurator().andThen(socket::set));
+    try {
+      Connection connection =
+          factory.newConnection(CONSUMER_EXECUTOR, () -> addresses(node), name + " " + purpose);
+      return new RabbitConnection(connection, Objects.requireNonNull(socket.get()));
+    } catch (AuthenticationFailureException e) {
+      throw e;
+    } catch (IOException | TimeoutException | ShutdownSignalException e) {
+      IOException failure =
+          new IOException(
+              node.getHost() + ":" + node.getPort() + ": " + RabbitConnection.rootMessage(e));
+      failure.addSuppressed(e);
+      throw failure;
+    }
+  }
+
+  private List<Address> addresses(ConnectionFactory node) throws IOException {
+    return Arrays.stream(lookup.find(node.getHost()))
+        .<Address>map(ip -> new ResolvedInetAddress(node.getHost(), ip, node.getPort()))
+        .toList();
+  }
+
+  private ConnectionFactory createFactory(String url, ThreadFactory threads) {
+    ConnectionFactory node = new ConnectionFactory();
+    try {
+      node.setUri(requireHostAndUser(new URI(url)));
+      if (node.isSSL()) {
+        node.useSslProtocol(
+            SSLContext.getDefault()); // the library's default trusts any certificate
+        node.enableHostnameVerification();
+      }
+    } catch (URISyntaxException | IllegalArgumentException e) {
+      // Omit the cause, which would reveal the password.
+      throw new UnusableBrokerException(
+          "rabbit.urls: one of them is not of the form amqp://user:password@host:port", null);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this Java has no TLS", e);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("TLS cannot be set up", e);
+    }
+    node.setAutomaticRecoveryEnabled(false);
+    node.setTopologyRecoveryEnabled(false);
+    node.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
+    node.setHandshakeTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+    node.setChannelRpcTimeout(CALL_TIMEOUT_MILLIS);
+    node.setRequestedHeartbeat(HEARTBEAT_SECONDS);
+    node.setThreadFactory(threads);
+    node.setExceptionHandler(new QuietExceptionHandler());
+    return node;
+  }
+
+  /**
+   * Requires a host and a user. The client library would otherwise default to localhost and its
+   * default user.
+   */
+  private static URI requireHostAndUser(URI uri) {
+    if (uri.getHost() == null || uri.getUserInfo() == null) {
+      throw new IllegalArgumentException("no host or no user");
+    }
+    return uri;
+  }
+
+  /** Runs consumers on the thread that read the frame from the socket. They only enqueue it. */
+  private static final class DirectExecutor extends AbstractExecutorService {
+
+    @Override
+    public void execute(Runnable task) {
+      task.run();
+    }
+
+    @Override
+    public void shutdown() {}
+
+    @Override
+    public List<Runnable> shutdownNow() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isShutdown() {
+      return false;
+    }
+
+    @Override
+    public boolean isTerminated() {
+      return false;
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+      return false;
+    }
+  }
+
+  /** Logs connection loss at debug level only, because the user of the connection reports it. */
+  private static final class QuietExceptionHandler extends DefaultExceptionHandler {
+
+    @Override
+    public void handleUnexpectedConnectionDriverException(Connection connection, Throwable cause) {
+      LOG.debug("a connection is lost", cause);
+    }
+  }
+}

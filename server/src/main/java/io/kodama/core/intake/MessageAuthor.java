@@ -1,0 +1,40 @@
+package io.kodama.core.intake;
+
+import io.kodama.model.Draft;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sender of a message, as known to the entry point (WebSocket or HTTP). Methods are called on
+ * the thread that calls {@link Intake#submit} and may block only if that thread may.
+ */
+public interface MessageAuthor {
+
+  UserId userId();
+
+  /** Returns the connection to notify of a later rejection, or null if there is none. */
+  Draft.@Nullable Origin origin();
+
+  /**
+   * Charges one message to the author's rate limit.
+   *
+   * @return null if the message may be sent now, or else the time until it may
+   */
+  @Nullable Duration acquirePermit();
+
+  boolean isMemberOf(RoomId room);
+
+  /** Returns true if a room is read-only. Called only for rooms of which the author is a member. */
+  boolean isArchived(RoomId room);
+
+  /**
+   * Returns the newest sequence number that the author may have seen in a room, as far as the entry
+   * point knows without a query. Called only for rooms of which the author is a member.
+   */
+  long newestSeq(RoomId room);
+
+  /** Returns the queue that orders the author's in-flight messages. */
+  SubmissionQueue submissionQueue();
+}

@@ -1,0 +1,58 @@
+package io.kodama.core.intake;
+
+import io.kodama.model.Button;
+import io.kodama.model.FileId;
+import io.kodama.model.MessageText;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message as its author sent it. Only its ids have been validated.
+ *
+ * @param roomId null if the room id is invalid
+ * @param clientId the author's id for the message; with the room and the author, it identifies the
+ *     message permanently
+ * @param messageType null for {@link MessageText#DEFAULT_TYPE}
+ * @param content may be empty if there are files
+ * @param placement the messages it replies to, if any
+ * @param fileIds the uploaded files to attach, if any
+ * @param buttons the buttons shown below it; the caller has checked that the author may add them
+ */
+public record MessageSubmission(
+    @Nullable RoomId roomId,
+    UUID clientId,
+    @Nullable String messageType,
+    String content,
+    Placement placement,
+    List<FileId> fileIds,
+    List<Button> buttons) {
+
+  /** Creates a submission without buttons. */
+  public MessageSubmission(
+      @Nullable RoomId roomId,
+      UUID clientId,
+      @Nullable String messageType,
+      String content,
+      Placement placement,
+      List<FileId> fileIds) {
+    this(roomId, clientId, messageType, content, placement, fileIds, List.of());
+  }
+
+  /** Creates a submission without files. */
+  public MessageSubmission(
+      @Nullable RoomId roomId,
+      UUID clientId,
+      @Nullable String messageType,
+      String content,
+      Placement placement) {
+    this(roomId, clientId, messageType, content, placement, List.of());
+  }
+
+  /** Returns true if the message has files and no text. */
+  boolean isFilesOnly() {
+    return !fileIds.isEmpty() && (content.isEmpty() || MessageText.isBlank(messageType, content));
+  }
+}

@@ -1,0 +1,153 @@
+package io.kodama.core.intake;
+
+import io.kodama.core.intake.SubmissionOutcome.Accepted;
+import io.kodama.core.intake.SubmissionOutcome.Busy;
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.intake.SubmissionOutcome.Rejected;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Attachment;
+import io.kodama.model.Mentions;
+import io.kodama.model.MessageKey;
+import io.kodama.model.Placement;
+import io.kodama.platform.db.StoreUnavailableException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Validates the few messages that require a store query. Each query runs on a virtual thread.
+ * Concurrency is limited, and the outcome is busy if too many queries are waiting. Thread-safe.
+ *
+ * <p>A message is rejected for a reason that needs the store, or that may have arisen after it was
+ * first sent, only if it is not a retry: a client that missed the ack retries and is guaranteed to
+ * get one. Retries are recognized by the stored message. A retry that arrives while the original is
+ * still in the log may therefore be rejected, although the original is stored.
+ */
+final class SubmissionValidator {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SubmissionValidator.class);
+  private static final int MAX_CONCURRENT_QUERIES = 8;
+  private static final int MAX_WAITING = 1_000;
+
+  /** The store is considered unavailable after this time. */
+  private static final Duration STORE_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  private final MessageStore messages;
+  private final InstantSource clock;
+  private final Semaphore queuePermits = new Semaphore(MAX_WAITING);
+  private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES, true);
+
+  SubmissionValidator(MessageStore messages, InstantSource clock) {
+    this.messages = messages;
+    this.clock = clock;
+  }
+
+  /**
+   * Rejects a message that is no longer acceptable, unless it is a retry of a stored message.
+   *
+   * @param reason the reason for the rejection
+   */
+  CompletionStage<SubmissionOutcome> rejectUnlessRetry(MessageKey message, Reason reason) {
+    return queryAsync(() -> rejectUnlessStored(message, reason), new Busy(RETRY_AFTER));
+  }
+
+  /**
+   * Validates a message against the store. An empty result means that it may proceed. It also
+   * proceeds if the store is unavailable; the worker then drops the invalid parts.
+   *
+   * @param newestSeq the newest sequence number known to have reached the author
+   */
+  CompletionStage<Optional<SubmissionOutcome>> check(
+      MessageKey message, MessageSubmission submission, long newestSeq) {
+    Supplier<Optional<SubmissionOutcome>> query =
+        () ->
+            Optional.ofNullable(findRejectionReason(message, submission, newestSeq))
+                .map(reason -> rejectUnlessStored(message, reason));
+    return queryAsync(query, Optional.<SubmissionOutcome>of(new Busy(RETRY_AFTER)))
+        .completeOnTimeout(Optional.empty(), STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns true if the submission needs {@link #check}. */
+  static boolean needsCheck(MessageSubmission submission, long newestSeq) {
+    return !submission.placement().isWithin(newestSeq)
+        || !submission.fileIds().isEmpty()
+        || Mentions.mayMentionAll(submission.content());
+  }
+
+  private @Nullable Reason findRejectionReason(
+      MessageKey message, MessageSubmission submission, long newestSeq) {
+    try {
+      Placement placement = submission.placement();
+      if (!placement.isWithin(newestSeq)
+          && !placement.isWithin(
+              messages
+                  .findHeads(List.of(message.roomId()))
+                  .getOrDefault(message.roomId(), RoomHead.START)
+                  .seq())) {
+        return Reason.NO_SUCH_MESSAGE;
+      }
+      if (!submission.fileIds().isEmpty()
+          && !messages.areFilesAttachable(
+              message.roomId(),
+              message.userId(),
+              submission.fileIds(),
+              clock.instant().minus(Attachment.MAX_UNATTACHED_AGE))) {
+        return Reason.NO_SUCH_FILE;
+      }
+      return Mentions.mayMentionAll(submission.content())
+              && messages.exceedsMentionLimit(
+                  message.roomId(), message.userId(), submission.content())
+          ? Reason.NAMES_TOO_MANY
+          : null;
+    } catch (StoreUnavailableException e) {
+      LOG.atDebug().log("a message is taken unseen: {}", e.toString());
+      return null;
+    }
+  }
+
+  private SubmissionOutcome rejectUnlessStored(MessageKey message, Reason reason) {
+    try {
+      return messages.findStoredKeys(List.of(message)).isEmpty()
+          ? new Rejected(reason)
+          : new Accepted(clock.instant().truncatedTo(ChronoUnit.MILLIS));
+    } catch (RuntimeException e) {
+      LOG.warn("it is not known whether a message was stored: {}", e.toString());
+      return new Busy(RETRY_AFTER);
+    }
+  }
+
+  private <T> CompletableFuture<T> queryAsync(Supplier<T> query, T busy) {
+    if (!queuePermits.tryAcquire()) {
+      return CompletableFuture.completedFuture(busy);
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Thread.ofVirtual().name("inquiry").start(() -> result.complete(runQuery(query, busy)));
+    return result;
+  }
+
+  private <T> T runQuery(Supplier<T> query, T busy) {
+    queryPermits.acquireUninterruptibly();
+    try {
+      return query.get();
+    } catch (RuntimeException e) {
+      LOG.atError().setCause(e).log("a message could not be judged");
+      return busy;
+    } finally {
+      queryPermits.release();
+      queuePermits.release();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.kodama.core.protocol;
+
+import io.kodama.model.Message;
+import java.util.List;
+
+/**
+ * Limits a page of messages by size, regardless of the requested count. A page always includes at
+ * least one message. Sizes are estimated from the text plus a fixed overhead.
+ */
+public final class MessagePageLimit {
+
+  /** The maximum size of a response. */
+  public static final int MAX_BYTES = 256 * 1024;
+
+  private static final int MESSAGE_OVERHEAD_BYTES = 300;
+  private static final int REACTION_BYTES = 100;
+  private static final int MENTION_BYTES = 60;
+  private static final int BUTTON_BYTES = 200;
+
+  private MessagePageLimit() {}
+
+  /** Returns as many of the first messages as fit. */
+  public static List<Message> first(List<Message> messages, int maxBytes) {
+    int fitting = 0;
+    for (long bytes = 0; fitting < messages.size(); fitting++) {
+      bytes += size(messages.get(fitting));
+      if (bytes > maxBytes && fitting > 0) {
+        break;
+      }
+    }
+    return messages.subList(0, fitting);
+  }
+
+  /** Returns as many of the last messages as fit. */
+  public static List<Message> last(List<Message> messages, int maxBytes) {
+    return first(messages.reversed(), maxBytes).reversed();
+  }
+
+  private static int size(Message message) {
+    String content = message.content();
+    int bytes =
+        MESSAGE_OVERHEAD_BYTES
+            + REACTION_BYTES * message.revision().reactions().size()
+            + MENTION_BYTES * message.mentions().size()
+            + BUTTON_BYTES * message.buttons().size();
+    for (int i = 0; i < content.length(); i++) {
+      char c = content.charAt(i);
+      bytes += c < 0x80 ? 1 : c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
+    }
+    return bytes;
+  }
+}

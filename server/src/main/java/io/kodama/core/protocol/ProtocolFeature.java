@@ -1,0 +1,21 @@
+package io.kodama.core.protocol;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/** An optional part of the protocol that a client requests in its {@code hello}. */
+public enum ProtocolFeature {
+  /** {@code state} frames. */
+  STATE;
+
+  public String wireName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the features with these names. Unknown names are ignored. */
+  static List<ProtocolFeature> named(Collection<?> names) {
+    return Arrays.stream(values()).filter(feature -> names.contains(feature.wireName())).toList();
+  }
+}

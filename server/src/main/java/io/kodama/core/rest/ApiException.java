@@ -1,0 +1,231 @@
+package io.kodama.core.rest;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.model.Message;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rejected request, returned to the caller as RFC 9457 problem details. It is thrown where the
+ * error is detected and converted to a response in one place. It has no stack trace, because it
+ * does not indicate a bug.
+ */
+public final class ApiException extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  /** The values of {@code code}. The wire form is the lowercase name. */
+  public enum Code {
+    UNAUTHENTICATED(401, "No valid token"),
+    TOKEN_EXPIRED(401, "Token expired"),
+    WRONG_CREDENTIALS(401, "Wrong user name or password"),
+    SECOND_STEP_REQUIRED(401, "A code is needed too"),
+    INVALID_REFRESH_TOKEN(401, "Refresh token not valid"),
+    NOT_ALLOWED(403, "Not allowed"),
+    WRONG_PASSWORD(403, "Wrong password"),
+    WRONG_CODE(403, "Wrong code"),
+    PASSKEY_REFUSED(403, "Passkey not good"),
+    INVITE_INVALID(403, "Invitation not valid"),
+    REGISTRATION_CLOSED(403, "Registration is closed"),
+    RESET_INVALID(403, "Link not valid"),
+    IDENTITY_INVALID(403, "Sign-in not confirmed"),
+    IDENTITY_REFUSED(403, "Account not admitted"),
+    DEACTIVATED(403, "Account deactivated"),
+    NOT_FOUND(404, "Not found"),
+    METHOD_NOT_ALLOWED(405, "Method not allowed"),
+    REQUEST_TIMEOUT(408, "The request did not arrive in time"),
+    USERNAME_TAKEN(409, "User name taken"),
+    ALREADY_SET_UP(409, "Set up already"),
+    IDENTITY_TAKEN(409, "Opens another account"),
+    ONLY_WAY_IN(409, "The only way to sign in"),
+    LAST_ADMIN(409, "The last administrator"),
+    CHANGED(409, "Changed meanwhile"),
+    DELETED(409, "Deleted"),
+    TAKEN(409, "Taken"),
+    OTHER_OFFSET(409, "Other bytes are next"),
+    OTHER_VERSION(412, "Another version of tus"),
+    TOO_LARGE(413, "Too large"),
+    OVER_QUOTA(413, "No room for it"),
+    OTHER_TYPE(415, "Another type of content"),
+    RANGE_NOT_SATISFIABLE(416, "No such range"),
+    INVALID(422, "Invalid request"),
+    UNKNOWN_REV(422, "No such change"),
+    COMMON_PASSWORD(422, "Password too common"),
+    RATE_LIMITED(429, "Too fast"),
+    INTERNAL(500, "The server failed"),
+    BOT_FAILED(502, "The program did not answer well"),
+    BUSY(503, "Cannot accept now");
+
+    private final int status;
+    private final String title;
+
+    Code(int status, String title) {
+      this.status = status;
+      this.title = title;
+    }
+
+    public int status() {
+      return status;
+    }
+
+    String title() {
+      return title;
+    }
+
+    public String wireName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private final Code code;
+  private final String detail;
+  private final transient @Nullable Duration retryAfter;
+  private final transient @Nullable Message message;
+  private final @Nullable String ticket;
+  private final transient @Nullable Quota quota;
+
+  private ApiException(Code code, String detail, @Nullable Duration retryAfter) {
+    this(code, detail, retryAfter, null, null, null);
+  }
+
+  private ApiException(
+      Code code,
+      String detail,
+      @Nullable Duration retryAfter,
+      @Nullable Message message,
+      @Nullable String ticket,
+      @Nullable Quota quota) {
+    super(code + ": " + detail, null, false, false);
+    this.code = code;
+    this.detail = detail;
+    this.retryAfter = retryAfter;
+    this.message = message;
+    this.ticket = ticket;
+    this.quota = quota;
+  }
+
+  public static ApiException of(Code code, String detail) {
+    return new ApiException(code, detail, null);
+  }
+
+  /** The input is malformed or out of range. */
+  public static ApiException invalid(String detail) {
+    return new ApiException(Code.INVALID, detail, null);
+  }
+
+  public static ApiException notAllowed(String detail) {
+    return new ApiException(Code.NOT_ALLOWED, detail, null);
+  }
+
+  /**
+   * The resource does not exist or is not visible to the caller. The two cases are
+   * indistinguishable by design.
+   */
+  public static ApiException notFound(String resource) {
+    return new ApiException(Code.NOT_FOUND, "there is no such " + resource, null);
+  }
+
+  /**
+   * The message was changed concurrently.
+   *
+   * @param message its current version
+   */
+  public static ApiException editConflict(Message message) {
+    return new ApiException(
+        Code.CHANGED, "the message was changed since", null, message, null, null);
+  }
+
+  /**
+   * The password is correct, but a two-factor code is also required.
+   *
+   * @param ticket the ticket with which to continue the sign-in
+   */
+  public static ApiException twoFactorRequired(String ticket) {
+    return new ApiException(
+        Code.SECOND_STEP_REQUIRED,
+        "send a code of the authenticator app too",
+        null,
+        null,
+        ticket,
+        null);
+  }
+
+  /** A file exceeds the storage quota of the server or of its sender. */
+  public static ApiException overQuota(String detail, Quota quota) {
+    return new ApiException(Code.OVER_QUOTA, detail, null, null, null, quota);
+  }
+
+  /** The blob store cannot be read at the moment. */
+  public static ApiException filesUnavailable() {
+    return busy("files cannot be read now", Duration.ofSeconds(10));
+  }
+
+  /** The caller's account was deleted after the token was issued. */
+  public static ApiException userDeleted() {
+    return of(Code.UNAUTHENTICATED, "the user of this token is no more");
+  }
+
+  public static ApiException busy(String detail, Duration retryAfter) {
+    return new ApiException(Code.BUSY, detail, retryAfter);
+  }
+
+  public static ApiException rateLimited(Duration retryAfter) {
+    return rateLimited("too many requests of this kind", retryAfter);
+  }
+
+  public static ApiException rateLimited(String detail, Duration retryAfter) {
+    return new ApiException(Code.RATE_LIMITED, detail, retryAfter);
+  }
+
+  public Code code() {
+    return code;
+  }
+
+  public String detail() {
+    return detail;
+  }
+
+  public ApiResponse toResponse() {
+    ApiResponse response =
+        new ApiResponse(
+            code.status(),
+            new ProblemDetails(
+                "about:blank",
+                code.status(),
+                code.title(),
+                detail,
+                code.wireName(),
+                message,
+                ticket,
+                quota));
+    if (code.status() == 401) {
+      response = response.withHeader("WWW-Authenticate", "Bearer");
+    }
+    if (retryAfter != null) {
+      long seconds = Math.max(1, Math.ceilDiv(retryAfter.toMillis(), 1000L));
+      response = response.withHeader("Retry-After", Long.toString(seconds));
+    }
+    return response;
+  }
+
+  /** The response body. */
+  record ProblemDetails(
+      String type,
+      int status,
+      String title,
+      String detail,
+      String code,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Message message,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String ticket,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Quota quota) {}
+
+  /**
+   * The exceeded quota.
+   *
+   * @param of {@code server} or {@code person}
+   * @param bytes the size of the quota
+   * @param left the remaining bytes
+   */
+  public record Quota(String of, long bytes, long left) {}
+}

@@ -1,0 +1,286 @@
+package io.kodama.core.rest;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.util.NameTransformer;
+import io.kodama.core.protocol.MessageJson;
+import io.kodama.core.protocol.ProfileJson;
+import io.kodama.core.protocol.Timestamps;
+import io.kodama.core.store.Profile;
+import io.kodama.core.store.RoomEvent;
+import io.kodama.model.Attachment;
+import io.kodama.model.DeviceId;
+import io.kodama.model.EventPublishers;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Reads and writes the API's JSON: typed records, {@code snake_case} names, unknown fields ignored,
+ * no type coercion, and no text that the database cannot store. Thread-safe.
+ */
+public final class ApiJson {
+
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .addModule(valueTypeModule())
+          .build();
+
+  private ApiJson() {}
+
+  /**
+   * Parses a request body.
+   *
+   * @throws ApiException with code {@code invalid} if the body does not match the type
+   */
+  public static <T> T read(byte[] body, Class<T> type) {
+    try {
+      T value = MAPPER.readValue(body, type);
+      if (value == null) {
+        throw ApiException.invalid("the body must be a JSON object");
+      }
+      return value;
+    } catch (JsonMappingException e) {
+      throw ApiException.invalid(describe(e));
+    } catch (JacksonException e) {
+      throw ApiException.invalid("the body is not JSON");
+    } catch (IOException e) {
+      throw ApiException.invalid("the body is not UTF-8");
+    }
+  }
+
+  public static byte[] write(Object value) {
+    try {
+      return MAPPER.writeValueAsBytes(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("an answer cannot be written as JSON", e);
+    }
+  }
+
+  private static String describe(JsonMappingException e) {
+    String path =
+        e.getPath().stream()
+            .map(
+                step ->
+                    step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
+            .collect(Collectors.joining("."));
+    if (path.isEmpty()) {
+      return "the body must be a JSON object";
+    }
+    return e instanceof BadTextException
+        ? path + " holds a NUL character or a lone surrogate"
+        : path + " has the wrong type";
+  }
+
+  private static SimpleModule valueTypeModule() {
+    return new SimpleModule()
+        .addDeserializer(String.class, new TextDeserializer())
+        .addSerializer(UserId.class, ToStringSerializer.instance)
+        .addSerializer(RoomId.class, ToStringSerializer.instance)
+        .addSerializer(DeviceId.class, ToStringSerializer.instance)
+        .addSerializer(Role.class, new LowercaseEnumSerializer())
+        .addSerializer(RoomType.class, new LowercaseEnumSerializer())
+        .addSerializer(EventPublishers.class, new LowercaseEnumSerializer())
+        .addSerializer(RoomEvent.Kind.class, new LowercaseEnumSerializer())
+        .addSerializer(Instant.class, new InstantSerializer())
+        .addSerializer(Message.class, new MessageSerializer(false))
+        .addSerializer(FileId.class, ToStringSerializer.instance)
+        .addSerializer(Attachment.class, new AttachmentSerializer(false))
+        .addSerializer(Profile.class, new ProfileSerializer());
+  }
+
+  /** Returns whether the text contains neither NUL nor an unpaired surrogate. */
+  public static boolean isText(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == 0 || Character.isLowSurrogate(c)) {
+        return false;
+      }
+      if (Character.isHighSurrogate(c)
+          && (++i == text.length() || !Character.isLowSurrogate(text.charAt(i)))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static final class BadTextException extends JsonMappingException {
+    private static final long serialVersionUID = 1L;
+
+    BadTextException(JsonParser parser) {
+      super(parser, "not text");
+    }
+  }
+
+  private static final class TextDeserializer extends StdScalarDeserializer<String> {
+    private static final long serialVersionUID = 1L;
+
+    TextDeserializer() {
+      super(String.class);
+    }
+
+    @Override
+    public String deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      if (parser.currentToken() != JsonToken.VALUE_STRING) {
+        throw JsonMappingException.from(parser, "not a string");
+      }
+      String text = parser.getText();
+      if (!isText(text)) {
+        throw new BadTextException(parser);
+      }
+      return text;
+    }
+  }
+
+  private static final class LowercaseEnumSerializer extends StdSerializer<Enum<?>> {
+    private static final long serialVersionUID = 1L;
+
+    LowercaseEnumSerializer() {
+      super(Enum.class, false);
+    }
+
+    @Override
+    public void serialize(Enum<?> value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      json.writeString(value.name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private static final class InstantSerializer extends StdSerializer<Instant> {
+    private static final long serialVersionUID = 1L;
+
+    InstantSerializer() {
+      super(Instant.class);
+    }
+
+    @Override
+    public void serialize(Instant value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      json.writeString(Timestamps.format(value));
+    }
+  }
+
+  /** Writes a profile's fields inline in the enclosing user object. */
+  private static final class ProfileSerializer extends StdSerializer<Profile> {
+    private static final long serialVersionUID = 1L;
+
+    ProfileSerializer() {
+      super(Profile.class);
+    }
+
+    @Override
+    public boolean isUnwrappingSerializer() {
+      return true;
+    }
+
+    @Override
+    public JsonSerializer<Profile> unwrappingSerializer(NameTransformer names) {
+      return this;
+    }
+
+    @Override
+    public void serialize(Profile value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      ProfileJson.writeFields(json, value);
+    }
+  }
+
+  /** Writes an attachment as an object, or inline when unwrapped. */
+  private static final class AttachmentSerializer extends StdSerializer<Attachment> {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean unwrapped;
+
+    AttachmentSerializer(boolean unwrapped) {
+      super(Attachment.class);
+      this.unwrapped = unwrapped;
+    }
+
+    @Override
+    public boolean isUnwrappingSerializer() {
+      return unwrapped;
+    }
+
+    @Override
+    public JsonSerializer<Attachment> unwrappingSerializer(NameTransformer names) {
+      return new AttachmentSerializer(true);
+    }
+
+    @Override
+    public void serialize(Attachment value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      if (!unwrapped) {
+        json.writeStartObject();
+      }
+      MessageJson.writeFields(json, value);
+      if (!unwrapped) {
+        json.writeEndObject();
+      }
+    }
+  }
+
+  /** Writes a message as an object, or inline when unwrapped. */
+  private static final class MessageSerializer extends StdSerializer<Message> {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean unwrapped;
+
+    MessageSerializer(boolean unwrapped) {
+      super(Message.class);
+      this.unwrapped = unwrapped;
+    }
+
+    @Override
+    public boolean isUnwrappingSerializer() {
+      return unwrapped;
+    }
+
+    @Override
+    public JsonSerializer<Message> unwrappingSerializer(NameTransformer names) {
+      return new MessageSerializer(true);
+    }
+
+    @Override
+    public void serialize(Message value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      if (unwrapped) {
+        MessageJson.writeFields(json, value);
+      } else {
+        MessageJson.write(json, value);
+      }
+    }
+  }
+
+  /** Returns the JSON name of an enum constant. */
+  public static String wireName(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+}

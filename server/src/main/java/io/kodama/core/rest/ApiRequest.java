@@ -1,0 +1,167 @@
+package io.kodama.core.rest;
+
+import io.kodama.core.store.Actor;
+import io.kodama.model.DeviceId;
+import io.kodama.model.Ids;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.vertx.core.buffer.Buffer;
+import java.net.InetAddress;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request as its handler sees it: the caller and the request data. Accessors throw a {@link
+ * ApiException} for invalid input.
+ *
+ * @param address the client's IP address, used for rate limits
+ * @param client the {@code User-Agent} header
+ * @param server the origin that the caller used, such as {@code https://chat.example}
+ * @param path the path parameters
+ * @param query the first value of each query parameter
+ * @param headers the request headers, with case-insensitive names
+ * @param stream the body for a streaming endpoint, otherwise null
+ */
+public record ApiRequest(
+    Caller caller,
+    String address,
+    String client,
+    String server,
+    Map<String, String> path,
+    Map<String, String> query,
+    Buffer body,
+    Headers headers,
+    @Nullable BodyStream stream) {
+
+  /** Looks up request headers by name. */
+  @FunctionalInterface
+  public interface Headers {
+    @Nullable String get(String name);
+  }
+
+  private static final int MAX_QUERY_TEXT_LENGTH = 256;
+
+  /** Returns the calling user. Use only in endpoints that require a user. */
+  public Caller.Person requireUser() {
+    return switch (caller) {
+      case Caller.Person person -> person;
+      case Caller.Application application -> throw ApiException.notAllowed("this needs a user");
+      case Caller.Anonymous anonymous -> throw ApiException.notAllowed("this needs a user");
+    };
+  }
+
+  /** Returns the caller as an audit log actor. */
+  public Actor actor() {
+    return switch (caller) {
+      case Caller.Person person -> {
+        Caller.Application key = person.application();
+        String keyName = key == null ? null : key.keyName();
+        yield new Actor(person.userId(), keyName, clientAddress(), person.credential());
+      }
+      case Caller.Application application ->
+          new Actor(null, application.keyName(), clientAddress(), application.credential());
+      case Caller.Anonymous _ -> new Actor(null, null, clientAddress());
+    };
+  }
+
+  /** Returns the client's IP address, or {@code unknown} if a proxy forwarded something else. */
+  public String clientAddress() {
+    try {
+      return InetAddress.ofLiteral(address).getHostAddress();
+    } catch (IllegalArgumentException e) {
+      return "unknown";
+    }
+  }
+
+  public UserId userId() {
+    return requireUser().userId();
+  }
+
+  public <T> T body(Class<T> type) {
+    return ApiJson.read(body.getBytes(), type);
+  }
+
+  public RoomId roomInPath() {
+    return RoomId.parse(path.getOrDefault("room_id", ""))
+        .orElseThrow(() -> ApiException.notFound("room"));
+  }
+
+  /**
+   * Returns the sequence number in the path. An invalid value yields 0, which matches no message.
+   */
+  public long seqInPath() {
+    return idInPath("seq");
+  }
+
+  public UserId userInPath() {
+    return UserId.parse(path.getOrDefault("user_id", ""))
+        .orElseThrow(() -> ApiException.notFound("user"));
+  }
+
+  /** Returns a numeric id from the path. An invalid value yields 0, which matches nothing. */
+  public long idInPath(String name) {
+    return Ids.parse(path.getOrDefault(name, "")).orElse(0L);
+  }
+
+  /** Returns a query parameter of at most 256 code points. */
+  public @Nullable String queryText(String name) {
+    return queryText(name, MAX_QUERY_TEXT_LENGTH);
+  }
+
+  /** Returns a query parameter of at most {@code maximum} code points. */
+  public @Nullable String queryText(String name, int maximum) {
+    String value = query.get(name);
+    if (value != null
+        && (value.codePointCount(0, value.length()) > maximum || !ApiJson.isText(value))) {
+      throw ApiException.invalid(name + " must be text of at most " + maximum + " characters");
+    }
+    return value;
+  }
+
+  /** Returns the {@code limit} parameter, which must be between 1 and {@code maximum}. */
+  public int limit(int maximum, int defaultValue) {
+    Long value = queryNumber("limit");
+    if (value == null) {
+      return defaultValue;
+    }
+    if (value < 1 || value > maximum) {
+      throw ApiException.invalid("limit must be 1 to " + maximum);
+    }
+    return value.intValue();
+  }
+
+  /** Returns a boolean query parameter, which defaults to false. */
+  public boolean queryFlag(String name) {
+    return switch (query.getOrDefault(name, "false")) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw ApiException.invalid(name + " must be true or false");
+    };
+  }
+
+  /** Returns a non-negative integer query parameter, or null if it is absent. */
+  public @Nullable Long queryNumber(String name) {
+    String value = query.get(name);
+    if (value == null) {
+      return null;
+    }
+    boolean digits = !value.isEmpty() && value.chars().allMatch(c -> c >= '0' && c <= '9');
+    try {
+      if (digits) {
+        return Long.valueOf(value);
+      }
+    } catch (NumberFormatException e) {
+      throw ApiException.invalid(name + " is too large");
+    }
+    throw ApiException.invalid(name + " must be a whole number that is not negative");
+  }
+
+  /** Returns the given device, or the token's device if none is given. */
+  public DeviceId device(@Nullable String deviceId) {
+    DeviceId device = deviceId == null ? requireUser().deviceId() : RequestFields.device(deviceId);
+    if (device == null) {
+      throw ApiException.invalid("device_id is missing, and the token is not bound to a device");
+    }
+    return device;
+  }
+}

@@ -1,0 +1,58 @@
+package io.kodama.core.rest;
+
+import java.util.Optional;
+
+/** Builds public URLs of the web app and the API. */
+public final class PublicUrls {
+
+  private final Optional<String> publicUrl;
+  private final String basePath;
+
+  /**
+   * @param publicUrl the server's public URL; if empty, it is derived from each request
+   * @param basePath the prefix of all public paths
+   */
+  public PublicUrls(Optional<String> publicUrl, String basePath) {
+    this.publicUrl = publicUrl;
+    this.basePath = basePath;
+  }
+
+  /** Returns the public path of an API route. */
+  public String apiPath(String path) {
+    return basePath + Api.BASE + path;
+  }
+
+  public String invitation(ApiRequest call, String code) {
+    return baseUrl(call) + "/invite/" + code;
+  }
+
+  /** Returns the URL of an incoming webhook. */
+  public String webhook(ApiRequest call, String secret) {
+    return apiUrl(call, "/webhooks/" + secret);
+  }
+
+  /** Returns the absolute URL of an API route. */
+  public String apiUrl(ApiRequest call, String path) {
+    return baseUrl(call) + Api.BASE + path;
+  }
+
+  public String passwordReset(ApiRequest call, String code) {
+    return baseUrl(call) + "/reset/" + code;
+  }
+
+  /** Returns the redirect URI for an identity provider. */
+  public String redirectUri(ApiRequest call, String provider) {
+    return baseUrl(call) + "/sign-in/" + provider;
+  }
+
+  /** Returns the origin (scheme, host and port) to which browsers bind passkeys. */
+  public String origin(ApiRequest call) {
+    String base = baseUrl(call);
+    return base.substring(0, base.length() - basePath.length());
+  }
+
+  /** Returns the server's public base URL. */
+  private String baseUrl(ApiRequest call) {
+    return publicUrl.orElse(call.server() + basePath);
+  }
+}

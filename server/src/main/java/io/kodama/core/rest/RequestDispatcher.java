@@ -1,0 +1,261 @@
+package io.kodama.core.rest;
+
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiResponse.FileRange;
+import io.kodama.core.store.RevokedCredentialException;
+import io.kodama.model.UserId;
+import io.kodama.platform.blob.Blob;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.db.UnknownCursorException;
+import io.kodama.platform.db.UnstorableException;
+import io.kodama.platform.http.ClientAddress;
+import io.kodama.platform.http.RequestBodyGate;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Dispatches requests from the event loops to handlers on virtual threads.
+ *
+ * <p>An ordinary request acquires one of a fixed number of slots only after its body has been read,
+ * so slow senders cannot exhaust the slots. If the body may be large, the caller is authenticated
+ * first, and such uploads by users may hold only a few slots. If no slot is free, the request gets
+ * 503 immediately. One user can occupy only a part of each pool.
+ */
+public final class RequestDispatcher {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  private static final int MAX_BUFFERED_UPLOADS = 8;
+
+  /** Maximum number of concurrent streamed uploads. Each uses one thread and a few buffers. */
+  private static final int MAX_STREAMED_UPLOADS = 200;
+
+  private final RequestAuthenticator authenticator;
+  private final ClientAddress addresses;
+  private final Executor virtualThreads;
+  private final Duration linger;
+  private final Semaphore slots;
+
+  /** Limits the large bodies that users send concurrently. Each also holds a slot. */
+  private final Semaphore bufferedUploads = new Semaphore(MAX_BUFFERED_UPLOADS);
+
+  private final Semaphore streamedUploads = new Semaphore(MAX_STREAMED_UPLOADS);
+  private final UserConcurrencyLimit requestsPerUser;
+  private final UserConcurrencyLimit uploadsPerUser =
+      new UserConcurrencyLimit(MAX_BUFFERED_UPLOADS / 2, "image uploads");
+  private final UserConcurrencyLimit filesPerUser =
+      new UserConcurrencyLimit(MAX_STREAMED_UPLOADS / 2, "file uploads");
+  private final StreamingResponseSender longResponses = new StreamingResponseSender();
+
+  RequestDispatcher(
+      RequestAuthenticator authenticator,
+      ClientAddress addresses,
+      Executor virtualThreads,
+      int maxRequests,
+      Duration linger) {
+    this.authenticator = authenticator;
+    this.addresses = addresses;
+    this.virtualThreads = virtualThreads;
+    this.linger = linger;
+    this.slots = new Semaphore(maxRequests);
+    this.requestsPerUser = new UserConcurrencyLimit(maxRequests - maxRequests / 4, "requests");
+  }
+
+  /** Runs on the event loop. */
+  void dispatch(RoutingContext routing, Endpoint endpoint) {
+    Context context = routing.vertx().getOrCreateContext();
+    HttpServerRequest request = routing.request();
+    Map<String, String> path = Map.copyOf(routing.pathParams());
+    Map<String, String> query;
+    try {
+      query = parseQuery(routing);
+    } catch (IllegalArgumentException e) {
+      EncodedResponse.write(
+          request, ApiException.invalid("the query string is malformed").toResponse());
+      return;
+    }
+    RequestExchange exchange =
+        new RequestExchange(
+            context,
+            request,
+            path,
+            query,
+            addresses.of(request),
+            addresses.serverOrigin(request),
+            endpoint,
+            endpoint.isStreamed() ? RequestBodyGate.of(request) : null,
+            linger);
+    if (endpoint.acceptsLargeBody()) {
+      request.pause();
+      start(exchange, null);
+    } else {
+      BodyReader.read(request, endpoint.maxBody(), context)
+          .onSuccess(body -> start(exchange, body))
+          .onFailure(
+              failure ->
+                  EncodedResponse.of(toErrorResponse(failure, endpoint), request)
+                      .write(request, linger));
+    }
+  }
+
+  private void start(RequestExchange exchange, @Nullable Buffer body) {
+    Semaphore pool = exchange.endpoint().isStreamed() ? streamedUploads : slots;
+    if (!pool.tryAcquire()) {
+      rejectBusy(exchange);
+      return;
+    }
+    try {
+      virtualThreads.execute(() -> respond(exchange, body, pool));
+    } catch (RejectedExecutionException e) {
+      pool.release();
+      rejectBusy(exchange);
+    }
+  }
+
+  /**
+   * Runs on a virtual thread. Releases the slot before sending, so that a slow reader does not hold
+   * it.
+   */
+  private void respond(RequestExchange exchange, @Nullable Buffer body, Semaphore pool) {
+    UserId user = null;
+    ApiResponse response;
+    try {
+      Permission permission = exchange.endpoint().permission();
+      Caller caller = authenticator.authenticate(exchange.request()::getHeader, permission);
+      if (caller instanceof Caller.Person person && !isAdministrative(exchange)) {
+        user = person.userId();
+      }
+      response = run(exchange, caller, user, body);
+    } catch (RuntimeException | Error e) {
+      response = toErrorResponse(e, exchange.endpoint());
+    } finally {
+      pool.release();
+    }
+    try {
+      send(exchange, response, user);
+    } catch (RuntimeException | Error e) {
+      send(exchange, toErrorResponse(e, exchange.endpoint()), user);
+    }
+  }
+
+  private void send(RequestExchange exchange, ApiResponse response, @Nullable UserId user) {
+    switch (response.body()) {
+      case ApiResponse.Stream stream -> longResponses.sendArchive(exchange, response, stream, user);
+      case FileRange part when isRelayed(exchange, part) ->
+          longResponses.sendRemoteFile(exchange, response, part);
+      case null, default -> exchange.send(EncodedResponse.of(response, exchange.request()));
+    }
+  }
+
+  private static boolean isAdministrative(RequestExchange exchange) {
+    return exchange.endpoint().permission().callers() == Permission.Callers.ADMINISTRATORS;
+  }
+
+  private static boolean isRelayed(RequestExchange exchange, FileRange part) {
+    return part.file() instanceof Blob.Remote
+        && part.length() > 0
+        && !exchange.request().method().equals(HttpMethod.HEAD);
+  }
+
+  private static void rejectBusy(RequestExchange exchange) {
+    exchange.send(
+        EncodedResponse.of(
+            ApiException.busy("too many requests are being worked on", RETRY_AFTER).toResponse(),
+            exchange.request()));
+  }
+
+  /**
+   * @param user the user whose limits apply, or null for none
+   */
+  private ApiResponse run(
+      RequestExchange exchange, Caller caller, @Nullable UserId user, @Nullable Buffer body) {
+    if (exchange.endpoint().isStreamed()) {
+      try (var _ = filesPerUser.acquire(user);
+          BodyStream stream = exchange.stream()) {
+        return handle(exchange, caller, Buffer.buffer(), stream);
+      }
+    }
+    try (var _ = requestsPerUser.acquire(user)) {
+      return handle(exchange, caller, body == null ? readLargeBody(exchange, user) : body, null);
+    }
+  }
+
+  private static ApiResponse handle(
+      RequestExchange exchange, Caller caller, Buffer body, @Nullable BodyStream stream) {
+    return exchange
+        .endpoint()
+        .handler()
+        .handle(
+            new ApiRequest(
+                caller,
+                exchange.address(),
+                exchange.userAgent(),
+                exchange.serverOrigin(),
+                exchange.path(),
+                exchange.query(),
+                body,
+                exchange.request()::getHeader,
+                stream));
+  }
+
+  private Buffer readLargeBody(RequestExchange exchange, @Nullable UserId user) {
+    if (isAdministrative(exchange)) {
+      return exchange.readBody();
+    }
+    try (var _ = uploadsPerUser.acquire(user)) {
+      if (!bufferedUploads.tryAcquire()) {
+        throw ApiException.busy("too many files are being sent", RETRY_AFTER);
+      }
+      try {
+        return exchange.readBody();
+      } finally {
+        bufferedUploads.release();
+      }
+    }
+  }
+
+  /** Logs the route's template instead of the request's path, which can contain a secret. */
+  private static ApiResponse toErrorResponse(Throwable failure, Endpoint endpoint) {
+    return switch (failure) {
+      case ApiException problem -> problem.toResponse();
+      case StoreUnavailableException unavailable -> {
+        LOG.atWarn().setCause(unavailable).log("the store is away");
+        yield ApiException.busy("the database does not answer", RETRY_AFTER).toResponse();
+      }
+      case UnstorableException unstorable -> {
+        LOG.atInfo().setCause(unstorable).log("the store refused what was sent");
+        yield ApiException.invalid("this cannot be stored").toResponse();
+      }
+      case RevokedCredentialException _ -> RequestAuthenticator.unauthenticated().toResponse();
+      case UnknownCursorException unknown ->
+          ApiException.invalid("cursor must be the next_cursor of an earlier page").toResponse();
+      default -> {
+        LOG.atError()
+            .addKeyValue("method", endpoint.method())
+            .addKeyValue("path", Api.BASE + endpoint.path())
+            .setCause(failure)
+            .log("a request failed");
+        yield ApiException.of(Code.INTERNAL, "the server's log says more").toResponse();
+      }
+    };
+  }
+
+  private static Map<String, String> parseQuery(RoutingContext routing) {
+    Map<String, String> first = new HashMap<>();
+    routing.queryParams().forEach(entry -> first.putIfAbsent(entry.getKey(), entry.getValue()));
+    return Map.copyOf(first);
+  }
+}

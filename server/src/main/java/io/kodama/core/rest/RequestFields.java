@@ -1,0 +1,247 @@
+package io.kodama.core.rest;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.model.Button;
+import io.kodama.model.DeviceId;
+import io.kodama.model.EventPublishers;
+import io.kodama.model.FileId;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.model.VisibleText;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Validates request fields. Each method returns the value or throws a {@link ApiException}. */
+public final class RequestFields {
+
+  /** Maximum length of a room name, in code points. */
+  static final int MAX_ROOM_NAME_LENGTH = 100;
+
+  /** The default name of a channel. */
+  static final String DEFAULT_CHANNEL_NAME = "channel";
+
+  private static final int MAX_URL_LENGTH = 2_000;
+
+  private static final Set<String> LANGUAGES = Set.of("en", "ja");
+
+  private static final Pattern UUID_PATTERN =
+      Pattern.compile(
+          "[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}");
+
+  private RequestFields() {}
+
+  public static <T> T required(@Nullable T value, String name) {
+    if (value == null) {
+      throw ApiException.invalid(name + " is missing");
+    }
+    return value;
+  }
+
+  public static String username(@Nullable String text) {
+    return AccountRules.username(required(text, "username"))
+        .orElseThrow(RequestFields::invalidUsername);
+  }
+
+  /** Validates the username of a new account. */
+  public static String newUsername(@Nullable String text) {
+    return AccountRules.newUsername(required(text, "username"))
+        .orElseThrow(RequestFields::invalidUsername);
+  }
+
+  private static ApiException invalidUsername() {
+    return ApiException.invalid(
+        "username must be 1 to 64 letters, digits or . _ - and begin with a letter or digit");
+  }
+
+  public static String displayName(String text) {
+    return AccountRules.displayName(text)
+        .orElseThrow(
+            () ->
+                ApiException.invalid(
+                    "display_name must be 1 to 64 characters, none a control character, and not"
+                        + " only invisible ones"));
+  }
+
+  /** Validates an email address. An empty string means no address. */
+  public static String email(String text) {
+    return text.isEmpty()
+        ? text
+        : AccountRules.email(text)
+            .orElseThrow(
+                () -> ApiException.invalid("email must be an address such as a@b.example"));
+  }
+
+  /** Validates the URL of a bot or an outgoing webhook. */
+  public static String url(String text) {
+    try {
+      URI url = URI.create(text.strip());
+      boolean isWeb = "https".equals(url.getScheme()) || "http".equals(url.getScheme());
+      if (isWeb
+          && url.getHost() != null
+          && url.getUserInfo() == null
+          && text.length() <= MAX_URL_LENGTH) {
+        return url.toString();
+      }
+    } catch (IllegalArgumentException e) {
+      throw ApiException.invalid("url is no address");
+    }
+    throw ApiException.invalid("url must begin with https:// and a host");
+  }
+
+  /** Validates the buttons of a message. */
+  public static List<Button> buttons(@Nullable List<@Nullable ButtonFields> requested) {
+    List<Button> buttons = new ArrayList<>();
+    for (ButtonFields one : requested == null ? List.<@Nullable ButtonFields>of() : requested) {
+      buttons.add(required(one, "buttons").button());
+    }
+    if (!Button.areValid(buttons)) {
+      throw ApiException.invalid(
+          "buttons are at most %d, each with an id of its own and a label of 1 to %d characters"
+              .formatted(Button.MAX_PER_MESSAGE, Button.MAX_LENGTH));
+    }
+    return List.copyOf(buttons);
+  }
+
+  /** A button in a request body. */
+  public record ButtonFields(@Nullable String id, @Nullable String label, @Nullable String style) {
+
+    private Button button() {
+      return new Button(required(id, "buttons.id"), required(label, "buttons.label"), style(style));
+    }
+
+    private static Button.@Nullable Style style(@Nullable String word) {
+      return switch (word) {
+        case null -> null;
+        case "primary" -> Button.Style.PRIMARY;
+        case "danger" -> Button.Style.DANGER;
+        default -> throw ApiException.invalid("style must be primary or danger");
+      };
+    }
+  }
+
+  /** Validates a language code, which defaults to English. */
+  public static String language(@Nullable String text) {
+    String language = text == null ? "en" : text;
+    if (!LANGUAGES.contains(language)) {
+      throw ApiException.invalid("language must be en or ja");
+    }
+    return language;
+  }
+
+  public static String newPassword(@Nullable String text, String name) {
+    String password = required(text, name);
+    if (!AccountRules.isValidPassword(password)) {
+      throw ApiException.invalid(name + " must be 8 to 256 characters");
+    }
+    return password;
+  }
+
+  public static @Nullable DeviceId deviceOrNull(@Nullable String text) {
+    return text == null ? null : device(text);
+  }
+
+  public static DeviceId device(String text) {
+    if (!DeviceId.isValid(text)) {
+      throw ApiException.invalid(DeviceId.RULE);
+    }
+    return new DeviceId(text);
+  }
+
+  public static UUID clientId(String text) {
+    if (!UUID_PATTERN.matcher(text).matches()) {
+      throw ApiException.invalid("client_id must be a UUID in its canonical form");
+    }
+    return UUID.fromString(text);
+  }
+
+  public static RoomType roomType(@Nullable String text) {
+    return switch (required(text, "room_type")) {
+      case "direct" -> RoomType.DIRECT;
+      case "group" -> RoomType.GROUP;
+      case "channel" -> RoomType.CHANNEL;
+      default -> throw ApiException.invalid("room_type must be direct, group or channel");
+    };
+  }
+
+  public static EventPublishers eventsFrom(String text) {
+    return switch (text) {
+      case "members" -> EventPublishers.MEMBERS;
+      case "admins" -> EventPublishers.ADMINS;
+      case "backend" -> EventPublishers.BACKEND;
+      default -> throw ApiException.invalid("events_from must be members, admins or backend");
+    };
+  }
+
+  /**
+   * Returns the name for a room of this type. A channel always has one, because users search
+   * channels by name. It is optional for a group, and a direct room has none.
+   */
+  public static @Nullable String roomName(@Nullable String text, RoomType type) {
+    return switch (type) {
+      case DIRECT -> null;
+      case GROUP -> text == null ? null : roomName(text);
+      case CHANNEL -> text == null ? DEFAULT_CHANNEL_NAME : roomName(text);
+    };
+  }
+
+  public static String roomName(String text) {
+    String name = VisibleText.normalizeName(text);
+    boolean wellFormed =
+        !VisibleText.isBlank(name)
+            && name.codePointCount(0, name.length()) <= MAX_ROOM_NAME_LENGTH
+            && name.codePoints().noneMatch(Character::isISOControl);
+    if (!wellFormed) {
+      throw ApiException.invalid(
+          "name must be 1 to "
+              + MAX_ROOM_NAME_LENGTH
+              + " characters, none a control character, and not only invisible ones");
+    }
+    return name;
+  }
+
+  /** Parses user ids, removing duplicates and preserving order. */
+  public static Set<UserId> users(@Nullable List<@Nullable String> ids, String name) {
+    Set<UserId> users = new LinkedHashSet<>();
+    for (String id : ids == null ? List.<@Nullable String>of() : ids) {
+      users.add(user(id, name));
+    }
+    return users;
+  }
+
+  public static RoomId room(String id, String name) {
+    return RoomId.parse(id)
+        .orElseThrow(() -> ApiException.invalid(name + " must be the id of a room"));
+  }
+
+  public static UserId user(@Nullable String id, String name) {
+    return UserId.parse(id == null ? "" : id)
+        .orElseThrow(() -> ApiException.invalid(name + " holds something that is no user id"));
+  }
+
+  /** Parses file ids, removing duplicates and preserving order. */
+  public static List<FileId> files(@Nullable List<@Nullable String> ids) {
+    Set<FileId> files = new LinkedHashSet<>();
+    for (String id : ids == null ? List.<@Nullable String>of() : ids) {
+      files.add(
+          FileId.parse(id == null ? "" : id)
+              .orElseThrow(
+                  () -> ApiException.invalid("file_ids holds something that is no file id")));
+    }
+    return List.copyOf(files);
+  }
+
+  public static long seq(@Nullable Long value, String name) {
+    long seq = required(value, name);
+    if (seq < 0) {
+      throw ApiException.invalid(name + " must not be negative");
+    }
+    return seq;
+  }
+}

@@ -1,0 +1,211 @@
+package io.kodama.core.store;
+
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.RejectionReason;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.MessageText;
+import io.kodama.model.Reaction;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which changes to a message are allowed and computes its new state. Shared by all stores.
+ */
+public final class MessageChangeRules {
+
+  /** The maximum number of distinct reactions to a message. */
+  public static final int MAX_REACTIONS = 20;
+
+  /** The maximum number of pinned messages in a room. */
+  public static final int MAX_PINS = 100;
+
+  /** Only a room admin may mention more users than this at once. */
+  public static final int MAX_MENTIONED_USERS = 500;
+
+  private MessageChangeRules() {}
+
+  /** The result of evaluating a change. */
+  public sealed interface Verdict {
+
+    /** The new state, which still has the previous {@code rev}. */
+    record Changed(Message message) implements Verdict {}
+
+    /** The message is already in the requested state. */
+    record Unchanged() implements Verdict {}
+
+    record Conflict() implements Verdict {}
+
+    record Rejected(RejectionReason reason) implements Verdict {}
+  }
+
+  /**
+   * Evaluates a change.
+   *
+   * @param mentions the mentions in the new text
+   * @param reacted whether the user currently has the reaction that the change refers to
+   * @param pins the number of pinned messages in the room
+   */
+  public static Verdict evaluate(
+      Message message, ChangeRequest request, List<Mention> mentions, boolean reacted, int pins) {
+    return switch (request.change()) {
+      case Change.Edit edit -> edit(message, request, edit, mentions);
+      case Change.BotUpdate update -> applyBotUpdate(message, request, update, mentions);
+      case Change.Delete() -> delete(message, request);
+      case Change.React(String reaction, boolean on) when on == reacted ->
+          on && message.isDeleted() ? rejected(RejectionReason.DELETED) : new Verdict.Unchanged();
+      case Change.React(String reaction, boolean on) ->
+          on ? react(message, reaction, request.userId()) : unreact(message, reaction, request);
+      case Change.Pin(boolean on) when on -> pin(message, request, pins);
+      case Change.Pin _ ->
+          message.revision().pinnedAt() == null
+              ? new Verdict.Unchanged()
+              : new Verdict.Changed(message.pinned(null));
+    };
+  }
+
+  private static Verdict edit(
+      Message message, ChangeRequest request, Change.Edit edit, List<Mention> mentions) {
+    if (!message.userId().equals(request.userId())) {
+      return rejected(RejectionReason.NOT_ALLOWED);
+    }
+    if (message.isDeleted()) {
+      return rejected(RejectionReason.DELETED);
+    }
+    String type = message.typeWithText();
+    boolean isEmpty = edit.content().isEmpty() || MessageText.isBlank(type, edit.content());
+    boolean leavesFiles = isEmpty && !message.files().isEmpty();
+    boolean isSame =
+        leavesFiles
+            ? message.messageType().equals(Message.FILE_TYPE)
+            : message.content().equals(edit.content());
+    if (isSame) {
+      return new Verdict.Unchanged();
+    }
+    if (edit.rev() != null && edit.rev() != message.revision().rev()) {
+      return new Verdict.Conflict();
+    }
+    if (message.timestamp().isBefore(request.notBefore())) {
+      return rejected(RejectionReason.TOO_LATE);
+    }
+    if (leavesFiles) {
+      return new Verdict.Changed(message.withoutText(request.now()));
+    }
+    RejectionReason violation = validateContent(message, edit.content());
+    return violation != null
+        ? rejected(violation)
+        : new Verdict.Changed(message.edited(edit.content(), mentions, request.now()));
+  }
+
+  /** Returns the reason why the content is invalid for the message, or null if it is valid. */
+  private static @Nullable RejectionReason validateContent(Message message, String content) {
+    String type = message.typeWithText();
+    if (MessageText.check(type, content) == MessageText.Check.TOO_LONG) {
+      return RejectionReason.TOO_LONG;
+    }
+    return MessageText.isBlank(type, content) ? RejectionReason.BLANK : null;
+  }
+
+  /** Applies a bot's update, regardless of the message's age. */
+  private static Verdict applyBotUpdate(
+      Message message, ChangeRequest request, Change.BotUpdate update, List<Mention> mentions) {
+    if (!message.userId().equals(request.userId())) {
+      return rejected(RejectionReason.NOT_ALLOWED);
+    }
+    if (message.isDeleted()) {
+      return rejected(RejectionReason.DELETED);
+    }
+    String content = update.content() == null ? message.content() : update.content();
+    if (content.equals(message.content())) {
+      return update.buttons().equals(message.buttons())
+          ? new Verdict.Unchanged()
+          : new Verdict.Changed(message.withButtons(update.buttons()));
+    }
+    RejectionReason violation = validateContent(message, content);
+    if (violation != null) {
+      return rejected(violation);
+    }
+    Message edited = message.edited(content, mentions, request.now());
+    return new Verdict.Changed(edited.withButtons(update.buttons()));
+  }
+
+  private static Verdict delete(Message message, ChangeRequest request) {
+    if (!message.userId().equals(request.userId()) && !request.isModerator()) {
+      return rejected(RejectionReason.NOT_ALLOWED);
+    }
+    return message.isDeleted() ? new Verdict.Unchanged() : new Verdict.Changed(message.deleted());
+  }
+
+  private static Verdict react(Message message, String reaction, UserId user) {
+    if (message.isDeleted()) {
+      return rejected(RejectionReason.DELETED);
+    }
+    List<Reaction> reactions = new ArrayList<>(message.revision().reactions());
+    int index = indexOf(reactions, reaction);
+    if (index < 0) {
+      if (reactions.size() == MAX_REACTIONS) {
+        return rejected(RejectionReason.TOO_MANY_REACTIONS);
+      }
+      reactions.add(new Reaction(reaction, 1, List.of(user)));
+    } else {
+      Reaction existing = reactions.get(index);
+      List<UserId> listedUsers = new ArrayList<>(Reaction.MAX_LISTED_USERS + 1);
+      listedUsers.add(user);
+      listedUsers.addAll(existing.userIds());
+      reactions.set(
+          index,
+          new Reaction(
+              reaction,
+              existing.count() + 1,
+              List.copyOf(
+                  listedUsers.subList(
+                      0, Math.min(listedUsers.size(), Reaction.MAX_LISTED_USERS)))));
+    }
+    return new Verdict.Changed(message.withReactions(List.copyOf(reactions)));
+  }
+
+  private static Verdict unreact(Message message, String reaction, ChangeRequest request) {
+    List<Reaction> reactions = new ArrayList<>(message.revision().reactions());
+    int index = indexOf(reactions, reaction);
+    if (index < 0) {
+      return new Verdict.Unchanged();
+    }
+    Reaction existing = reactions.get(index);
+    if (existing.count() == 1) {
+      reactions.remove(index);
+    } else {
+      List<UserId> listedUsers =
+          existing.userIds().stream().filter(user -> !user.equals(request.userId())).toList();
+      reactions.set(index, new Reaction(reaction, existing.count() - 1, listedUsers));
+    }
+    return new Verdict.Changed(message.withReactions(List.copyOf(reactions)));
+  }
+
+  private static int indexOf(List<Reaction> reactions, String reaction) {
+    for (int i = 0; i < reactions.size(); i++) {
+      if (reactions.get(i).reaction().equals(reaction)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private static Verdict pin(Message message, ChangeRequest request, int pins) {
+    if (message.isDeleted()) {
+      return rejected(RejectionReason.DELETED);
+    }
+    if (message.revision().pinnedAt() != null) {
+      return new Verdict.Unchanged();
+    }
+    return pins >= MAX_PINS
+        ? rejected(RejectionReason.TOO_MANY_PINS)
+        : new Verdict.Changed(message.pinned(request.now()));
+  }
+
+  private static Verdict rejected(RejectionReason reason) {
+    return new Verdict.Rejected(reason);
+  }
+}

@@ -1,0 +1,152 @@
+package io.kodama.core.store;
+
+import io.kodama.model.Button;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.StoreUnavailableException;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Edits, deletions, reactions and pins of sent messages. A message keeps its {@code seq}. Each
+ * change assigns it the room's next {@code rev}, under the lock that also assigns {@code seq}. A
+ * reader that has a room's messages as of one {@code rev} and applies all later changes ends up
+ * with the result of a fresh read.
+ */
+public interface MessageChangeStore {
+
+  /** A change to a message that a member requests. */
+  sealed interface Change {
+
+    /** Returns the new text, or null if the text does not change. */
+    default @Nullable String content() {
+      return null;
+    }
+
+    /**
+     * An edit.
+     *
+     * @param content empty to keep only the message's files
+     * @param rev the revision that the edit is based on; null to skip the check
+     */
+    record Edit(String content, @Nullable Long rev) implements Change {}
+
+    /**
+     * A bot's update of its own message in response to a button press.
+     *
+     * @param content null to keep the text
+     * @param buttons replace the current buttons
+     */
+    record BotUpdate(@Nullable String content, List<Button> buttons) implements Change {}
+
+    record Delete() implements Change {}
+
+    /**
+     * A change of a reaction.
+     *
+     * @param reaction in the canonical form of {@link io.kodama.message.ReactionText}
+     * @param on true to add the member's reaction, false to remove it
+     */
+    record React(String reaction, boolean on) implements Change {}
+
+    record Pin(boolean on) implements Change {}
+  }
+
+  /**
+   * A request to change one message.
+   *
+   * @param isModerator whether the member may delete other users' messages
+   * @param notBefore messages older than this can no longer be edited
+   */
+  record ChangeRequest(
+      RoomId roomId,
+      long seq,
+      UserId userId,
+      Change change,
+      boolean isModerator,
+      Instant notBefore,
+      Instant now) {}
+
+  /** The result of a request. */
+  sealed interface Outcome {
+
+    /** The message is in the requested state, whether or not this request changed it. */
+    record Done(Message message) implements Outcome {}
+
+    record Rejected(RejectionReason reason) implements Outcome {}
+
+    /** The message was changed concurrently. Holds its current state. */
+    record Conflict(Message message) implements Outcome {}
+  }
+
+  /** The reason why a change is rejected. */
+  enum RejectionReason {
+    /** The room has no such message. */
+    NO_MESSAGE,
+    /** The message belongs to another user. */
+    NOT_ALLOWED,
+    /** The edit window has expired. */
+    TOO_LATE,
+    /** The new content exceeds the length limit of the message's type. */
+    TOO_LONG,
+    /** The new text is blank and the message has no files. */
+    BLANK,
+    /** The new text mentions all members of a large room, which only room admins may do. */
+    NAMES_TOO_MANY,
+    DELETED,
+    /** The message already has {@link MessageChangeRules#MAX_REACTIONS} distinct reactions. */
+    TOO_MANY_REACTIONS,
+    /** The room already has {@link MessageChangeRules#MAX_PINS} pinned messages. */
+    TOO_MANY_PINS
+  }
+
+  /**
+   * Applies changes in order, in one transaction.
+   *
+   * @return one outcome per change
+   * @throws StoreUnavailableException if the outcome is unknown; the call can be retried
+   */
+  List<Outcome> apply(List<ChangeRequest> changes);
+
+  /**
+   * Returns the current state of the messages that changed after a {@code rev}, ascending by {@code
+   * rev}.
+   *
+   * @param minSeq excludes older messages
+   * @return an empty page if the room does not exist
+   */
+  ChangePage listChangesAfter(RoomId room, long rev, long minSeq, int limit);
+
+  /** Returns the per-user reaction changes after one {@code rev}, up to and including another. */
+  List<OwnReaction> listReactionChanges(RoomId room, long afterRev, long toRev);
+
+  /**
+   * One user's reaction.
+   *
+   * @param on true if it was last added, false if it was removed
+   */
+  record OwnReaction(long seq, String reaction, UserId userId, boolean on) {}
+
+  /**
+   * Returns the current per-user reactions to messages of a room. Messages without reactions are
+   * not queried.
+   */
+  List<OwnReaction> listReactions(RoomId room, List<Message> messages);
+
+  /** Returns the messages with the reader's own reactions marked. */
+  List<Message> withOwnReactions(UserId reader, List<Message> messages);
+
+  /** Returns a room's pinned messages, most recently pinned first. */
+  List<Message> listPinned(RoomId room);
+
+  /**
+   * Lists the users who reacted to a message, most recent first.
+   *
+   * @param cursor the cursor from the previous page, or null
+   */
+  Slice<UserId> listReactors(
+      RoomId room, long seq, String reaction, @Nullable String cursor, int limit);
+}

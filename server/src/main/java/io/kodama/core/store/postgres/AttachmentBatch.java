@@ -1,0 +1,103 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.model.Attachment;
+import io.kodama.model.Draft;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Attaches files to the messages of a batch. Files that have been deleted in the meantime are
+ * omitted.
+ */
+public final class AttachmentBatch {
+
+  public static final Sql LOCK_UNATTACHED_FILES = Sql.of("files", "files_to_take");
+
+  private static final Sql WRITE =
+      Sql.combine(Sql.of("files", "take_files"), Sql.of("files", "name_files"));
+
+  private record UnattachedFile(Attachment file, RoomId room, UserId sender) {}
+
+  private final Set<FileId> requested = new HashSet<>();
+  private final Map<FileId, UnattachedFile> unattached = new HashMap<>();
+  private final Map<FileId, Long> attached = new LinkedHashMap<>();
+  private final List<Message> contentUpdates = new ArrayList<>();
+
+  void add(Draft draft) {
+    add(draft.fileIds());
+  }
+
+  public void add(List<FileId> ids) {
+    requested.addAll(ids);
+  }
+
+  boolean isEmpty() {
+    return requested.isEmpty();
+  }
+
+  public void bind(Query statement) throws SQLException {
+    statement.setLongs("file_ids", requested, FileId::value);
+  }
+
+  public void read(Query.Results results) throws SQLException {
+    results.next(
+        row -> {
+          Attachment file = AttachmentColumns.read(row);
+          return unattached.put(
+              file.fileId(),
+              new UnattachedFile(
+                  file,
+                  new RoomId(row.getLong(AttachmentColumns.COLUMN_COUNT + 1)),
+                  new UserId(row.getLong(AttachmentColumns.COLUMN_COUNT + 2))));
+        });
+  }
+
+  /** Returns the message with the available files appended to its existing files. */
+  public Message complete(Message message, List<FileId> ids) {
+    if (ids.isEmpty()) {
+      return message;
+    }
+    List<Attachment> files = new ArrayList<>(message.files());
+    for (FileId id : ids) {
+      UnattachedFile file = unattached.get(id);
+      if (file != null
+          && file.room().equals(message.roomId())
+          && file.sender().equals(message.userId())
+          && attached.putIfAbsent(id, message.seq()) == null) {
+        files.add(file.file());
+      }
+    }
+    Message completed = message.with(List.copyOf(files));
+    if (!completed.content().equals(message.content())) {
+      contentUpdates.add(completed);
+    }
+    return completed;
+  }
+
+  public void write(Connection connection) throws SQLException {
+    if (attached.isEmpty() && contentUpdates.isEmpty()) {
+      return;
+    }
+    try (Query statement = WRITE.on(connection)) {
+      statement.setLongs("taken_files", attached.keySet(), FileId::value);
+      statement.setLongs("taken_seqs", attached.values(), seq -> seq);
+      statement.setLongs("named_rooms", contentUpdates, m -> m.roomId().value());
+      statement.setLongs("named_seqs", contentUpdates, Message::seq);
+      statement.setTexts("contents", contentUpdates, Message::content);
+      statement.run();
+    }
+  }
+}

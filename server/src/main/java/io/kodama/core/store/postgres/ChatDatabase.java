@@ -1,0 +1,118 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Database.Work;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.SessionSettings;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The chat database: a connection pool, the optional external message store, and the background
+ * cleanup. Thread-safe.
+ */
+public final class ChatDatabase extends Database {
+  /** The timeout for calls to the external store while a transaction holds locks. */
+  static final Duration REMOTE_TIMEOUT_IN_TRANSACTION =
+      SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT.minusSeconds(1);
+
+  private final Map<String, Work<Boolean>> cleanupTasks = new ConcurrentHashMap<>();
+  private volatile @Nullable DatabaseSweeper sweeper;
+  private volatile @Nullable RemoteTier remote;
+
+  /** Opens the pool. The database does not have to be reachable yet. */
+  public ChatDatabase(DbConfig config) {
+    super(config);
+  }
+
+  /** Also starts the background cleanup. */
+  @Override
+  public void migrate(Consumer<String> before) {
+    super.migrate(before);
+    startSweeper();
+  }
+
+  /**
+   * Adds a transaction to the background cleanup.
+   *
+   * @param task deletes a small batch, and returns whether more may remain
+   */
+  public void addCleanupTask(String description, Work<Boolean> task) {
+    cleanupTasks.put(description, task);
+  }
+
+  /**
+   * Enables an external message store, which is closed with this database. Call it before the first
+   * message query.
+   *
+   * @param acceptsNewMessages whether new messages are written there; otherwise it is only read
+   * @param localRetention how long a changed message or a message with details remains in the
+   *     database
+   */
+  public void useRemoteStore(
+      RemoteMessageStore store, boolean acceptsNewMessages, Duration localRetention) {
+    remote = RemoteTier.of(this, store, acceptsNewMessages, localRetention);
+  }
+
+  /**
+   * Returns whether messages may be in an external store, without which the history would have
+   * gaps.
+   */
+  public boolean needsRemoteStore() {
+    return autocommit(
+        "look whether messages lie elsewhere",
+        connection -> {
+          try (Query statement = Sql.of("remote", "is_used").on(connection)) {
+            return statement.one(row -> row.getBoolean(1)).orElseThrow();
+          }
+        });
+  }
+
+  /** Returns the external store, or null if all messages are in the database. */
+  public @Nullable RemoteTier remote() {
+    return remote;
+  }
+
+  /** Returns the external store with a deadline for one transaction, or null if there is none. */
+  public @Nullable RemoteTier remoteInTransaction() {
+    RemoteTier currentRemote = remote;
+    return currentRemote == null ? null : currentRemote.withDeadline();
+  }
+
+  /** Starts the background cleanup, which needs the current schema. Idempotent. */
+  void startSweeper() {
+    if (sweeper == null) {
+      sweeper = new DatabaseSweeper(this, cleanupTasks, InstantSource.system());
+    }
+  }
+
+  @Override
+  protected void beginTransaction(Connection connection) throws SQLException {
+    RemoteTier external = remote;
+    if (external != null) {
+      external.writeNumbers().beginEpoch(connection);
+    }
+  }
+
+  @Override
+  public void close() {
+    DatabaseSweeper running = sweeper;
+    if (running != null) {
+      running.close();
+    }
+    RemoteTier external = remote;
+    if (external != null) {
+      external.store().close();
+    }
+    super.close();
+  }
+}

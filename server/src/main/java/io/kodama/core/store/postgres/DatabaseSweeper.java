@@ -1,0 +1,163 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.runtime.BackgroundJob;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Deletes unreachable data in small batches, so that no lock is held for long: the messages of
+ * deleted rooms, obsolete copies in the external store ({@link RemoteStoreCleanup}), data of
+ * released legal holds, and sessions whose tokens have all expired. Eventually it also deletes
+ * single-use codes, expired statuses and the audit log's rejected sign-ins, which any client can
+ * generate in bulk. Every server runs one on a dedicated virtual thread, and they share the work
+ * through locks.
+ */
+final class DatabaseSweeper implements AutoCloseable {
+
+  private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("messages", "next_deleted_room");
+  private static final Sql DELETE_MESSAGE_BATCH = Sql.of("messages", "delete_some_messages");
+  private static final Sql FINISH_ROOM_DELETION = Sql.of("messages", "forget_deleted_room");
+  private static final Sql DELETE_EXPIRED_SESSIONS = Sql.of("sign_ins", "delete_expired_families");
+
+  private static final Sql DELETE_OLD =
+      Sql.combine(
+          Sql.of("people", "delete_old_codes"),
+          Sql.of("credentials", "delete_expired_tokens"),
+          Sql.of("audit", "delete_old_refusals"),
+          Sql.of("profiles", "end_statuses"));
+
+  private static final Sql DELETE_TICKETS = Sql.of("sign_ins", "delete_spent_tickets");
+
+  /** Small enough that each transaction takes only tens of milliseconds. */
+  private static final int MESSAGE_BATCH_SIZE = 2_000;
+
+  private static final int SESSION_BATCH_SIZE = 1_000;
+
+  /** The pause between steps while there is work. It leaves disk capacity for message writes. */
+  private static final Duration BUSY_INTERVAL = Duration.ofMillis(20);
+
+  /** How long codes and rejected sign-ins are retained. */
+  private static final Duration RETENTION = Duration.ofDays(90);
+
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
+
+  private final BackgroundJob job = new BackgroundJob("store-sweeper");
+  private final ChatDatabase database;
+  private final Map<String, Database.Work<Boolean>> featureTasks;
+  private final InstantSource clock;
+  private final SearchKeyRepair searchKeyRepair;
+  private final CountDownLatch stopped = new CountDownLatch(1);
+
+  DatabaseSweeper(
+      ChatDatabase database,
+      Map<String, Database.Work<Boolean>> featureTasks,
+      InstantSource clock) {
+    this.featureTasks = featureTasks;
+    this.database = database;
+    this.clock = clock;
+    this.searchKeyRepair = new SearchKeyRepair(clock);
+    Thread.ofVirtual().name("store-sweeper").start(this::runLoop);
+  }
+
+  private void runLoop() {
+    try {
+      boolean more = false;
+      while (!stopped.await(
+          (more ? BUSY_INTERVAL : IDLE_INTERVAL).toMillis(), TimeUnit.MILLISECONDS)) {
+        more = step();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean step() {
+    try {
+      RemoteTier remote = database.remote();
+      boolean room =
+          remote == null
+              ? database.transact("remove messages of a deleted room", DatabaseSweeper::sweepRoom)
+              : new RemoteStoreCleanup(database, remote).step();
+      database.transact("remove old codes and refusals", this::sweepExpired);
+      boolean family = database.transact("remove expired sign-ins", this::sweepSessions);
+      boolean feature = false;
+      for (var task : featureTasks.entrySet()) {
+        feature |= database.transact(task.getKey(), task.getValue());
+      }
+      return database.transact("mend search keys", searchKeyRepair::step)
+          || room
+          || family
+          || feature;
+    } catch (RuntimeException | Error e) {
+      if (stopped.getCount() > 0) {
+        job.failed(e);
+      }
+      return false;
+    }
+  }
+
+  /** Deletes a batch of a deleted room's data. Returns whether more work may remain. */
+  static boolean sweepRoom(Connection connection) throws SQLException {
+    Optional<Long> room;
+    try (Query statement = LOCK_NEXT_DELETED_ROOM.on(connection)) {
+      room = statement.one(row -> row.getLong(1));
+    }
+    if (room.isEmpty()) {
+      return false;
+    }
+    if (!deleteMessageBatch(connection, room.get())) {
+      finishRoomDeletion(connection, room.get());
+    }
+    return true;
+  }
+
+  /** Deletes a batch of a deleted room's messages. Returns whether more may remain. */
+  static boolean deleteMessageBatch(Connection connection, long room) throws SQLException {
+    try (Query statement = DELETE_MESSAGE_BATCH.on(connection)) {
+      statement.set("room_id", room);
+      statement.set("limit", MESSAGE_BATCH_SIZE);
+      return statement.update() == MESSAGE_BATCH_SIZE;
+    }
+  }
+
+  static int finishRoomDeletion(Connection connection, long room) throws SQLException {
+    try (Query statement = FINISH_ROOM_DELETION.on(connection)) {
+      statement.set("room_id", room);
+      return statement.update();
+    }
+  }
+
+  private boolean sweepExpired(Connection connection) throws SQLException {
+    try (Query statement = DELETE_OLD.on(connection)) {
+      statement.set("time", clock.instant().minus(RETENTION));
+      statement.run();
+    }
+    try (Query statement = DELETE_TICKETS.on(connection)) {
+      statement.set("now", clock.instant());
+      return statement.update() > 0;
+    }
+  }
+
+  private boolean sweepSessions(Connection connection) throws SQLException {
+    try (Query statement = DELETE_EXPIRED_SESSIONS.on(connection)) {
+      statement.set("time", clock.instant());
+      statement.set("limit", SESSION_BATCH_SIZE);
+      return statement.update() > 0;
+    }
+  }
+
+  /** Stops after the current step. */
+  @Override
+  public void close() {
+    stopped.countDown();
+  }
+}

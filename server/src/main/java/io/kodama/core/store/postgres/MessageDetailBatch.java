@@ -1,0 +1,294 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.AppendOutcome.Stored;
+import io.kodama.model.Draft;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the details of a batch of messages: mentions, quotes, replies and files, and the resulting
+ * thread updates. The required data is read in the round trip that inserts the messages, before the
+ * insert. The details are written in a second round trip. Single use, on one connection.
+ */
+final class MessageDetailBatch {
+
+  /**
+   * The reads, which run under the room locks. {@link #bind} binds their parameters and {@link
+   * #read} consumes their results.
+   */
+  static final Sql READ =
+      Sql.combine(
+          Sql.of("changes", "lock_rooms"),
+          MentionResolver.RESOLVE_MENTIONS,
+          Sql.of("details", "answered_messages"),
+          Sql.of("details", "room_ends"),
+          AttachmentBatch.LOCK_UNATTACHED_FILES);
+
+  private static final Sql WRITE =
+      Sql.combine(
+          Sql.of("details", "write_details"),
+          Sql.of("details", "write_replies"),
+          Sql.of("details", "follow_threads"),
+          Sql.of("changes", "write_revs"),
+          Sql.of("messages", "commit"));
+
+  /** A message that is quoted or replied to. */
+  private record ReplyTarget(boolean deleted, MessageRowKey thread) {}
+
+  /** A follower of a thread. */
+  private record ThreadFollower(MessageRowKey thread, UserId user) {}
+
+  /**
+   * The details to write for one message.
+   *
+   * @param skipped null for a message that counts as unread
+   * @param shownSeq null for a message in the room's main timeline
+   */
+  private record Row(Message message, @Nullable Long skipped, @Nullable Long shownSeq) {}
+
+  private final MentionResolver mentionResolver = new MentionResolver();
+  private final AttachmentBatch files = new AttachmentBatch();
+  private final Set<MessageRowKey> referenced = new HashSet<>();
+  private final Set<RoomId> roomsNeedingTail = new HashSet<>();
+  private boolean hasButtons;
+
+  private final Set<RoomId> roomsWithDetails = new HashSet<>();
+  private final Map<RoomId, Long> revs = new HashMap<>();
+  private final Map<MessageRowKey, ReplyTarget> replyTargets = new HashMap<>();
+  private final Map<RoomId, RoomTail> ends = new HashMap<>();
+  private final Map<MessageRowKey, UserId> rootAuthors = new HashMap<>();
+  private final Map<MessageRowKey, ThreadSummary> replies = new HashMap<>();
+
+  private final List<Row> rows = new ArrayList<>();
+  private final Map<MessageRowKey, Long> threadRevs = new LinkedHashMap<>();
+  private final Map<ThreadFollower, Long> followers = new LinkedHashMap<>();
+
+  MessageDetailBatch(Collection<Draft> drafts) {
+    for (Draft draft : drafts) {
+      mentionResolver.add(draft.roomId(), draft.userId(), draft.content());
+      files.add(draft);
+      hasButtons |= !draft.buttons().isEmpty();
+      Placement placement = draft.placement();
+      if (!placement.isPlain()) {
+        addReferenced(draft.roomId(), placement.quoteSeq());
+        addReferenced(draft.roomId(), placement.threadSeq());
+        if (!placement.countsAsUnread()) {
+          roomsNeedingTail.add(draft.roomId());
+        }
+      }
+    }
+  }
+
+  private void addReferenced(RoomId room, @Nullable Long seq) {
+    if (seq != null) {
+      referenced.add(new MessageRowKey(room, seq));
+    }
+  }
+
+  /** Returns whether all drafts are plain text. */
+  boolean isEmpty() {
+    return mentionResolver.isEmpty()
+        && referenced.isEmpty()
+        && roomsNeedingTail.isEmpty()
+        && files.isEmpty()
+        && !hasButtons;
+  }
+
+  void bind(Query statement) throws SQLException {
+    mentionResolver.bind(statement);
+    MessageRowKey.bind(statement, "answered_rooms", "answered_seqs", referenced);
+    statement.setLongs("ending_rooms", roomsNeedingTail, RoomId::value);
+    files.bind(statement);
+  }
+
+  void read(Query.Results results) throws SQLException {
+    results.next(
+        row -> {
+          RoomId room = new RoomId(row.getLong(1));
+          return revs.put(room, row.getLong(2)) == null
+              && row.getBoolean(3)
+              && roomsWithDetails.add(room);
+        });
+    mentionResolver.read(results);
+    results.next(
+        row -> {
+          RoomId room = new RoomId(row.getLong(1));
+          MessageRowKey thread = new MessageRowKey(room, row.getLong(4));
+          ThreadSummary before =
+              MessageDetailsCodec.decodeReplies(MessageDetailsCodec.readLongArray(row, 6));
+          if (before != null) {
+            replies.put(thread, before);
+          }
+          rootAuthors.put(thread, new UserId(row.getLong(5)));
+          return replyTargets.put(
+              new MessageRowKey(room, row.getLong(2)), new ReplyTarget(row.getBoolean(3), thread));
+        });
+    results.next(
+        row -> ends.put(new RoomId(row.getLong(1)), new RoomTail(row.getLong(2), row.getLong(3))));
+    files.read(results);
+  }
+
+  /**
+   * Returns the referenced messages that were not found, because they are not in the database or
+   * are part of this batch.
+   */
+  Set<MessageRowKey> missingReferences() {
+    Set<MessageRowKey> unknown = new HashSet<>(referenced);
+    unknown.removeAll(replyTargets.keySet());
+    return unknown;
+  }
+
+  /**
+   * Returns the messages of the batch that have details, and the root messages of their threads.
+   */
+  Set<MessageRowKey> detailedPositions() {
+    Set<MessageRowKey> positions = new HashSet<>(threadRevs.keySet());
+    rows.forEach(row -> positions.add(MessageRowKey.of(row.message())));
+    return positions;
+  }
+
+  /**
+   * Adds the details to a stored message and records their effects. Must be called for every
+   * message of the batch, in order within each room.
+   *
+   * @param draft the message as the sender submitted it
+   */
+  Stored complete(Message message, Draft draft) {
+    Placement requested = draft.placement();
+    Placement placement =
+        requested.isPlain() ? requested : resolvePlacement(message.roomId(), requested);
+    List<Mention> mentions =
+        mentionResolver.resolve(message.roomId(), message.userId(), message.content());
+    Message completed =
+        files.complete(
+            message.with(placement, mentions).withButtons(draft.buttons()), draft.fileIds());
+    if (!referenced.isEmpty()) {
+      recordReplyTarget(completed);
+    }
+    RoomTail end = ends.get(message.roomId());
+    if (end != null) {
+      ends.put(message.roomId(), end.after(completed));
+    }
+    if (completed.isPlain()) {
+      return new Stored(completed);
+    }
+    rows.add(
+        new Row(
+            completed,
+            placement.countsAsUnread() || end == null ? null : end.skipped() + 1,
+            placement.isShownInRoom() || end == null ? null : end.shownSeq()));
+    Long thread = placement.threadSeq();
+    return new Stored(completed, thread == null ? 0 : addReply(completed, thread));
+  }
+
+  /**
+   * Records a message that later messages of the batch may reference, once its position is known.
+   */
+  private void recordReplyTarget(Message message) {
+    MessageRowKey position = new MessageRowKey(message.roomId(), message.seq());
+    if (referenced.contains(position)) {
+      Long thread = message.placement().threadSeq();
+      replyTargets.put(
+          position,
+          new ReplyTarget(
+              false, thread == null ? position : new MessageRowKey(message.roomId(), thread)));
+      if (thread == null) {
+        rootAuthors.put(position, message.userId());
+      }
+    }
+  }
+
+  /**
+   * Drops the quote of a message that has been deleted. The thread of a deleted message continues.
+   */
+  private Placement resolvePlacement(RoomId room, Placement requested) {
+    ReplyTarget quoted =
+        requested.quoteSeq() == null
+            ? null
+            : replyTargets.get(new MessageRowKey(room, requested.quoteSeq()));
+    ReplyTarget thread =
+        requested.threadSeq() == null
+            ? null
+            : replyTargets.get(new MessageRowKey(room, requested.threadSeq()));
+    return new Placement(
+        quoted == null || quoted.deleted() ? null : requested.quoteSeq(),
+        thread == null ? null : thread.thread().seq(),
+        requested.inRoom(),
+        requested.quiet());
+  }
+
+  /**
+   * Adds a reply to its thread. A thread gets one new revision per batch, regardless of the number
+   * of replies.
+   */
+  private long addReply(Message reply, long threadSeq) {
+    MessageRowKey thread = new MessageRowKey(reply.roomId(), threadSeq);
+    ThreadSummary before = replies.get(thread);
+    if (before == null) {
+      followers.put(
+          new ThreadFollower(thread, Objects.requireNonNull(rootAuthors.get(thread))), threadSeq);
+    }
+    replies.put(thread, ThreadSummary.withReply(before, reply));
+    followers.put(new ThreadFollower(thread, reply.userId()), reply.seq());
+    return threadRevs.computeIfAbsent(thread, _ -> revs.merge(reply.roomId(), 1L, Long::sum));
+  }
+
+  /** Writes all details and commits the transaction. */
+  void write(Connection connection) throws SQLException {
+    files.write(connection);
+    Set<RoomId> changed = new HashSet<>();
+    rows.stream().map(row -> row.message().roomId()).forEach(changed::add);
+    changed.removeAll(roomsWithDetails);
+    threadRevs.keySet().forEach(thread -> changed.add(thread.room()));
+    if (rows.isEmpty()) {
+      return;
+    }
+    try (Query statement = WRITE.on(connection)) {
+      bindRows(statement);
+      MessageRowKey.bind(statement, "thread_rooms", "thread_seqs", threadRevs.keySet());
+      statement.setLongs("revs", threadRevs.values(), rev -> rev);
+      statement.setTexts(
+          "replies", threadRevs.keySet(), thread -> MessageDetailsCodec.write(replies.get(thread)));
+      statement.setLongs("followers", followers.keySet(), f -> f.user().value());
+      statement.setLongs("followed_rooms", followers.keySet(), f -> f.thread().room().value());
+      statement.setLongs("followed_threads", followers.keySet(), f -> f.thread().seq());
+      statement.setLongs("read_seqs", followers.values(), seq -> seq);
+      statement.setLongs("changed_rooms", changed, RoomId::value);
+      statement.setLongs("last_revs", changed, revs::get);
+      statement.run();
+    }
+  }
+
+  private void bindRows(Query statement) throws SQLException {
+    statement.setLongs("room_ids", rows, row -> row.message().roomId().value());
+    statement.setLongs("seqs", rows, row -> row.message().seq());
+    statement.setLongs("quotes", rows, row -> row.message().placement().quoteSeq());
+    statement.setLongs("threads", rows, row -> row.message().placement().threadSeq());
+    statement.setFlags("in_rooms", rows, row -> row.message().placement().inRoom());
+    statement.setFlags("quiet", rows, row -> row.message().placement().quiet());
+    statement.setTexts(
+        "mentions", rows, row -> MessageDetailsCodec.write(row.message().mentions()));
+    statement.setTexts("files", rows, row -> AttachmentColumns.write(row.message().files()));
+    statement.setTexts("buttons", rows, row -> ButtonsJson.write(row.message().buttons()));
+    statement.setLongs("skipped", rows, Row::skipped);
+    statement.setLongs("shown_seqs", rows, Row::shownSeq);
+  }
+}

@@ -1,0 +1,77 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.postgres.MessageRange.Request;
+import io.kodama.model.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the first or last messages of room ranges that match a predicate. It scans window by
+ * window, because only the messages themselves show whether they match.
+ */
+public final class MessageScanner {
+
+  private static final int MAX_WINDOW_SIZE = 1_000;
+
+  private final Function<List<Request>, List<MessageRange>> reader;
+  private final Predicate<Message> filter;
+
+  /**
+   * Creates a scanner.
+   *
+   * @param reader reads complete ranges, in order
+   */
+  public MessageScanner(
+      Function<List<Request>, List<MessageRange>> reader, Predicate<Message> filter) {
+    this.reader = reader;
+    this.filter = filter;
+  }
+
+  /**
+   * The matches of one request.
+   *
+   * @param messages in scan order, so newest first for a request for the last messages
+   * @param head the room's head at the first read
+   */
+  public record Matches(List<Message> messages, RoomHead head) {}
+
+  /** Returns the matches of each request, up to its size. */
+  public List<Matches> scan(List<Request> requests) {
+    List<Matches> found = new ArrayList<>();
+    List<Request> next = new ArrayList<>(requests);
+    List<Integer> pending = IntStream.range(0, requests.size()).boxed().toList();
+    for (int round = 0; !pending.isEmpty(); round++) {
+      List<MessageRange> ranges = reader.apply(pending.stream().map(next::get).toList());
+      List<Integer> stillPending = new ArrayList<>();
+      for (int i = 0; i < ranges.size(); i++) {
+        MessageRange range = ranges.get(i);
+        int index = pending.get(i);
+        if (round == 0) {
+          found.add(new Matches(new ArrayList<>(), range.head()));
+        }
+        List<Message> messages = found.get(index).messages();
+        Request window = next.get(index);
+        int size = requests.get(index).size();
+        (window.isLast() ? range.messages().reversed() : range.messages())
+            .stream().filter(filter).limit(size - messages.size()).forEach(messages::add);
+        if (messages.size() < size && range.messages().size() == window.size()) {
+          next.set(index, nextWindow(window, range));
+          stillPending.add(index);
+        }
+      }
+      pending = stillPending;
+    }
+    return found;
+  }
+
+  private static Request nextWindow(Request window, MessageRange range) {
+    int size = Math.max(window.size(), Math.min(2 * window.size(), MAX_WINDOW_SIZE));
+    return window.isLast()
+        ? Request.last(window.room(), window.after(), range.after(), size)
+        : Request.first(window.room(), range.upTo(), window.upTo(), size);
+  }
+}

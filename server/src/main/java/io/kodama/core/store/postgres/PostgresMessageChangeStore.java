@@ -1,0 +1,247 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.ChangePage;
+import io.kodama.core.store.MemberReaction;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
+import io.kodama.model.Message;
+import io.kodama.model.Reaction;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The PostgreSQL implementation of {@link MessageChangeStore}. */
+public final class PostgresMessageChangeStore implements MessageChangeStore {
+
+  private static final Sql LIST_CHANGES_AFTER = Sql.of("changes", "changes_after");
+  private static final Sql LIST_REACTION_CHANGES = Sql.of("changes", "own_reactions");
+  private static final Sql LIST_MESSAGE_REACTIONS = Sql.of("changes", "reactions_to_messages");
+  private static final Sql LIST_READER_REACTIONS = Sql.of("changes", "reactions_of_reader");
+  private static final Sql LIST_PINNED_MESSAGES = Sql.of("changes", "pinned_messages");
+  private static final Sql LIST_REACTORS = Sql.of("changes", "reactors");
+
+  private final ChatDatabase database;
+
+  public PostgresMessageChangeStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  @Override
+  public List<Outcome> apply(List<ChangeRequest> changes) {
+    return changes.isEmpty()
+        ? List.of()
+        : database.transact(
+            "change " + changes.size() + " messages",
+            connection ->
+                new ChangeBatch(connection, database.remoteInTransaction()).apply(changes));
+  }
+
+  @Override
+  public ChangePage listChangesAfter(RoomId room, long rev, long minSeq, int limit) {
+    List<RoomMessageRow> rows =
+        database.autocommit(
+            "read changes of room " + room,
+            connection -> {
+              try (Query statement = LIST_CHANGES_AFTER.on(connection)) {
+                statement.set("room_id", room.value());
+                statement.set("rev", rev);
+                statement.set("min_seq", minSeq);
+                statement.set("limit", limit + 1);
+                return statement.all(RoomMessageRow::read);
+              }
+            });
+    RemoteTier remote = database.remote();
+    return remote != null && remote.changes().lastRemoteRev(room) > rev
+        ? remote.changes().listChangesAfter(room, rev, minSeq, limit)
+        : ChangePage.first(RoomMessageRow.messages(rows), limit, RoomMessageRow.lastRev(rows));
+  }
+
+  @Override
+  public List<OwnReaction> listReactionChanges(RoomId room, long afterRev, long toRev) {
+    List<OwnReaction> local = listLocalReactionChanges(room, afterRev, toRev);
+    RemoteTier remote = database.remote();
+    return remote == null
+        ? local
+        : Stream.concat(
+                local.stream(),
+                remote.changes().listReactionChanges(room, afterRev, toRev).stream())
+            .distinct()
+            .toList();
+  }
+
+  private List<OwnReaction> listLocalReactionChanges(RoomId room, long afterRev, long toRev) {
+    return database.autocommit(
+        "read who reacted in room " + room,
+        connection -> {
+          try (Query statement = LIST_REACTION_CHANGES.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.set("after_rev", afterRev);
+            statement.set("to_rev", toRev);
+            return statement.all(PostgresMessageChangeStore::readOwnReaction);
+          }
+        });
+  }
+
+  @Override
+  public List<OwnReaction> listReactions(RoomId room, List<Message> messages) {
+    List<Message> reacted = filterWithReactions(messages);
+    RemoteTier remote = database.remote();
+    if (remote != null) {
+      return remote.reactions().listOwnReactions(positions(reacted), ReactionFilter.ALL).stream()
+          .filter(OwnReaction::on)
+          .toList();
+    }
+    return reacted.isEmpty()
+        ? List.of()
+        : database.autocommit(
+            "read who reacted to messages of room " + room,
+            connection -> {
+              try (Query statement = LIST_MESSAGE_REACTIONS.on(connection)) {
+                statement.set("room_id", room.value());
+                statement.setLongs("seqs", reacted, Message::seq);
+                return statement.all(PostgresMessageChangeStore::readOwnReaction);
+              }
+            });
+  }
+
+  private static OwnReaction readOwnReaction(ResultSet row) throws SQLException {
+    return new OwnReaction(
+        row.getLong(1), row.getString(2), new UserId(row.getLong(3)), row.getBoolean(4));
+  }
+
+  private static List<Message> filterWithReactions(List<Message> messages) {
+    return messages.stream().filter(m -> !m.revision().reactions().isEmpty()).toList();
+  }
+
+  private static List<MessagePosition> positions(List<Message> messages) {
+    return messages.stream().map(MessagePosition::of).toList();
+  }
+
+  @Override
+  public List<Message> withOwnReactions(UserId reader, List<Message> messages) {
+    List<Message> reacted = filterWithReactions(messages);
+    if (reacted.isEmpty()) {
+      return messages;
+    }
+    Map<MessagePosition, Set<String>> own = reactionsOf(reader, reacted);
+    return messages.stream()
+        .map(m -> markOwnReactions(m, own.getOrDefault(MessagePosition.of(m), Set.of())))
+        .toList();
+  }
+
+  private Map<MessagePosition, Set<String>> reactionsOf(UserId reader, List<Message> messages) {
+    RemoteTier remote = database.remote();
+    if (remote != null) {
+      return remote.reactions().findByUser(reader, positions(messages));
+    }
+    Map<MessagePosition, Set<String>> own = new HashMap<>();
+    database.autocommit(
+        "read reactions of user " + reader,
+        connection -> {
+          try (Query statement = LIST_READER_REACTIONS.on(connection)) {
+            statement.set("user_id", reader.value());
+            statement.setLongs("room_ids", messages, m -> m.roomId().value());
+            statement.setLongs("seqs", messages, Message::seq);
+            return statement.all(
+                row ->
+                    own.computeIfAbsent(Rows.position(row), _ -> new HashSet<>())
+                        .add(row.getString(3)));
+          }
+        });
+    return own;
+  }
+
+  private static Message markOwnReactions(Message message, Set<String> own) {
+    List<Reaction> reactions = message.revision().reactions();
+    return reactions.isEmpty()
+        ? message
+        : message.withReactions(
+            reactions.stream().map(r -> r.withMine(own.contains(r.reaction()))).toList());
+  }
+
+  @Override
+  public List<Message> listPinned(RoomId room) {
+    return database.autocommit(
+        "read pinned messages of room " + room,
+        connection -> {
+          try (Query statement = LIST_PINNED_MESSAGES.on(connection)) {
+            statement.set("room_id", room.value());
+            return statement.all(Rows::messageWithDetails);
+          }
+        });
+  }
+
+  private record Reactor(UserId user, long rev) {}
+
+  @Override
+  public Slice<UserId> listReactors(
+      RoomId room, long seq, String reaction, @Nullable String cursor, int limit) {
+    long before = cursor == null ? Long.MAX_VALUE : parseCursor(cursor);
+    MessagePosition position = new MessagePosition(room, seq);
+    List<Reactor> rows = listLocalReactors(position, reaction, before, limit + 1);
+    RemoteTier remote = database.remote();
+    if (rows.isEmpty() && remote != null) {
+      rows =
+          remote
+              .reactions()
+              .readRemote(position)
+              .map(all -> reactors(all, reaction, before))
+              .orElseGet(
+                  () ->
+                      listLocalReactors(
+                          position, reaction, before,
+                          limit + 1)); // moved back to the database in the meantime
+    }
+    boolean hasMore = rows.size() > limit;
+    List<Reactor> page = hasMore ? rows.subList(0, limit) : rows;
+    return new Slice<>(
+        page.stream().map(Reactor::user).toList(),
+        hasMore ? Long.toString(page.getLast().rev()) : null);
+  }
+
+  private List<Reactor> listLocalReactors(
+      MessagePosition position, String reaction, long before, int limit) {
+    return database.autocommit(
+        "read who reacted to a message",
+        connection -> {
+          try (Query statement = LIST_REACTORS.on(connection)) {
+            statement.set("room_id", position.roomId().value());
+            statement.set("seq", position.seq());
+            statement.set("reaction", reaction);
+            statement.set("before_rev", before);
+            statement.set("limit", limit);
+            return statement.all(row -> new Reactor(new UserId(row.getLong(1)), row.getLong(2)));
+          }
+        });
+  }
+
+  private static List<Reactor> reactors(List<MemberReaction> all, String reaction, long before) {
+    return all.stream()
+        .filter(given -> given.on() && given.reaction().equals(reaction) && given.rev() < before)
+        .map(given -> new Reactor(given.userId(), given.rev()))
+        .sorted(Comparator.comparingLong(Reactor::rev).reversed())
+        .toList();
+  }
+
+  private static long parseCursor(String cursor) {
+    try {
+      return Long.parseLong(cursor);
+    } catch (NumberFormatException e) {
+      throw new UnknownCursorException();
+    }
+  }
+}

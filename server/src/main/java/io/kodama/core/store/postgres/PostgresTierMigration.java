@@ -1,0 +1,252 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.TierMigration;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Database.Work;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/** Migrates messages between PostgreSQL and the external message store. */
+public final class PostgresTierMigration implements TierMigration {
+
+  private static final Sql FIND_NEXT_LOCAL_MESSAGE = Sql.of("remote_moves", "next_row");
+  private static final Sql LIST_UNSCHEDULED_MESSAGES = Sql.of("remote_moves", "unexpected_rows");
+  private static final Sql FIND_NEXT_POSITION = Sql.of("remote_moves", "next_place");
+  private static final Sql LIST_LOCAL_SEQS = Sql.of("remote_moves", "seqs_here");
+  private static final Sql COUNT_LOCAL_REMAINING = Sql.of("remote_moves", "left_here");
+  private static final Sql COUNT_REMOTE_REMAINING = Sql.of("remote_moves", "left_there");
+  private static final Sql DETACH_STORE = Sql.of("remote_moves", "end_use");
+  private static final Sql ATTACH_STORE = Sql.of("remote_moves", "begin_use");
+  private static final Sql BEGIN_MOVE_BACK = Sql.of("remote_moves", "begin_return");
+  private static final Sql GET_NEWEST_TRANSACTION = Sql.of("remote_moves", "newest_transaction");
+  private static final Sql ARE_OLDER_TRANSACTIONS_FINISHED = Sql.of("remote_moves", "are_all_over");
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  private final ChatDatabase database;
+
+  /**
+   * Creates the migration.
+   *
+   * @param database must have an external store configured
+   */
+  public PostgresTierMigration(ChatDatabase database) {
+    this.database = database;
+  }
+
+  private RemoteTier remote() {
+    return Objects.requireNonNull(database.remote(), "there is no remote store");
+  }
+
+  @Override
+  public void begin(Direction direction) {
+    switch (direction) {
+      case OUT -> database.write("begin to use another store", ATTACH_STORE, statement -> {});
+      case BACK -> {
+        database.write("put no more into another store", BEGIN_MOVE_BACK, statement -> {});
+        awaitOlderTransactions();
+      }
+    }
+  }
+
+  /**
+   * Waits for transactions that started before the switch, because they may still write to the
+   * external store.
+   */
+  private void awaitOlderTransactions() {
+    long newest = queryOne(GET_NEWEST_TRANSACTION, _ -> {}, row -> row.getLong(1));
+    while (!queryOne(
+        ARE_OLDER_TRANSACTIONS_FINISHED,
+        query -> query.set("transaction", newest),
+        row -> row.getBoolean(1))) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  /** Runs a query that returns exactly one row. */
+  private <T> T queryOne(Sql sql, Database.ParameterBinder binder, Query.RowMapper<T> reader) {
+    return database.autocommit(
+        "look after a move of messages",
+        connection -> {
+          try (Query statement = sql.on(connection)) {
+            binder.bind(statement);
+            return statement.one(reader).orElseThrow();
+          }
+        });
+  }
+
+  /** A range of positions in a room. */
+  private record Window(RoomId room, long from, long to) {
+
+    static Window at(RoomId room, long from) {
+      return new Window(room, from, from + RemoteMessageOffloader.BATCH_SIZE - 1);
+    }
+
+    Window upTo(long end) {
+      return new Window(room, from, Math.min(to, end));
+    }
+
+    MessagePosition end() {
+      return new MessagePosition(room, to);
+    }
+
+    MessageRange.Request toRequest() {
+      return MessageRange.Request.first(room, from - 1, to, (int) (to - from + 1));
+    }
+
+    void bind(Query statement) throws SQLException {
+      statement.set("room_id", room.value());
+      statement.set("from_seq", from);
+      statement.set("to_seq", to);
+    }
+  }
+
+  @Override
+  public Step move(Direction direction, MessagePosition after) {
+    Optional<Window> next =
+        switch (direction) {
+          case OUT -> nextLocalWindow(after);
+          case BACK -> nextWindow(after);
+        };
+    if (next.isEmpty()) {
+      return new Step(0, null);
+    }
+    Window window = next.get();
+    int moved =
+        direction == Direction.OUT
+            ? moveOut(window)
+            : withRoomLock(window, connection -> moveBack(connection, window));
+    return new Step(moved, window.end());
+  }
+
+  private Optional<Window> nextLocalWindow(MessagePosition after) {
+    return database.autocommit(
+        "look for the next message",
+        connection -> {
+          try (Query statement = FIND_NEXT_LOCAL_MESSAGE.on(connection)) {
+            statement.set("room_id", after.roomId().value());
+            statement.set("seq", after.seq());
+            return statement.one(row -> Window.at(new RoomId(row.getLong(1)), row.getLong(2)));
+          }
+        });
+  }
+
+  private Optional<Window> nextWindow(MessagePosition after) {
+    return database.autocommit(
+        "look for the next place",
+        connection -> {
+          try (Query statement = FIND_NEXT_POSITION.on(connection)) {
+            statement.set("room_id", after.roomId().value());
+            statement.set("seq", after.seq());
+            return statement.one(
+                row -> Window.at(new RoomId(row.getLong(1)), row.getLong(2)).upTo(row.getLong(3)));
+          }
+        });
+  }
+
+  /**
+   * Skips messages that recently moved into the database. The servers move those when their
+   * retention period ends.
+   */
+  private int moveOut(Window window) {
+    List<MessageRowKey> positions =
+        database.autocommit(
+            "look for messages to move",
+            connection -> {
+              try (Query statement = LIST_UNSCHEDULED_MESSAGES.on(connection)) {
+                window.bind(statement);
+                return statement.all(row -> new MessageRowKey(window.room(), row.getLong(1)));
+              }
+            });
+    return positions.isEmpty() ? 0 : new RemoteMessageOffloader(remote()).move(positions);
+  }
+
+  private <T> T withRoomLock(Window window, Work<T> work) {
+    return database.transact(
+        "move messages of room " + window.room(),
+        connection -> {
+          RemoteMessageLoader.lockRooms(connection, List.of(window.room()));
+          return work.run(connection);
+        });
+  }
+
+  private int moveBack(Connection connection, Window window) throws SQLException {
+    Set<Long> local;
+    try (Query statement = LIST_LOCAL_SEQS.on(connection)) {
+      window.bind(statement);
+      local = new HashSet<>(statement.all(row -> row.getLong(1)));
+    }
+    if (local.size() > window.to() - window.from()) {
+      return 0;
+    }
+    RemoteTier remote = remote().withDeadline();
+    List<Message> messages =
+        remote.store().readRange(window.room(), window.from(), window.to()).stream()
+            .filter(message -> !local.contains(message.seq()))
+            .toList();
+    if (!messages.isEmpty()) {
+      remote.loader().insertRows(connection, messages);
+    }
+    return messages.size();
+  }
+
+  @Override
+  public long countRemaining(Direction direction) {
+    return queryOne(
+        direction == Direction.OUT ? COUNT_LOCAL_REMAINING : COUNT_REMOTE_REMAINING,
+        _ -> {},
+        row -> row.getLong(1));
+  }
+
+  @Override
+  public Verification verify(MessagePosition after) {
+    Optional<Window> next = nextWindow(after);
+    if (next.isEmpty()) {
+      return new Verification(new Step(0, null), List.of(), Optional.empty());
+    }
+    Window window = next.get();
+    return new Verification(
+        new Step(window.toRequest().size(), window.end()),
+        remote().reader().lost(window.toRequest()),
+        Optional.of(window.room())
+            .filter(room -> window.from() == 1 && remote().changes().isNewestChangeMissing(room)));
+  }
+
+  @Override
+  public int markLostAsDeleted(MessagePosition first, LongSupplier ids, Instant now) {
+    Window window = Window.at(first.roomId(), first.seq());
+    return withRoomLock(
+        window,
+        connection ->
+            new LostMessageRepair(connection, remote().withDeadline(), ids)
+                .replaceLost(window.toRequest(), now));
+  }
+
+  /**
+   * Finishes the pending deletions in the external store first, because nothing would process them
+   * afterwards.
+   */
+  @Override
+  public void detachStore() {
+    RemoteStoreCleanup sweep = new RemoteStoreCleanup(database, remote());
+    boolean hasMore;
+    do {
+      hasMore = sweep.step();
+    } while (hasMore);
+    database.write("end the use of another store", DETACH_STORE, statement -> {});
+  }
+}

@@ -1,0 +1,240 @@
+package io.kodama.core.store.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The counterpart of {@link AppendBatch} for an external store. Single use, on one connection.
+ *
+ * <p>It first locks the rooms, which fixes the next {@code seq} and shows which drafts are
+ * duplicates in either store. It then writes the plain messages to the external store, and the
+ * commit advances the rooms' heads past them. A failure before the commit leaves nothing visible:
+ * the next batch has a greater write number and replaces the entries above a room's head, even if a
+ * write of this batch arrives later. Messages with details are stored in the database with all
+ * their effects and are moved later ({@link RemoteMessageOffloader}).
+ */
+final class RemoteAppendBatch {
+
+  private static final Sql SET_SHORT_LOCK_TIMEOUT = Sql.of("messages", "wait_hardly");
+
+  private static final Sql STATES =
+      Sql.combine(Sql.of("remote", "append_number"), Sql.of("remote", "draft_states"));
+
+  private static final Sql READ_PLAIN = Sql.combine(Sql.of("messages", "lock_rooms"), STATES);
+  private static final Sql READ_PLAIN_UNLESS_LOCKED =
+      Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_PLAIN);
+  private static final Sql READ_WITH_DETAILS = Sql.combine(MessageDetailBatch.READ, STATES);
+  private static final Sql READ_WITH_DETAILS_UNLESS_LOCKED =
+      Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_WITH_DETAILS);
+  private static final Sql ADVANCE = Sql.of("remote", "advance_rooms");
+  private static final Sql STORE = Sql.combine(Sql.of("remote_moves", "store_rows"), ADVANCE);
+  private static final Sql STORE_AND_SCHEDULE_OFFLOAD =
+      Sql.combine(STORE, Sql.of("remote_moves", "expect_departures"));
+  private static final Sql ADVANCE_AND_COMMIT = Sql.combine(ADVANCE, Sql.of("messages", "commit"));
+
+  private final Connection connection;
+  private final RemoteTier remote;
+  private final LongSupplier ids;
+  private final boolean waitForLocks;
+  private final Consumer<Set<RoomId>> onRemoteWrite;
+  private final Map<MessageKey, AppendOutcome> outcomesByKey = new HashMap<>();
+  private final Map<RoomId, Long> lastSeqs = new HashMap<>();
+
+  /**
+   * This transaction's write number, and whether new messages currently go to the external store.
+   */
+  private record WriteNumber(long value, boolean acceptsNewMessages) {}
+
+  /**
+   * Creates a batch.
+   *
+   * @param remote the view for this transaction
+   * @param waitForLocks whether to wait for a room that another transaction has locked
+   * @param onRemoteWrite receives the rooms that are about to be written to the external store,
+   *     before it is known whether the transaction commits
+   */
+  RemoteAppendBatch(
+      Connection connection,
+      RemoteTier remote,
+      LongSupplier ids,
+      boolean waitForLocks,
+      Consumer<Set<RoomId>> onRemoteWrite) {
+    this.connection = connection;
+    this.remote = remote;
+    this.ids = ids;
+    this.waitForLocks = waitForLocks;
+    this.onRemoteWrite = onRemoteWrite;
+  }
+
+  /**
+   * The state of a draft.
+   *
+   * @param existingSeq the {@code seq} of its existing message, if that is in the database
+   */
+  private record DraftState(Draft draft, @Nullable Long existingSeq, boolean isAllowed) {}
+
+  /** Returns one outcome per draft, in order. */
+  List<AppendOutcome> append(List<Draft> all) throws SQLException {
+    List<Draft> drafts = AppendBatch.distinct(all);
+    MessageDetailBatch details = new MessageDetailBatch(drafts);
+    List<DraftState> states = new ArrayList<>(drafts.size());
+    WriteNumber number;
+    try (Query statement = statements(details.isEmpty()).on(connection)) {
+      bind(statement, drafts);
+      if (!details.isEmpty()) {
+        details.bind(statement);
+      }
+      Query.Results results = statement.results();
+      if (details.isEmpty()) {
+        results.next(_ -> true); // the locked rooms
+      } else {
+        details.read(results);
+      }
+      number = results.next(row -> new WriteNumber(row.getLong(1), row.getBoolean(2))).getFirst();
+      results.next(
+          row -> {
+            Draft draft = drafts.get(row.getInt(1) - 1);
+            lastSeqs.put(draft.roomId(), row.getLong(2));
+            return states.add(
+                new DraftState(draft, SqlValues.longOrNull(row, 3), row.getBoolean(4)));
+          });
+    }
+    findDuplicates(states);
+    List<Draft> newDrafts =
+        states.stream()
+            .filter(
+                state ->
+                    state.isAllowed() && !outcomesByKey.containsKey(MessageKey.of(state.draft())))
+            .map(DraftState::draft)
+            .toList();
+    if (!newDrafts.isEmpty()) {
+      store(newDrafts, withReferencedMessages(details, drafts), number);
+    }
+    return AppendBatch.toOutcomes(all, outcomesByKey);
+  }
+
+  private Sql statements(boolean textsOnly) {
+    if (textsOnly) {
+      return waitForLocks ? READ_PLAIN : READ_PLAIN_UNLESS_LOCKED;
+    }
+    return waitForLocks ? READ_WITH_DETAILS : READ_WITH_DETAILS_UNLESS_LOCKED;
+  }
+
+  private static void bind(Query statement, List<Draft> drafts) throws SQLException {
+    Set<RoomId> rooms = drafts.stream().map(Draft::roomId).collect(Collectors.toSet());
+    statement.setLongs("locked_rooms", rooms, RoomId::value);
+    statement.setLongs("room_ids", drafts, draft -> draft.roomId().value());
+    statement.setLongs("user_ids", drafts, draft -> draft.userId().value());
+    statement.setUuids("client_ids", drafts, Draft::clientId);
+    statement.setTimes("accepted", drafts, AppendBatch::timestamp);
+  }
+
+  /**
+   * Brings the referenced messages into the database and, if any were missing, reads the details
+   * again.
+   */
+  private MessageDetailBatch withReferencedMessages(MessageDetailBatch details, List<Draft> drafts)
+      throws SQLException {
+    if (!remote.loader().loadMissing(connection, details.missingReferences())) {
+      return details;
+    }
+    MessageDetailBatch reloaded = new MessageDetailBatch(drafts);
+    try (Query statement = MessageDetailBatch.READ.on(connection)) {
+      statement.setLongs("locked_rooms", lastSeqs.keySet(), RoomId::value);
+      reloaded.bind(statement);
+      reloaded.read(statement.results());
+    }
+    return reloaded;
+  }
+
+  /** Finds the drafts that are already stored. */
+  private void findDuplicates(List<DraftState> states) throws SQLException {
+    List<MessagePosition> local = new ArrayList<>(0);
+    Set<MessageKey> others = new HashSet<>();
+    for (DraftState state : states) {
+      Long existingSeq = state.existingSeq();
+      if (existingSeq == null) {
+        others.add(MessageKey.of(state.draft()));
+      } else {
+        local.add(new MessagePosition(state.draft().roomId(), existingSeq));
+      }
+    }
+    if (!local.isEmpty()) {
+      remote.reader().readAt(connection, local).forEach(this::recordDuplicate);
+    }
+    remote.reader().find(connection, others, lastSeqs).forEach(this::recordDuplicate);
+  }
+
+  private void recordDuplicate(Message message) {
+    outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message));
+  }
+
+  private void store(List<Draft> drafts, MessageDetailBatch details, WriteNumber number)
+      throws SQLException {
+    List<Message> messages = new ArrayList<>(drafts.size());
+    Map<RoomId, Message> first = new HashMap<>();
+    Map<RoomId, Message> last = new HashMap<>();
+    for (Draft draft : drafts) {
+      long seq = lastSeqs.merge(draft.roomId(), 1L, Long::sum);
+      Message message = AppendBatch.toMessage(draft, new MessageId(ids.getAsLong()), seq);
+      AppendOutcome.Stored stored =
+          details.isEmpty() ? new AppendOutcome.Stored(message) : details.complete(message, draft);
+      outcomesByKey.put(MessageKey.of(draft), stored);
+      messages.add(stored.message());
+      first.putIfAbsent(draft.roomId(), message);
+      last.put(draft.roomId(), message);
+    }
+    Set<MessageRowKey> detailed = details.detailedPositions();
+    boolean acceptsNewMessages = remote.acceptsNewMessages() && number.acceptsNewMessages();
+    Map<Boolean, List<Message>> byTier =
+        messages.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    message ->
+                        acceptsNewMessages && !detailed.contains(MessageRowKey.of(message))));
+    List<Message> external = requireNonNull(byTier.get(true));
+    List<Message> local = requireNonNull(byTier.get(false));
+    if (!external.isEmpty()) {
+      onRemoteWrite.accept(first.keySet());
+      remote.store().put(number.value(), external);
+    }
+    Sql storing = acceptsNewMessages ? STORE_AND_SCHEDULE_OFFLOAD : STORE;
+    try (Query statement = (local.isEmpty() ? ADVANCE_AND_COMMIT : storing).on(connection)) {
+      if (!local.isEmpty()) {
+        MessageColumnBinder.bind(statement, local);
+        statement.set("number", number.value());
+      }
+      statement.setLongs("advanced_rooms", first.keySet(), RoomId::value);
+      statement.setLongs("last_seqs", first.keySet(), lastSeqs::get);
+      statement.setTimes("oldest", first.values(), Message::timestamp);
+      statement.setTimes(
+          "newest", first.keySet(), room -> requireNonNull(last.get(room)).timestamp());
+      statement.run();
+    }
+    if (!local.isEmpty()) {
+      details.write(connection);
+    }
+  }
+}

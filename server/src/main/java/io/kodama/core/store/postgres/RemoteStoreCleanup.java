@@ -1,0 +1,243 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Deletes obsolete data from the external store: copies of messages that have moved into the
+ * database, where they may be edited or deleted; entries that were never committed; and deleted
+ * rooms. Also moves messages to the external store when their time in the database has expired. The
+ * {@link DatabaseSweeper} runs it one step at a time. Work that a crash interrupts is repeated.
+ */
+final class RemoteStoreCleanup {
+
+  private static final Sql LIST_ABANDONED_MOVES = Sql.of("remote", "left_announcements");
+  private static final Sql SCHEDULE_ABANDONED_ERASURES = Sql.of("remote", "number_announcements");
+  private static final Sql CLAIM_ERASURES = Sql.of("remote", "take_erasures");
+  private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("remote", "next_deleted_room");
+  private static final Sql FIND_LAST_SEQS = Sql.of("remote", "ends_of_rooms");
+  private static final Sql PRESERVE_HELD_MESSAGES = Sql.of("remote", "hold_removed");
+  private static final Sql DELETE_THREAD_FOLLOWERS = Sql.of("remote", "forget_followers");
+
+  /** Delete the database's remaining data about messages in the external store. */
+  private static final List<Sql> DELETE_STATEMENTS =
+      List.of(
+          Sql.of("remote", "forget_details"),
+          Sql.of("remote", "forget_mentions"),
+          Sql.of("remote", "forget_imported"));
+
+  /** Small enough that each transaction finishes well before the idle-in-transaction timeout. */
+  private static final int BATCH_SIZE = 1_000;
+
+  private static final int ROOM_BATCH_SIZE = 100;
+
+  /** Larger than any append batch. */
+  private static final int MAX_APPEND_SIZE = 10_000;
+
+  private final ChatDatabase database;
+  private final RemoteTier remote;
+
+  RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
+    this.database = database;
+    this.remote = remote;
+  }
+
+  /** Runs one step. Returns whether more work may remain. */
+  boolean step() {
+    scheduleAbandonedErasures();
+    boolean moreErasures = database.transact("erase texts that are here now", this::erase);
+    boolean moreUncommitted = eraseUncommittedWrites();
+    boolean moreOffloads = new RemoteMessageOffloader(remote).offloadBatch();
+    return sweepRoom() || moreErasures || moreUncommitted || moreOffloads;
+  }
+
+  /** Schedules the erasure of possible copies of messages that failed to move. */
+  private void scheduleAbandonedErasures() {
+    database.transact(
+        "look after moves that did not happen",
+        connection -> {
+          List<RoomId> rooms;
+          try (Query statement = LIST_ABANDONED_MOVES.on(connection)) {
+            statement.set("limit", ROOM_BATCH_SIZE);
+            rooms = statement.all(row -> new RoomId(row.getLong(1)));
+          }
+          if (rooms.isEmpty()) {
+            return 0;
+          }
+          RemoteMessageLoader.lockRooms(connection, rooms);
+          try (Query statement = SCHEDULE_ABANDONED_ERASURES.on(connection)) {
+            statement.setLongs("room_ids", rooms, RoomId::value);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Promptly erases the entries of appends that did not commit. */
+  private boolean eraseUncommittedWrites() {
+    List<RoomId> rooms =
+        remote.roomsWithUncommittedWrites().stream().limit(ROOM_BATCH_SIZE).toList();
+    for (RoomId room : rooms) {
+      remote.roomsWithUncommittedWrites().remove(room);
+      boolean isErased = false;
+      try {
+        isErased =
+            database.transact(
+                "erase what is no message of room " + room,
+                connection -> eraseAboveHead(connection, room));
+      } finally {
+        if (!isErased) {
+          remote.roomsWithUncommittedWrites().add(room);
+        }
+      }
+    }
+    return rooms.size() == ROOM_BATCH_SIZE;
+  }
+
+  private boolean eraseAboveHead(Connection connection, RoomId room) throws SQLException {
+    RemoteMessageLoader.lockRooms(connection, List.of(room));
+    Optional<Erasure> end;
+    try (Query statement = FIND_LAST_SEQS.on(connection)) {
+      statement.setLongs("room_ids", List.of(room), RoomId::value);
+      end =
+          statement.one(
+              row -> new Erasure(new MessagePosition(room, row.getLong(2)), row.getLong(3)));
+    }
+    if (end.isPresent()) {
+      long last = end.get().position().seq();
+      RemoteMessageStore store = remote.withDeadline().store();
+      List<MessagePosition> uncommitted =
+          store.readRange(room, last + 1, last + MAX_APPEND_SIZE).stream()
+              .map(MessagePosition::of)
+              .toList();
+      if (!uncommitted.isEmpty()) {
+        store.erase(end.get().number(), uncommitted);
+      }
+    }
+    return true;
+  }
+
+  private record Erasure(MessagePosition position, long number) {}
+
+  /**
+   * Erases a batch using the greatest of its write numbers. That is safe because a later writer
+   * first removes the position from the queue and only then allocates its own number ({@link
+   * RemoteMessageOffloader}).
+   */
+  boolean erase(Connection connection) throws SQLException {
+    List<Erasure> erasures;
+    try (Query statement = CLAIM_ERASURES.on(connection)) {
+      statement.set("limit", BATCH_SIZE);
+      erasures =
+          statement.all(
+              row ->
+                  new Erasure(
+                      new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2)),
+                      row.getLong(3)));
+    }
+    if (!erasures.isEmpty()) {
+      long number = erasures.stream().mapToLong(Erasure::number).max().orElseThrow();
+      remote
+          .withDeadline()
+          .store()
+          .erase(number, erasures.stream().map(Erasure::position).toList());
+    }
+    return erasures.size() == BATCH_SIZE;
+  }
+
+  /**
+   * A deleted room.
+   *
+   * @param end its last position
+   * @param heldSeq the position up to which it has been scanned for messages under a legal hold
+   */
+  private record DeletedRoom(RoomId room, RoomHead end, long heldSeq, boolean hasHolds) {}
+
+  private boolean sweepRoom() {
+    Optional<DeletedRoom> next =
+        database.transact("remove messages of a deleted room", this::deleteBatch);
+    if (next.isPresent() && next.get().heldSeq() == DONE) {
+      deleteRoom(next.get());
+    }
+    return next.isPresent();
+  }
+
+  /** A sentinel position: no data of the room remains in the database. */
+  private static final long DONE = Long.MAX_VALUE;
+
+  private Optional<DeletedRoom> deleteBatch(Connection connection) throws SQLException {
+    Optional<DeletedRoom> next;
+    try (Query statement = LOCK_NEXT_DELETED_ROOM.on(connection)) {
+      next =
+          statement.one(
+              row ->
+                  new DeletedRoom(
+                      new RoomId(row.getLong(1)),
+                      new RoomHead(row.getLong(2), row.getLong(3)),
+                      row.getLong(4),
+                      row.getBoolean(5)));
+    }
+    if (next.isEmpty()) {
+      return next;
+    }
+    DeletedRoom deleted = next.get();
+    if (deleted.hasHolds() && deleted.heldSeq() < deleted.end().seq()) {
+      preserveHeldMessages(connection, deleted);
+      return next;
+    }
+    return DatabaseSweeper.deleteMessageBatch(connection, deleted.room().value())
+            || deleteRemainingRows(connection, deleted.room())
+        ? next
+        : Optional.of(new DeletedRoom(deleted.room(), deleted.end(), DONE, false));
+  }
+
+  private void preserveHeldMessages(Connection connection, DeletedRoom deleted)
+      throws SQLException {
+    long upTo = Math.min(deleted.end().seq(), deleted.heldSeq() + BATCH_SIZE);
+    List<Message> messages =
+        remote.withDeadline().store().readRange(deleted.room(), deleted.heldSeq() + 1, upTo);
+    try (Query statement = PRESERVE_HELD_MESSAGES.on(connection)) {
+      statement.set("room_id", deleted.room().value());
+      statement.set("held_seq", upTo);
+      MessageColumnBinder.bind(statement, messages);
+      statement.update();
+    }
+  }
+
+  /** Deletes a batch of the room's remaining rows. Returns whether more may remain. */
+  private static boolean deleteRemainingRows(Connection connection, RoomId room)
+      throws SQLException {
+    try (Query statement = DELETE_THREAD_FOLLOWERS.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.update();
+    }
+    boolean hasMore = false;
+    for (Sql sql : DELETE_STATEMENTS) {
+      try (Query statement = sql.on(connection)) {
+        statement.set("room_id", room.value());
+        statement.set("limit", BATCH_SIZE);
+        hasMore |= statement.update() >= BATCH_SIZE;
+      }
+    }
+    return hasMore;
+  }
+
+  /** Deletes the room from the external store, outside a transaction because it may be slow. */
+  private void deleteRoom(DeletedRoom deleted) {
+    if (deleted.end().seq() > 0) {
+      long number = database.transact("number the end of a room", WriteNumberAllocator::next);
+      remote.store().deleteRoom(number, deleted.room(), deleted.end());
+    }
+    database.transact(
+        "forget a deleted room",
+        connection -> DatabaseSweeper.finishRoomDeletion(connection, deleted.room().value()));
+  }
+}

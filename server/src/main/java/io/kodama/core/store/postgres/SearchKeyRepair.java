@@ -1,0 +1,86 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * Scans all user and room names in batches and repairs outdated search keys, which come from an
+ * earlier release or from such a server running alongside this one. Repeats after an hour. Not
+ * thread-safe.
+ */
+public final class SearchKeyRepair {
+
+  private static final Sql LIST_USER_NAMES = Sql.of("users", "names_of_users");
+  private static final Sql UPDATE_USER_SEARCH_KEYS = Sql.of("users", "set_search_keys");
+  private static final Sql LIST_ROOM_NAMES = Sql.of("rooms", "names_of_rooms");
+  private static final Sql UPDATE_ROOM_SEARCH_KEYS = Sql.of("rooms", "set_search_keys");
+  private static final int BATCH_SIZE = 500;
+  private static final Duration INTERVAL = Duration.ofHours(1);
+
+  private final InstantSource clock;
+  private Instant nextRun = Instant.MIN;
+  private boolean isScanningRooms;
+  private long after;
+
+  public SearchKeyRepair(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** A name and its correct key. */
+  private record Name(long id, String text, String key, boolean isOutdated) {
+
+    static Name read(ResultSet row) throws SQLException {
+      String username = row.getString(3);
+      String text = row.getString(2);
+      String reading = row.getString(5);
+      String key =
+          NameSearchKey.of(text, username == null ? "" : username, reading == null ? "" : reading);
+      return new Name(row.getLong(1), text, key, !key.equals(row.getString(4)));
+    }
+  }
+
+  /** Processes one batch. Returns whether more work may be due immediately. */
+  public boolean step(Connection connection) throws SQLException {
+    if (clock.instant().isBefore(nextRun)) {
+      return false;
+    }
+    List<Name> batch;
+    try (Query statement = (isScanningRooms ? LIST_ROOM_NAMES : LIST_USER_NAMES).on(connection)) {
+      statement.set("after", after);
+      statement.set("limit", BATCH_SIZE);
+      batch = statement.all(Name::read);
+    }
+    repair(connection, batch.stream().filter(Name::isOutdated).toList());
+    if (!batch.isEmpty()) {
+      after = batch.getLast().id();
+      return true;
+    }
+    after = 0;
+    isScanningRooms = !isScanningRooms;
+    if (!isScanningRooms) {
+      nextRun = clock.instant().plus(INTERVAL);
+    }
+    return isScanningRooms;
+  }
+
+  private void repair(Connection connection, List<Name> outdated) throws SQLException {
+    if (outdated.isEmpty()) {
+      return;
+    }
+    try (Query statement =
+        (isScanningRooms ? UPDATE_ROOM_SEARCH_KEYS : UPDATE_USER_SEARCH_KEYS).on(connection)) {
+      statement.setLongs("ids", outdated, Name::id);
+      statement.setTexts("names", outdated, Name::text);
+      statement.setTexts("keys", outdated, Name::key);
+      statement.update();
+    }
+  }
+}

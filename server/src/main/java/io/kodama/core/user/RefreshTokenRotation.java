@@ -1,0 +1,137 @@
+package io.kodama.core.user;
+
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.user.TokenStore.RotationRequest;
+import io.kodama.core.user.TokenStore.RotationResult;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rotates a refresh token, in a transaction that holds the family's lock.
+ *
+ * <p>The tokens of a family form generations. All tokens that are marked as used at the same time
+ * are one generation: a token and its siblings from a repeated exchange. A token can be exchanged
+ * again only while its generation is the last one used, which ends as soon as any successor is
+ * used.
+ */
+final class RefreshTokenRotation {
+
+  private static final Sql INSERT_TOKEN = Sql.of("sign_ins", "insert_refresh_token");
+  private static final Sql LOCK_TOKEN = Sql.of("sign_ins", "lock_refresh_token");
+  private static final Sql USE_TOKEN = Sql.of("sign_ins", "use_refresh_token");
+  private static final Sql GET_LAST_REFRESH = Sql.of("sign_ins", "last_refresh");
+  private static final Sql REVOKE_FAMILY = Sql.of("sign_ins", "revoke_family");
+  private static final Sql DELETE_EXPIRED = Sql.of("sign_ins", "delete_expired_tokens");
+
+  private RefreshTokenRotation() {}
+
+  private record LockedToken(
+      long familyId,
+      Instant expiresAt,
+      @Nullable Instant usedAt,
+      UserId userId,
+      DeviceId deviceId,
+      boolean revoked) {}
+
+  static RotationResult rotate(Connection connection, RotationRequest exchange)
+      throws SQLException {
+    Instant now = exchange.now();
+    Optional<LockedToken> found = lock(connection, exchange.hash());
+    if (found.isEmpty() || found.get().revoked() || found.get().expiresAt().isBefore(now)) {
+      return new RotationResult.Unknown();
+    }
+    LockedToken token = found.get();
+    long family = token.familyId();
+    Instant usedAt = token.usedAt();
+    if (usedAt != null && !isRetry(connection, family, usedAt, exchange)) {
+      revoke(connection, family, now);
+      return new RotationResult.Reused(token.userId());
+    }
+    if (usedAt == null) {
+      markUsed(connection, family, now);
+      deleteExpired(connection, family, now);
+    }
+    insert(connection, exchange.next(), family, exchange.nextExpiresAt());
+    return new RotationResult.Rotated(family, token.userId(), token.deviceId());
+  }
+
+  /**
+   * Returns whether this is a retry by a client that may not have received the result of the
+   * exchange at that time.
+   */
+  private static boolean isRetry(
+      Connection connection, long family, Instant usedAt, RotationRequest exchange)
+      throws SQLException {
+    Instant now = exchange.now();
+    boolean recent =
+        !usedAt.isBefore(now.minus(exchange.grace()))
+            && !usedAt.isAfter(now.plus(exchange.grace()));
+    if (!recent) {
+      return false;
+    }
+    try (Query statement = GET_LAST_REFRESH.on(connection)) {
+      statement.set("family_id", family);
+      return statement.one(row -> SqlValues.instant(row, 1)).filter(usedAt::equals).isPresent();
+    }
+  }
+
+  static void insert(Connection connection, TokenHash hash, long familyId, Instant expiresAt)
+      throws SQLException {
+    try (Query statement = INSERT_TOKEN.on(connection)) {
+      statement.set("hash", hash.value());
+      statement.set("family_id", familyId);
+      statement.set("expires_at", expiresAt);
+      statement.update();
+    }
+  }
+
+  private static Optional<LockedToken> lock(Connection connection, TokenHash hash)
+      throws SQLException {
+    try (Query statement = LOCK_TOKEN.on(connection)) {
+      statement.set("hash", hash.value());
+      return statement.one(
+          row ->
+              new LockedToken(
+                  row.getLong(1),
+                  SqlValues.instant(row, 2),
+                  SqlValues.instantOrNull(row, 3),
+                  new UserId(row.getLong(4)),
+                  new DeviceId(row.getString(5)),
+                  SqlValues.instantOrNull(row, 6) != null));
+    }
+  }
+
+  private static void markUsed(Connection connection, long family, Instant now)
+      throws SQLException {
+    try (Query statement = USE_TOKEN.on(connection)) {
+      statement.set("now", now);
+      statement.set("family_id", family);
+      statement.update();
+    }
+  }
+
+  private static void revoke(Connection connection, long family, Instant now) throws SQLException {
+    try (Query statement = REVOKE_FAMILY.on(connection)) {
+      statement.set("now", now);
+      statement.set("family_id", family);
+      statement.update();
+    }
+  }
+
+  private static void deleteExpired(Connection connection, long family, Instant now)
+      throws SQLException {
+    try (Query statement = DELETE_EXPIRED.on(connection)) {
+      statement.set("family_id", family);
+      statement.set("now", now);
+      statement.update();
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.kodama.core.user;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
+import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The server-wide settings that administrators can change. */
+public final class TeamSettingsStore {
+
+  // Stores the server-wide settings in a single-row PostgreSQL table.
+
+  private static final Sql READ = Sql.of("team_settings", "read_settings");
+  private static final Sql LOCK = Sql.of("team_settings", "lock_settings");
+  private static final Sql UPDATE_SETTINGS = Sql.of("team_settings", "set_settings");
+
+  private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("team_settings", "end_requests");
+
+  private final ChatDatabase database;
+
+  public TeamSettingsStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  public TeamOverrides read() {
+    return database.autocommit("read the server's settings", connection -> read(connection, READ));
+  }
+
+  /** Updates the settings that are present and keeps the others. */
+  public void update(TeamOverrides overrides, Actor by, Instant now) {
+    database.transact(
+        "change the server's settings",
+        connection -> {
+          TeamOverrides before = read(connection, LOCK);
+          TeamOverrides after = overrides.or(before);
+          if (!after.equals(before)) {
+            write(connection, after);
+            if (!after.registration().equals(before.registration())
+                || !after.emailDomains().equals(before.emailDomains())) {
+              revokeSelfRegistrations(connection);
+            }
+            new AuditLogWriter(connection, by, now)
+                .add(Action.SETTINGS_CHANGED, "", after.describeChangesFrom(before));
+          }
+          return true;
+        });
+  }
+
+  private static TeamOverrides read(Connection connection, Sql sql) throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      return statement.one(TeamSettingsStore::readOverrides).orElse(TeamOverrides.NONE);
+    }
+  }
+
+  private static TeamOverrides readOverrides(ResultSet row) throws SQLException {
+    return new TeamOverrides(
+        Optional.ofNullable(row.getString(1)),
+        toEnumName(row.getString(2)).map(RegistrationPolicy::valueOf),
+        toEnumName(row.getString(3)).map(PermittedUsers::valueOf),
+        toEnumName(row.getString(4)).map(PermittedUsers::valueOf),
+        Optional.ofNullable(SqlValues.longOrNull(row, 5)).map(Duration::ofSeconds),
+        Optional.ofNullable(SqlValues.longOrNull(row, 6)),
+        Optional.ofNullable(SqlValues.longOrNull(row, 7)).map(Math::toIntExact),
+        toEnumName(row.getString(8)).map(RoomOverridePolicy::valueOf),
+        readDomains(row.getArray(9)),
+        Optional.ofNullable(SqlValues.longOrNull(row, 10)),
+        Optional.ofNullable(SqlValues.longOrNull(row, 11)));
+  }
+
+  private static Optional<List<String>> readDomains(@Nullable Array domains) throws SQLException {
+    return domains == null ? Optional.empty() : Optional.of(List.of((String[]) domains.getArray()));
+  }
+
+  private static void revokeSelfRegistrations(Connection connection) throws SQLException {
+    try (Query statement = REVOKE_SELF_REGISTRATIONS.on(connection)) {
+      statement.update();
+    }
+  }
+
+  private static Optional<String> toEnumName(@Nullable String text) {
+    return Optional.ofNullable(text).map(value -> value.toUpperCase(Locale.ROOT));
+  }
+
+  private static void write(Connection connection, TeamOverrides overrides) throws SQLException {
+    try (Query statement = UPDATE_SETTINGS.on(connection)) {
+      statement.set("name", overrides.name().orElse(null));
+      statement.set(
+          "registration", overrides.registration().map(SqlValues::toColumnValue).orElse(null));
+      statement.set("invites", overrides.invites().map(SqlValues::toColumnValue).orElse(null));
+      statement.set("emoji", overrides.emoji().map(SqlValues::toColumnValue).orElse(null));
+      statement.setOrNull(
+          "edit_window_s", overrides.editWindow().map(Duration::toSeconds).orElse(null));
+      statement.setOrNull("max_file_size", overrides.maxFileSize().orElse(null));
+      statement.setOrNull(
+          "retention_days", overrides.retentionDays().map(Integer::longValue).orElse(null));
+      statement.set(
+          "room_retention", overrides.roomRetention().map(SqlValues::toColumnValue).orElse(null));
+      statement.setOrNull("file_quota", overrides.fileQuota().orElse(null));
+      statement.setOrNull("file_quota_per_person", overrides.fileQuotaPerPerson().orElse(null));
+      Optional<List<String>> domains = overrides.emailDomains();
+      if (domains.isPresent()) {
+        statement.setTexts("email_domains", domains.get(), domain -> domain);
+      } else {
+        statement.set("email_domains", (String) null);
+      }
+      statement.update();
+    }
+  }
+}

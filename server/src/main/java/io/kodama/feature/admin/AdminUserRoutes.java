@@ -1,0 +1,223 @@
+package io.kodama.feature.admin;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.presence.Presence;
+import io.kodama.core.presence.Presence.Status;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.rest.TimedWaits;
+import io.kodama.feature.email.EmailOutbox;
+import io.kodama.feature.email.EmailOutbox.Recipient;
+import io.kodama.feature.signin.password.PasswordResetCodes;
+import io.kodama.feature.users.UserAdminService;
+import io.kodama.feature.users.UserAdminStore.DeleteResult;
+import io.kodama.feature.users.UserAdminStore.Departure;
+import io.kodama.feature.users.UserAdminStore.Update;
+import io.kodama.feature.users.UserAdminStore.UpdateResult;
+import io.kodama.feature.users.UserAdminStore.UserDetails;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Lets administrators list, update and delete users and reset their passwords. */
+public final class AdminUserRoutes implements Routes {
+
+  private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
+
+  private final UserAdminService userService;
+  private final PasswordResetCodes resets;
+  private final Presence presence;
+  private final MembershipPublisher membershipPublisher;
+  private final PublicUrls links;
+  private final Optional<EmailOutbox> emailOutbox;
+  private final InstantSource clock;
+
+  public AdminUserRoutes(
+      UserAdminService userService,
+      PasswordResetCodes resets,
+      Optional<EmailOutbox> emailOutbox,
+      Presence presence,
+      MembershipPublisher membershipPublisher,
+      PublicUrls links,
+      InstantSource clock) {
+    this.userService = userService;
+    this.resets = resets;
+    this.emailOutbox = emailOutbox;
+    this.clock = clock;
+    this.presence = presence;
+    this.membershipPublisher = membershipPublisher;
+    this.links = links;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/users", ADMIN_READ, this::list),
+        Endpoint.of("PATCH", "/admin/users/:user_id", ADMIN_MANAGE, this::update),
+        Endpoint.of("DELETE", "/admin/users/:user_id", ADMIN_MANAGE, this::delete),
+        Endpoint.of("POST", "/admin/users/:user_id/reset", ADMIN_MANAGE, this::resetPassword));
+  }
+
+  public record UpdateUserRequest(
+      @Nullable String displayName,
+      @Nullable String email,
+      @Nullable Boolean admin,
+      @Nullable Boolean deactivated) {
+
+    Update toChange() {
+      return new Update(
+          Optional.ofNullable(displayName).map(RequestFields::displayName),
+          Optional.ofNullable(email).map(RequestFields::email),
+          Optional.ofNullable(admin),
+          Optional.ofNullable(deactivated));
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record AdminUserView(
+      UserId userId,
+      String username,
+      String displayName,
+      @Nullable String email,
+      boolean admin,
+      boolean deactivated,
+      @Nullable Instant lastSeen,
+      Instant createdAt,
+      @Nullable Boolean bot) {}
+
+  record Page(
+      List<AdminUserView> users,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
+
+  /**
+   * @param sentTo the address to which a separate reset link was emailed
+   */
+  record PasswordResetResponse(
+      String code,
+      String url,
+      Instant expiresAt,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String sentTo) {}
+
+  private ApiResponse list(ApiRequest call) {
+    String query = call.queryText("query");
+    Slice<UserDetails> slice =
+        userService.page(
+            query == null ? "" : query.strip(), call.queryText("cursor"), call.limit(200, 50));
+    return ApiResponse.ok(new Page(views(slice.items()), slice.nextCursor()));
+  }
+
+  private ApiResponse update(ApiRequest call) {
+    Update change = call.body(UpdateUserRequest.class).toChange();
+    return switch (userService.update(call.userInPath(), change, call.actor())) {
+      case UpdateResult.Done(UserDetails person, _) ->
+          ApiResponse.ok(views(List.of(person)).getFirst());
+      case UpdateResult.LastAdmin() -> throw lastAdmin();
+      case UpdateResult.IsBot() -> throw ApiException.notAllowed("a bot administers nothing");
+      case UpdateResult.Unknown() -> throw ApiException.notFound("user");
+    };
+  }
+
+  private ApiResponse delete(ApiRequest call) {
+    String messages = call.queryText("messages");
+    boolean deleteMessages =
+        switch (messages == null ? "keep" : messages) {
+          case "keep" -> false;
+          case "delete" -> true;
+          default -> throw ApiException.invalid("messages must be keep or delete");
+        };
+    UserId user = call.userInPath();
+    return switch (userService.delete(user, call.actor())) {
+      case DeleteResult.Done(List<Departure> left, _) -> {
+        left.forEach(one -> membershipPublisher.publishLeft(user, one.room(), one.outcome()));
+        if (deleteMessages) {
+          userService.deleteMessages(user);
+        }
+        yield ApiResponse.noContent();
+      }
+      case DeleteResult.LastAdmin() -> throw lastAdmin();
+      case DeleteResult.Unknown() -> throw ApiException.notFound("user");
+    };
+  }
+
+  private ApiResponse resetPassword(ApiRequest call) {
+    UserId user = call.userInPath();
+    return resets
+        .create(user, call.actor())
+        .map(
+            created ->
+                new PasswordResetResponse(
+                    created.code(),
+                    links.passwordReset(call, created.code()),
+                    created.expiresAt(),
+                    queueResetEmail(user, call)))
+        .map(ApiResponse::ok)
+        .orElseThrow(() -> ApiException.notFound("user"));
+  }
+
+  /**
+   * Queues an email with a separate reset link. Returns the recipient's address, or null if no
+   * email was queued.
+   */
+  private @Nullable String queueResetEmail(UserId user, ApiRequest call) {
+    String language = RequestFields.language(call.queryText("language"));
+    EmailOutbox outbox = emailOutbox.orElse(null);
+    Recipient recipient = outbox == null ? null : outbox.findRecipient(user).orElse(null);
+    return outbox != null
+            && recipient != null
+            && outbox.enqueuePasswordReset(user, language, clock.instant())
+        ? recipient.address()
+        : null;
+  }
+
+  private static ApiException lastAdmin() {
+    return ApiException.of(Code.LAST_ADMIN, "nobody would administer the server any more");
+  }
+
+  private List<AdminUserView> views(List<UserDetails> accounts) {
+    Map<UserId, Instant> seen = new HashMap<>();
+    List<UserId> ids = accounts.stream().map(person -> person.user().userId()).toList();
+    for (Status status :
+        TimedWaits.await(presence.statuses(ids), PRESENCE_TIMEOUT, "reading presence")
+            .orElse(List.of())) {
+      if (status.lastSeen() != null) {
+        seen.put(status.userId(), status.lastSeen());
+      }
+    }
+    return accounts.stream().map(person -> view(person, seen.get(person.user().userId()))).toList();
+  }
+
+  /**
+   * Presence data expires, so the last-seen time falls back to the coarser but longer-lived last
+   * use of a session.
+   */
+  private static AdminUserView view(UserDetails person, @Nullable Instant seen) {
+    Instant used = person.lastUsedAt();
+    return new AdminUserView(
+        person.user().userId(),
+        person.user().username(),
+        person.user().displayName(),
+        person.email(),
+        person.user().admin(),
+        person.deactivated(),
+        used == null || (seen != null && seen.isAfter(used)) ? seen : used,
+        person.user().createdAt(),
+        person.bot() ? true : null);
+  }
+}

@@ -1,0 +1,84 @@
+package io.kodama.feature.admin;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.SettingsUpdate;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamOverrides;
+import java.util.List;
+
+/** Lets administrators read and change the server-wide settings. */
+public final class ServerSettingsRoutes implements Routes {
+
+  private final TeamSettingsService rules;
+  private final boolean emailEnabled;
+
+  public ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) {
+    this.rules = rules;
+    this.emailEnabled = emailEnabled;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/settings", ADMIN_READ, this::get),
+        Endpoint.of("PATCH", "/admin/settings", ADMIN_MANAGE, this::update));
+  }
+
+  /**
+   * @param fixed the fields that are set by configuration files or the environment
+   */
+  record SettingsView(
+      String name,
+      String registration,
+      String invites,
+      String emoji,
+      long editWindowS,
+      long maxFileSize,
+      int retentionDays,
+      String roomRetention,
+      List<String> emailDomains,
+      long fileQuota,
+      long fileQuotaPerPerson,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {
+
+    static SettingsView of(TeamConfig config, TeamOverrides fixed) {
+      return new SettingsView(
+          config.name(),
+          ApiJson.wireName(config.registration()),
+          ApiJson.wireName(config.invites()),
+          ApiJson.wireName(config.emoji()),
+          config.editWindow().toSeconds(),
+          config.maxFileSize(),
+          config.retentionDays(),
+          ApiJson.wireName(config.roomRetention()),
+          config.emailDomains(),
+          config.fileQuota(),
+          config.fileQuotaPerPerson(),
+          SettingsUpdate.fieldNames(fixed));
+    }
+  }
+
+  private ApiResponse get(ApiRequest call) {
+    return ApiResponse.ok(SettingsView.of(rules.current(), rules.fixed()));
+  }
+
+  private ApiResponse update(ApiRequest call) {
+    TeamOverrides choices = call.body(SettingsUpdate.class).choices();
+    if (!emailEnabled && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
+      throw ApiException.invalid(
+          "email_domains needs a mail server (mail.host), as addresses are proved by a letter");
+    }
+    rules.update(choices, call.actor());
+    return get(call);
+  }
+}

@@ -1,0 +1,167 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.blob.FallbackBlobStore;
+import io.kodama.platform.blob.FallbackUploadPartStore;
+import io.kodama.platform.blob.UploadPartStore;
+import io.kodama.platform.blob.folder.FolderBlobStore;
+import io.kodama.platform.blob.s3.S3BlobStore;
+import io.kodama.platform.blob.s3.S3RejectedException;
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.S3Config;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the blob store for uploaded files: a local folder, an S3-compatible store, or both. */
+public final class BlobStores {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BlobStores.class);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+  private BlobStores() {}
+
+  /**
+   * A storage backend.
+   *
+   * @param parts stores the parts of unfinished uploads
+   */
+  public record Backend(BlobStore files, UploadPartStore parts) {
+
+    /** Returns a backend that writes here and falls back to {@code second} for reads. */
+    private Backend withFallback(Backend fallback) {
+      return new Backend(
+          new FallbackBlobStore(files, fallback.files),
+          new FallbackUploadPartStore(parts, fallback.parts));
+    }
+  }
+
+  /** Returns the configured backend, or empty if there is none. */
+  public static Optional<Backend> open(
+      Config config, Metrics metrics, InstantSource clock, Lifecycle lifecycle)
+      throws StartupException {
+    FolderBlobStore folder =
+        config.filesDir().isEmpty() ? null : openFolder(config.filesDir().get());
+    Backend local = folder == null ? null : new Backend(folder, openParts(folder, config));
+    if (config.s3().isEmpty()) {
+      return Optional.ofNullable(local);
+    }
+    S3Config settings = config.s3().get();
+    S3BlobStore store = openS3(settings, metrics, clock, lifecycle);
+    prepare(store, settings, lifecycle);
+    Backend remote = new Backend(store, store.parts());
+    if (local == null || folder == null || isUnused(folder, config)) {
+      return Optional.of(remote);
+    }
+    return Optional.of(
+        settings.isFirst() ? remote.withFallback(local) : local.withFallback(remote));
+  }
+
+  /** An embedded server has a default file folder even if none was configured. */
+  private static boolean isUnused(FolderBlobStore folder, Config config) throws StartupException {
+    if (config.composition() == Composition.CLUSTER || !config.s3().orElseThrow().isFirst()) {
+      return false;
+    }
+    try {
+      return folder.isEmpty();
+    } catch (IOException e) {
+      throw unusable(config.filesDir().orElseThrow(), e, "files.dir");
+    }
+  }
+
+  public static FolderBlobStore openFolder(Path folder) throws StartupException {
+    try {
+      return new FolderBlobStore(folder);
+    } catch (IOException e) {
+      throw unusable(folder, e, "files.dir");
+    }
+  }
+
+  private static UploadPartStore openParts(FolderBlobStore folder, Config config)
+      throws StartupException {
+    try {
+      return folder.parts();
+    } catch (IOException e) {
+      throw unusable(config.filesDir().orElseThrow(), e, "files.dir");
+    }
+  }
+
+  public static S3BlobStore openS3(
+      S3Config settings, Metrics metrics, InstantSource clock, Lifecycle lifecycle)
+      throws StartupException {
+    metrics.registerBlobStore();
+    try {
+      S3BlobStore blobStore = new S3BlobStore(settings, metrics, clock);
+      lifecycle.onStop("the store of files", blobStore::close);
+      return blobStore;
+    } catch (IOException e) {
+      throw unusable(settings.drafts(), e, "files.s3.drafts");
+    }
+  }
+
+  private static StartupException unusable(Path folder, IOException e, String setting) {
+    return new StartupException(
+        "the folder %s for files cannot be used (%s); see %s"
+            .formatted(folder, StartupException.rootMessage(e), setting),
+        e);
+  }
+
+  /**
+   * Prepares the bucket. If S3 is unreachable, the server starts anyway and retries in the
+   * background.
+   */
+  private static void prepare(S3BlobStore store, S3Config settings, Lifecycle lifecycle)
+      throws StartupException {
+    try {
+      store.ensureBucket();
+    } catch (S3RejectedException e) {
+      throw rejected(settings, e);
+    } catch (IOException e) {
+      LOG.atWarn()
+          .setCause(e)
+          .log("{} does not answer: there are no files until it does", settings);
+      AtomicBoolean isReady = new AtomicBoolean();
+      PeriodicTask retryTask =
+          new PeriodicTask(
+              "file-store", RETRY_INTERVAL, () -> prepareLater(store, settings, isReady));
+      lifecycle.onStop("waiting for the store of files", retryTask::close);
+      retryTask.startDelayed();
+    }
+  }
+
+  private static void prepareLater(S3BlobStore store, S3Config settings, AtomicBoolean isReady) {
+    if (isReady.get()) {
+      return;
+    }
+    try {
+      store.ensureBucket();
+      isReady.set(true);
+      LOG.info("{} answers", settings);
+    } catch (IOException e) {
+      throw new UncheckedIOException(settings + " is still unreachable", e);
+    }
+  }
+
+  public static StartupException rejected(S3Config settings, S3RejectedException e) {
+    return new StartupException(
+        "the store of files refuses the bucket %s (%s); see %s and files.s3.region"
+            .formatted(
+                settings.bucket(),
+                StartupException.rootMessage(e),
+                settings.credentials() == S3Config.CredentialSource.KEYS
+                    ? "files.s3.access-key, files.s3.secret-key"
+                    : "the IAM role's policy"),
+        e);
+  }
+}

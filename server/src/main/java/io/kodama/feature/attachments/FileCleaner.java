@@ -1,0 +1,83 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the blobs of unreferenced files, and files that were not attached to a message in time.
+ * Several instances can run concurrently, because deletion is idempotent.
+ */
+public final class FileCleaner implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FileCleaner.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /**
+   * Longer than the window for attaching a file, because a message can wait for a worker after its
+   * ack.
+   */
+  private static final Duration UNATTACHED_TTL = Attachment.MAX_UNATTACHED_AGE.multipliedBy(2);
+
+  private static final int BATCH_SIZE = 500;
+
+  private final BlobStore blobStore;
+  private final FileStore store;
+  private final InstantSource clock;
+  private final Duration ttl;
+  private final PeriodicTask task = new PeriodicTask("file-remover", INTERVAL, this::runOnce);
+
+  /**
+   * @param ttl how long unreferenced blobs are kept for backups
+   */
+  public FileCleaner(BlobStore blobStore, FileStore store, InstantSource clock, Duration ttl) {
+    this.ttl = ttl;
+    this.blobStore = blobStore;
+    this.store = store;
+    this.clock = clock;
+  }
+
+  public void start() {
+    task.startDelayed();
+  }
+
+  /** Deletes everything that is currently due. */
+  public void runOnce() {
+    while (store.deleteUnattached(clock.instant().minus(UNATTACHED_TTL), BATCH_SIZE)
+        == BATCH_SIZE) {
+      LOG.debug("more files wait for a message that never came");
+    }
+    List<FileId> removed = store.listDeleted(ttl, BATCH_SIZE);
+    while (!removed.isEmpty()) {
+      List<FileId> deleted = deleteBlobs(removed);
+      store.markPurged(deleted);
+      removed = deleted.size() == BATCH_SIZE ? store.listDeleted(ttl, BATCH_SIZE) : List.of();
+    }
+  }
+
+  private List<FileId> deleteBlobs(List<FileId> files) {
+    List<FileId> deleted = new ArrayList<>(files.size());
+    for (FileId file : files) {
+      try {
+        blobStore.delete(file);
+        deleted.add(file);
+      } catch (IOException e) {
+        task.failed(new IOException("cannot remove file " + file, e));
+      }
+    }
+    return deleted;
+  }
+
+  @Override
+  public void close() {
+    task.close();
+  }
+}

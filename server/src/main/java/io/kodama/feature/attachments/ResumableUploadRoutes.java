@@ -1,0 +1,274 @@
+package io.kodama.feature.attachments;
+
+import static io.kodama.core.rest.Permission.READ;
+import static io.kodama.core.rest.Permission.WRITE;
+
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.BodyStream;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.attachments.ResumableUploads.Outcome;
+import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
+import io.kodama.feature.attachments.UploadStore.Upload;
+import io.kodama.model.Attachment;
+import io.kodama.model.Ids;
+import io.kodama.model.RoomId;
+import io.kodama.model.UploadId;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Resumable uploads with tus 1.0 (https://tus.io/protocols): the core protocol and the creation,
+ * creation-with-upload, expiration and termination extensions.
+ */
+public final class ResumableUploadRoutes implements Routes {
+
+  public static final String COLLECTION_PATH = "/rooms/:room_id/uploads";
+  public static final String ITEM_PATH = COLLECTION_PATH + "/:upload_id";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ResumableUploadRoutes.class);
+  private static final String TUS_VERSION = "1.0.0";
+  private static final String EXTENSIONS = "creation,creation-with-upload,expiration,termination";
+  private static final String CHUNK_CONTENT_TYPE = "application/offset+octet-stream";
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
+  /** The header that carries the file id of a completed upload. */
+  private static final String FILE_ID_HEADER = "Kodama-File-Id";
+
+  /** The HTTP date format. */
+  private static final DateTimeFormatter HTTP_DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private final AttachmentServices files;
+  private final RoomAccess access;
+  private final TeamSettingsService rules;
+  private final PublicUrls links;
+
+  public ResumableUploadRoutes(
+      AttachmentServices files, RoomAccess access, TeamSettingsService rules, PublicUrls links) {
+    this.links = links;
+    this.files = files;
+    this.access = access;
+    this.rules = rules;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.stream("POST", COLLECTION_PATH, WRITE, this::create),
+        Endpoint.of("HEAD", ITEM_PATH, WRITE, this::getOffset),
+        Endpoint.of("GET", ITEM_PATH, READ, this::getFile),
+        Endpoint.stream("PATCH", ITEM_PATH, WRITE, this::append),
+        Endpoint.stream("POST", ITEM_PATH, WRITE, this::handleMethodOverride),
+        Endpoint.of("DELETE", ITEM_PATH, WRITE, this::terminate));
+  }
+
+  /**
+   * Adds the tus headers to every response, and the supported extensions to OPTIONS responses. Runs
+   * on the event loop.
+   */
+  public static void addTusHeaders(RoutingContext routing) {
+    HttpServerResponse response = routing.response();
+    response.putHeader("Tus-Resumable", TUS_VERSION).putHeader("Tus-Version", TUS_VERSION);
+    if (HttpMethod.OPTIONS.equals(routing.request().method())) {
+      response.putHeader("Tus-Extension", EXTENSIONS);
+    }
+    routing.next();
+  }
+
+  private ResumableUploads uploads() {
+    return files.storage().orElseThrow(FileRoutes::storageNotConfigured).uploads();
+  }
+
+  /** Returns the room after checking the caller's membership and the tus version. */
+  private RoomId requireTusRoom(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireMember(room, call.userId());
+    if (!TUS_VERSION.equals(call.headers().get("Tus-Resumable"))) {
+      throw ApiException.of(Code.OTHER_VERSION, "Tus-Resumable must be " + TUS_VERSION);
+    }
+    return room;
+  }
+
+  private Upload requireUpload(ApiRequest call, RoomId room) {
+    return UploadId.parse(call.path().getOrDefault("upload_id", ""))
+        .flatMap(id -> uploads().find(id, room, call.userId()))
+        .orElseThrow(ResumableUploadRoutes::notFound);
+  }
+
+  private static ApiException notFound() {
+    return ApiException.notFound("upload");
+  }
+
+  private ApiResponse create(ApiRequest call) {
+    RoomId room = requireTusRoom(call);
+    long length = numericHeader(call, "Upload-Length");
+    long maxBytes = rules.current().maxFileSize();
+    if (length > maxBytes) {
+      throw FileRoutes.tooLarge(maxBytes);
+    }
+    String metadata = Objects.requireNonNullElse(call.headers().get("Upload-Metadata"), "");
+    if (UploadMetadata.parse(metadata).isEmpty()) {
+      throw ApiException.invalid(
+          "Upload-Metadata must be names and values in base64, of at most %d characters"
+              .formatted(UploadMetadata.MAX_LENGTH));
+    }
+    boolean hasBytes = hasChunkContentType(call);
+    Outcome created = uploads().create(room, call.userId(), length, metadata);
+    if (!(created instanceof Outcome.InProgress(Upload upload))) {
+      return toResponse(created);
+    }
+    ApiResponse response =
+        hasBytes || length == 0
+            ? appendBody(call, upload, 0)
+            : withProgress(new ApiResponse(201, null), upload);
+    return new ApiResponse(201, null, response.headers())
+        .withHeader("Location", links.apiPath("/rooms/" + room + "/uploads/" + upload.uploadId()));
+  }
+
+  private ApiResponse append(ApiRequest call) {
+    Upload upload = requireUpload(call, requireTusRoom(call));
+    if (!hasChunkContentType(call)) {
+      throw ApiException.of(Code.OTHER_TYPE, "Content-Type must be " + CHUNK_CONTENT_TYPE);
+    }
+    return appendBody(call, upload, numericHeader(call, "Upload-Offset"));
+  }
+
+  private ApiResponse appendBody(ApiRequest call, Upload upload, long offset) {
+    BodyStream body = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
+    if (body.declaredBytes() > upload.length() - offset) {
+      throw tooLong();
+    }
+    return toResponse(execute(() -> uploads().append(upload, offset, body)));
+  }
+
+  private static boolean hasChunkContentType(ApiRequest call) {
+    String type = call.headers().get("Content-Type");
+    return type != null && type.split(";", 2)[0].strip().equalsIgnoreCase(CHUNK_CONTENT_TYPE);
+  }
+
+  private static long numericHeader(ApiRequest call, String header) {
+    String value = Objects.requireNonNullElse(call.headers().get(header), "").strip();
+    return value.equals("0")
+        ? 0
+        : Ids.parse(value)
+            .orElseThrow(
+                () ->
+                    ApiException.invalid(header + " must be a whole number that is not negative"));
+  }
+
+  private ApiResponse getOffset(ApiRequest call) {
+    Upload upload = requireUpload(call, requireTusRoom(call));
+    ApiResponse response =
+        new ApiResponse(200, null, toResponse(execute(() -> uploads().getStatus(upload))).headers())
+            .withHeader("Upload-Length", Long.toString(upload.length()));
+    return upload.metadata().isEmpty()
+        ? response
+        : response.withHeader("Upload-Metadata", upload.metadata());
+  }
+
+  /** Returns the file of a completed upload. */
+  private ApiResponse getFile(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireMember(room, call.userId());
+    Upload upload = requireUpload(call, room);
+    if (!upload.isFullyReceived()) {
+      throw ApiException.notFound("file yet: only a part of it has arrived");
+    }
+    Outcome outcome = execute(() -> uploads().getStatus(upload));
+    return outcome instanceof Outcome.Complete(_, Attachment file)
+        ? ApiResponse.ok(file)
+        : toResponse(outcome);
+  }
+
+  /**
+   * Handles {@code X-HTTP-Method-Override}, for clients behind proxies that block other methods.
+   */
+  private ApiResponse handleMethodOverride(ApiRequest call) {
+    String method = Objects.requireNonNullElse(call.headers().get("X-HTTP-Method-Override"), "");
+    return switch (method) {
+      case "PATCH" -> append(call);
+      case "HEAD" -> getOffset(call);
+      case "DELETE" -> terminate(call);
+      default -> {
+        requireTusRoom(call); // non-members get 404 instead of this error
+        throw ApiException.invalid("X-HTTP-Method-Override must be PATCH, HEAD or DELETE");
+      }
+    };
+  }
+
+  private ApiResponse terminate(ApiRequest call) {
+    Upload upload = requireUpload(call, requireTusRoom(call));
+    try {
+      uploads().terminate(upload);
+      return ApiResponse.noContent();
+    } catch (IOException e) {
+      throw storageUnavailable(e);
+    }
+  }
+
+  @FunctionalInterface
+  private interface UploadOperation {
+    Outcome run() throws IOException;
+  }
+
+  private static Outcome execute(UploadOperation operation) {
+    try {
+      return operation.run();
+    } catch (IOException e) {
+      throw storageUnavailable(e);
+    }
+  }
+
+  private static ApiResponse toResponse(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.InProgress(Upload upload) -> withProgress(ApiResponse.noContent(), upload);
+      case Outcome.Complete(Upload upload, Attachment file) ->
+          withProgress(ApiResponse.noContent(), upload)
+              .withHeader(FILE_ID_HEADER, file.fileId().toString());
+      case Outcome.OffsetMismatch(long received) ->
+          throw ApiException.of(
+              Code.OTHER_OFFSET, received + " bytes have arrived: go on from there");
+      case Outcome.Superseded() ->
+          throw ApiException.of(Code.OTHER_OFFSET, "a newer request goes on with this upload");
+      case Outcome.TooLong() -> throw tooLong();
+      case Outcome.Busy() -> throw ApiException.busy("this upload is being worked on", RETRY_AFTER);
+      case Outcome.DiskFull() -> throw FileRoutes.diskFull();
+      case Outcome.OverQuota(ReservationResult.QuotaExceeded full) ->
+          throw FileRoutes.overQuota(full);
+      case Outcome.NotFound() -> throw notFound();
+    };
+  }
+
+  private static ApiResponse withProgress(ApiResponse response, Upload upload) {
+    return response
+        .withHeader("Upload-Offset", Long.toString(upload.received()))
+        .withHeader("Upload-Expires", HTTP_DATE.format(upload.expiresAt()));
+  }
+
+  private static ApiException tooLong() {
+    return ApiException.of(Code.TOO_LARGE, "more bytes were sent than Upload-Length told");
+  }
+
+  private static ApiException storageUnavailable(IOException e) {
+    LOG.atError().setCause(e).log("a part of a file cannot be kept");
+    return ApiException.busy("files cannot be kept now", RETRY_AFTER);
+  }
+}

@@ -1,0 +1,52 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.feature.attachments.StorageUsageStore.Usage;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Periodically aggregates storage usage and exposes it as metrics. Several instances can run
+ * concurrently.
+ */
+public final class StorageUsageAggregator implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private final StorageUsageStore usage;
+  private final Supplier<TeamConfig> rules;
+  private final PeriodicTask task = new PeriodicTask("file-tally", INTERVAL, this::aggregate);
+  private volatile @Nullable Usage total;
+  private volatile long quota;
+
+  /**
+   * @param rules supplies the current server settings
+   */
+  public StorageUsageAggregator(StorageUsageStore usage, Supplier<TeamConfig> rules) {
+    this.usage = usage;
+    this.rules = rules;
+  }
+
+  public void start(Metrics metrics) {
+    metrics.registerFileStorage(
+        this,
+        aggregator -> aggregator.total == null ? Double.NaN : aggregator.total.files(),
+        aggregator -> aggregator.total == null ? Double.NaN : aggregator.total.bytes(),
+        aggregator -> aggregator.quota);
+    task.start();
+  }
+
+  private void aggregate() {
+    usage.aggregate();
+    quota = rules.get().fileQuota();
+    total = usage.totalUsage();
+  }
+
+  @Override
+  public void close() {
+    task.close();
+  }
+}

@@ -1,0 +1,59 @@
+package io.kodama.feature.compliance;
+
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+import static io.kodama.core.rest.Permission.USER_READ;
+
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/** Exports a user's personal data as one archive, for the user or for an administrator. */
+public final class AccountArchiveRoutes implements Routes {
+
+  static final Map<String, String> HEADERS =
+      Map.of("Content-Disposition", "attachment; filename=\"kodama.zip\"");
+
+  private final AccountArchive archive;
+  private final AuditStore audit;
+  private final InstantSource clock;
+
+  public AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSource clock) {
+    this.archive = archive;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/users/me/archive", USER_READ, this::exportOwn),
+        Endpoint.of("GET", "/admin/users/:user_id/archive", ADMIN_READ, this::exportUser));
+  }
+
+  private ApiResponse exportOwn(ApiRequest call) {
+    return toResponse(archive.findUser(call.userId()).orElseThrow(ApiException::userDeleted));
+  }
+
+  private ApiResponse exportUser(ApiRequest call) {
+    UserId user = call.userInPath();
+    UserProfile person = archive.findUser(user).orElseThrow(() -> ApiException.notFound("user"));
+    audit.add(call.actor(), Action.DATA_EXPORTED, user.toString(), clock.instant());
+    return toResponse(person);
+  }
+
+  private ApiResponse toResponse(UserProfile person) {
+    return new ApiResponse(
+        200,
+        new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> archive.write(person, out)),
+        HEADERS);
+  }
+}

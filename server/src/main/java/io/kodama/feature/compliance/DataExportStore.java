@@ -1,0 +1,295 @@
+package io.kodama.feature.compliance;
+
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.postgres.AttachmentColumns;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageRange;
+import io.kodama.core.store.postgres.RemoteTier;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
+import io.kodama.model.Attachment;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a user's personal data, or the data under a legal hold, for export. Results come in chunks
+ * of bounded size. The last chunk has no {@link Chunk#next}.
+ */
+public final class DataExportStore {
+
+  // Reads export data from PostgreSQL. Each chunk is a separate query, so that no query runs long.
+
+  /** The cursor of the first chunk. */
+  public static final long START = 0;
+
+  private static final Sql FIND_USER_EMAIL = Sql.of("archive", "address_of_user");
+  private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("archive", "rooms_of_person");
+  private static final Sql LIST_MESSAGES_FOR_EXPORT = Sql.of("archive", "written_messages");
+  private static final Sql LIST_USER_REACTIONS = Sql.of("archive", "reactions_of_person");
+  private static final Sql LIST_ROOM_AUTHORS = Sql.of("archive", "people_of_room");
+  private static final Sql FIND_HELD_USER = Sql.of("archive", "held_person");
+  private static final Sql LIST_HELD_VERSIONS = Sql.of("archive", "earlier_wordings");
+  private static final Sql LIST_HELD_FILES = Sql.of("archive", "held_files");
+
+  /** The number of items per chunk. */
+  private static final int CHUNK_SIZE = 500;
+
+  /**
+   * The number of a room's messages that are scanned per chunk, because a user's messages may be
+   * sparse.
+   */
+  private static final int SCAN_WINDOW = 20_000;
+
+  private final ChatDatabase database;
+
+  public DataExportStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Returns a user's email address. */
+  public Optional<String> findEmail(UserId user) {
+    return database
+        .autocommit(
+            "read the address of user " + user,
+            connection -> {
+              try (Query statement = FIND_USER_EMAIL.on(connection)) {
+                statement.set("user_id", user.value());
+                return statement.one(row -> Optional.ofNullable(row.getString(1)));
+              }
+            })
+        .flatMap(address -> address);
+  }
+
+  /** Returns the user's current and past room memberships. */
+  public List<MembershipPeriod> listMemberships(UserId user) {
+    return database.autocommit(
+        "list rooms of user " + user,
+        connection -> {
+          try (Query statement = LIST_USER_MEMBERSHIPS.on(connection)) {
+            statement.set("user_id", user.value());
+            return statement.all(
+                row ->
+                    new MembershipPeriod(
+                        Rows.room(row),
+                        row.getString(12),
+                        Rows.role(row.getString(9)),
+                        SqlValues.instant(row, 10),
+                        SqlValues.instantOrNull(row, 11)));
+          }
+        });
+  }
+
+  /**
+   * Returns a room's messages in order, excluding deleted ones.
+   *
+   * @param author the author to filter by; null for all
+   */
+  public Chunk<Message> listMessages(Room room, @Nullable UserId author, long from) {
+    RemoteTier remote = database.remote();
+    if (remote != null) {
+      return listMessages(remote, room, author, from);
+    }
+    long upTo = from + SCAN_WINDOW;
+    List<Message> found =
+        database.autocommit(
+            "read messages of room " + room.roomId(),
+            connection -> {
+              try (Query statement = LIST_MESSAGES_FOR_EXPORT.on(connection)) {
+                statement.set("room_id", room.roomId().value());
+                statement.set("after", from);
+                statement.set("up_to", upTo);
+                statement.setOrNull("user_id", author == null ? null : author.value());
+                statement.set("limit", CHUNK_SIZE);
+                return statement.all(Rows::messageWithDetails);
+              }
+            });
+    long reached = found.size() == CHUNK_SIZE ? found.getLast().seq() : upTo;
+    return new Chunk<>(found, reached < room.lastSeq() ? reached : null);
+  }
+
+  private static Chunk<Message> listMessages(
+      RemoteTier remote, Room room, @Nullable UserId author, long from) {
+    MessageRange range =
+        remote
+            .reader()
+            .read(
+                List.of(
+                    MessageRange.Request.first(room.roomId(), from, room.lastSeq(), CHUNK_SIZE)))
+            .getFirst();
+    List<Message> found =
+        range.messages().stream()
+            .filter(message -> !message.isDeleted())
+            .filter(message -> author == null || message.userId().equals(author))
+            .toList();
+    return new Chunk<>(found, range.messages().size() == CHUNK_SIZE ? range.upTo() : null);
+  }
+
+  /** Returns a user's reactions in a room. */
+  public Chunk<UserReaction> listReactions(Room room, UserId user, long from) {
+    RemoteTier remote = database.remote();
+    if (remote != null) {
+      return listReactions(remote, room, user, from);
+    }
+    long upTo = from + SCAN_WINDOW;
+    List<UserReaction> found =
+        database.autocommit(
+            "read reactions of user " + user,
+            connection -> {
+              try (Query statement = LIST_USER_REACTIONS.on(connection)) {
+                statement.set("room_id", room.roomId().value());
+                statement.set("after", from);
+                statement.set("up_to", upTo);
+                statement.set("user_id", user.value());
+                return statement.all(row -> new UserReaction(row.getLong(1), row.getString(2)));
+              }
+            });
+    return new Chunk<>(found, upTo < room.lastSeq() ? upTo : null);
+  }
+
+  private static Chunk<UserReaction> listReactions(
+      RemoteTier remote, Room room, UserId user, long from) {
+    Chunk<Message> chunk = listMessages(remote, room, null, from);
+    List<MessagePosition> positions =
+        chunk.items().stream()
+            .filter(message -> !message.revision().reactions().isEmpty())
+            .map(MessagePosition::of)
+            .toList();
+    List<UserReaction> found = new ArrayList<>();
+    remote
+        .reactions()
+        .findByUser(user, positions)
+        .forEach(
+            (position, all) ->
+                all.forEach(reaction -> found.add(new UserReaction(position.seq(), reaction))));
+    found.sort(Comparator.comparingLong(UserReaction::seq).thenComparing(UserReaction::reaction));
+    return new Chunk<>(found, chunk.next());
+  }
+
+  /** Returns the authors of the messages under a hold, with the names that they had. */
+  public Chunk<Author> listAuthors(LegalHold hold, long from) {
+    List<Author> found =
+        database.autocommit(
+            "read who wrote what is held",
+            connection -> {
+              UserId user = hold.userId();
+              RoomId room = hold.roomId();
+              try (Query statement =
+                  (user == null ? LIST_ROOM_AUTHORS : FIND_HELD_USER).on(connection)) {
+                if (user != null) {
+                  statement.set("user_id", user.value());
+                } else if (room != null) {
+                  statement.set("room_id", room.value());
+                  statement.set("after", from);
+                  statement.set("limit", CHUNK_SIZE);
+                }
+                return statement.all(DataExportStore::readAuthor);
+              }
+            });
+    return toChunk(found, author -> author.userId().value());
+  }
+
+  private static Author readAuthor(ResultSet row) throws SQLException {
+    return new Author(
+        new UserId(row.getLong(1)), row.getString(2), row.getString(3), row.getString(4));
+  }
+
+  /** Returns the versions of held messages from before they were edited, deleted or expired. */
+  public Chunk<MessageVersion> listVersions(LegalHold hold, long from) {
+    return toChunk(
+        queryHeld(LIST_HELD_VERSIONS, hold, from, DataExportStore::readVersion),
+        MessageVersion::number);
+  }
+
+  /** Returns the files of messages that were deleted under a hold. */
+  public Chunk<Attachment> listFiles(LegalHold hold, long from) {
+    return toChunk(
+        queryHeld(LIST_HELD_FILES, hold, from, AttachmentColumns::read),
+        file -> file.fileId().value());
+  }
+
+  private <T> List<T> queryHeld(Sql sql, LegalHold hold, long from, Query.RowMapper<T> item) {
+    RoomId room = hold.roomId();
+    UserId user = hold.userId();
+    return database.autocommit(
+        "read what is held",
+        connection -> {
+          try (Query statement = sql.on(connection)) {
+            statement.set("after", from);
+            statement.setOrNull("room_id", room == null ? null : room.value());
+            statement.setOrNull("user_id", user == null ? null : user.value());
+            statement.set("limit", CHUNK_SIZE);
+            return statement.all(item);
+          }
+        });
+  }
+
+  private static MessageVersion readVersion(ResultSet row) throws SQLException {
+    return new MessageVersion(
+        row.getLong(1),
+        new RoomId(row.getLong(2)),
+        row.getLong(3),
+        Long.toString(row.getLong(4)),
+        new UserId(row.getLong(5)),
+        row.getString(6),
+        row.getString(7),
+        SqlValues.instant(row, 8),
+        SqlValues.instant(row, 9));
+  }
+
+  private static <T> Chunk<T> toChunk(List<T> found, ToLongFunction<T> position) {
+    return new Chunk<>(
+        found, found.size() == CHUNK_SIZE ? position.applyAsLong(found.getLast()) : null);
+  }
+
+  /**
+   * A part of a list.
+   *
+   * @param next the cursor of the next chunk; null for the last chunk
+   */
+  public record Chunk<T>(List<T> items, @Nullable Long next) {}
+
+  /**
+   * A room membership.
+   *
+   * @param leftAt null if the user is still a member
+   * @param knownName the room's current name, or its name when the user left; null if it had none
+   */
+  public record MembershipPeriod(
+      Room room,
+      @Nullable String knownName,
+      Role role,
+      Instant joinedAt,
+      @Nullable Instant leftAt) {}
+
+  public record UserReaction(long seq, String reaction) {}
+
+  public record Author(
+      UserId userId, String username, String displayName, @Nullable String email) {}
+
+  /** A version of a message, valid until it was replaced. */
+  public record MessageVersion(
+      long number,
+      RoomId roomId,
+      long seq,
+      String messageId,
+      UserId userId,
+      String messageType,
+      String content,
+      Instant timestamp,
+      Instant replacedAt) {}
+}

@@ -1,0 +1,180 @@
+package io.kodama.feature.compliance;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.RoomStore;
+import io.kodama.feature.attachments.AttachmentServices;
+import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
+import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
+import io.kodama.model.Attachment;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Manages legal holds and exports the held data. Holds are visible only to administrators. */
+public final class LegalHoldRoutes implements Routes {
+
+  private static final int MAX_REASON_LENGTH = 500;
+
+  private final LegalHoldStore store;
+  private final DataExportStore archives;
+  private final RoomStore rooms;
+  private final Optional<AttachmentServices.Storage> files;
+  private final AuditStore audit;
+  private final InstantSource clock;
+
+  public LegalHoldRoutes(
+      CoreStores stores, Optional<AttachmentServices.Storage> files, InstantSource clock) {
+    this.store = new LegalHoldStore(stores.database());
+    this.archives = new DataExportStore(stores.database());
+    this.rooms = stores.rooms();
+    this.files = files;
+    this.audit = stores.audit();
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/holds", ADMIN_READ, this::list),
+        Endpoint.of("POST", "/admin/holds", ADMIN_MANAGE, this::create),
+        Endpoint.of("DELETE", "/admin/holds/:hold_id", ADMIN_MANAGE, this::release),
+        Endpoint.of("GET", "/admin/holds/:hold_id/archive", ADMIN_READ, this::export));
+  }
+
+  public record CreateHoldRequest(
+      @Nullable String roomId, @Nullable String userId, @Nullable String reason) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record HoldView(
+      String holdId,
+      @Nullable RoomId roomId,
+      @Nullable UserId userId,
+      String name,
+      String reason,
+      Instant createdAt) {
+
+    static HoldView of(LegalHold hold) {
+      return new HoldView(
+          Long.toString(hold.holdId()),
+          hold.roomId(),
+          hold.userId(),
+          hold.name(),
+          hold.reason(),
+          hold.createdAt());
+    }
+  }
+
+  record HoldList(List<HoldView> holds) {}
+
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(new HoldList(store.list().stream().map(HoldView::of).toList()));
+  }
+
+  private ApiResponse create(ApiRequest call) {
+    CreateHoldRequest body = call.body(CreateHoldRequest.class);
+    String reason = RequestFields.required(body.reason(), "reason").strip();
+    if (reason.isEmpty() || reason.codePointCount(0, reason.length()) > MAX_REASON_LENGTH) {
+      throw ApiException.invalid("reason must have 1 to " + MAX_REASON_LENGTH + " characters");
+    }
+    String room = body.roomId();
+    String user = body.userId();
+    if ((room == null) == (user == null)) {
+      throw ApiException.invalid("a hold is of one room_id or of one user_id");
+    }
+    Optional<LegalHold> created =
+        room != null
+            ? store.create(
+                RequestFields.room(room, "room_id"), reason, call.actor(), clock.instant())
+            : store.create(
+                RequestFields.user(String.valueOf(user), "user_id"),
+                reason,
+                call.actor(),
+                clock.instant());
+    return ApiResponse.created(
+        HoldView.of(
+            created.orElseThrow(() -> ApiException.notFound(room == null ? "user" : "room"))));
+  }
+
+  private ApiResponse release(ApiRequest call) {
+    if (!store.release(call.idInPath("hold_id"), call.actor(), clock.instant())) {
+      throw ApiException.notFound("hold");
+    }
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse export(ApiRequest call) {
+    LegalHold hold =
+        store.find(call.idInPath("hold_id")).orElseThrow(() -> ApiException.notFound("hold"));
+    String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
+    audit.add(call.actor(), Action.HOLD_EXPORTED, target, clock.instant());
+    return new ApiResponse(
+        200,
+        new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> write(hold, out)),
+        AccountArchiveRoutes.HEADERS);
+  }
+
+  /**
+   * Writes the held data, including earlier versions and deleted content that users no longer see.
+   */
+  private void write(LegalHold hold, OutputStream out) throws IOException {
+    try (ZipArchiveWriter file = new ZipArchiveWriter(out)) {
+      file.add("hold.json", HoldView.of(hold));
+      file.addList(
+          "people.json",
+          () -> file.writeItems(from -> archives.listAuthors(hold, from), writer -> writer));
+      file.addList(
+          "messages.json",
+          () -> {
+            for (Room room : heldRooms(hold)) {
+              file.writeItems(
+                  from -> archives.listMessages(room, hold.userId(), from),
+                  file::recordAttachments);
+            }
+          });
+      file.addList(
+          "earlier.json",
+          () -> file.writeItems(from -> archives.listVersions(hold, from), one -> one));
+      List<Attachment> deleted = new ArrayList<>();
+      file.addList(
+          "deleted-files.json",
+          () ->
+              file.writeItems(
+                  from -> archives.listFiles(hold, from), one -> collect(one, deleted)));
+      file.addFiles(deleted, files);
+    }
+  }
+
+  private static Attachment collect(Attachment file, List<Attachment> all) {
+    all.add(file);
+    return file;
+  }
+
+  private List<Room> heldRooms(LegalHold hold) {
+    UserId user = hold.userId();
+    RoomId room = hold.roomId();
+    if (user != null) {
+      return archives.listMemberships(user).stream().map(MembershipPeriod::room).toList();
+    }
+    return room == null ? List.of() : rooms.find(room).stream().toList();
+  }
+}

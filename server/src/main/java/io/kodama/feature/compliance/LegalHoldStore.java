@@ -1,0 +1,220 @@
+package io.kodama.feature.compliance;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Legal holds on a room or on a user's messages. Holds are invisible to users. Held messages can be
+ * edited, deleted and expired as usual, but their previous content is retained for export by
+ * administrators until the last applicable hold is released.
+ */
+public final class LegalHoldStore {
+
+  // Legal holds in PostgreSQL. Triggers preserve the held data, regardless of which statement or
+  // server would remove it.
+
+  private static final Sql FIND_ROOM_NAME = Sql.of("holds", "name_of_room");
+  private static final Sql FIND_USER_NAME = Sql.of("holds", "name_of_user");
+  private static final Sql INSERT_HOLD = Sql.of("holds", "add_hold");
+  private static final Sql LIST = Sql.of("holds", "list_holds");
+  private static final Sql FIND = Sql.of("holds", "find_hold");
+  private static final Sql RELEASE = Sql.of("holds", "release_hold");
+  private static final Sql LOCK_NEXT_RELEASED_HOLD = Sql.of("holds", "next_released");
+  private static final Sql DELETE_HELD_MESSAGES = Sql.of("holds", "forget_some");
+  private static final Sql DELETE_HELD_FILES = Sql.of("holds", "forget_files");
+  private static final Sql DELETE_HOLD = Sql.of("holds", "forget_hold");
+
+  /** Small enough that each transaction takes only tens of milliseconds. */
+  private static final int BATCH_SIZE = 2_000;
+
+  private final ChatDatabase database;
+
+  public LegalHoldStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Places a hold on a room. Returns empty if the room does not exist. */
+  public Optional<LegalHold> create(RoomId room, String reason, Actor by, Instant now) {
+    return database.transact(
+        "hold room " + room,
+        connection -> {
+          Optional<String> name;
+          try (Query statement = FIND_ROOM_NAME.on(connection)) {
+            statement.set("room_id", room.value());
+            name = statement.one(row -> row.getString(1));
+          }
+          return name.isEmpty()
+              ? Optional.empty()
+              : Optional.of(add(connection, room, null, name.get(), reason, by, now));
+        });
+  }
+
+  /** Places a hold on a user. Returns empty if the user does not exist. */
+  public Optional<LegalHold> create(UserId user, String reason, Actor by, Instant now) {
+    return database.transact(
+        "hold what user " + user + " writes",
+        connection -> {
+          Optional<String> name;
+          try (Query statement = FIND_USER_NAME.on(connection)) {
+            statement.set("user_id", user.value());
+            name = statement.one(row -> row.getString(1));
+          }
+          return name.isEmpty()
+              ? Optional.empty()
+              : Optional.of(add(connection, null, user, name.get(), reason, by, now));
+        });
+  }
+
+  private static LegalHold add(
+      Connection connection,
+      @Nullable RoomId room,
+      @Nullable UserId user,
+      String name,
+      String reason,
+      Actor by,
+      Instant now)
+      throws SQLException {
+    LegalHold hold;
+    try (Query statement = INSERT_HOLD.on(connection)) {
+      statement.setOrNull("room_id", room == null ? null : room.value());
+      statement.setOrNull("user_id", user == null ? null : user.value());
+      statement.set("name", name);
+      statement.set("reason", reason);
+      statement.set("now", now);
+      hold = statement.one(LegalHoldStore::create).orElseThrow();
+    }
+    new AuditLogWriter(connection, by, now).add(Action.HOLD_MADE, auditTarget(hold), reason);
+    return hold;
+  }
+
+  private static String auditTarget(LegalHold hold) {
+    return String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
+  }
+
+  private static LegalHold create(ResultSet row) throws SQLException {
+    Long room = SqlValues.longOrNull(row, 2);
+    Long user = SqlValues.longOrNull(row, 3);
+    return new LegalHold(
+        row.getLong(1),
+        room == null ? null : new RoomId(room),
+        user == null ? null : new UserId(user),
+        row.getString(4),
+        row.getString(5),
+        SqlValues.instant(row, 6));
+  }
+
+  /** Returns the active holds, newest first. */
+  public List<LegalHold> list() {
+    return database.autocommit(
+        "list holds",
+        connection -> {
+          try (Query statement = LIST.on(connection)) {
+            return statement.all(LegalHoldStore::create);
+          }
+        });
+  }
+
+  public Optional<LegalHold> find(long holdId) {
+    return database.autocommit("find hold " + holdId, connection -> find(connection, holdId));
+  }
+
+  private static Optional<LegalHold> find(Connection connection, long holdId) throws SQLException {
+    try (Query statement = FIND.on(connection)) {
+      statement.set("hold_id", holdId);
+      return statement.one(LegalHoldStore::create);
+    }
+  }
+
+  /**
+   * Releases a hold. Data that only this hold retained is deleted soon afterwards.
+   *
+   * @return false if there is no such active hold
+   */
+  public boolean release(long holdId, Actor by, Instant now) {
+    return database.transact(
+        "release hold " + holdId,
+        connection -> {
+          Optional<LegalHold> hold = find(connection, holdId);
+          int released;
+          try (Query statement = RELEASE.on(connection)) {
+            statement.set("hold_id", holdId);
+            statement.set("now", now);
+            released = statement.update();
+          }
+          if (hold.isEmpty() || released == 0) {
+            return false;
+          }
+          new AuditLogWriter(connection, by, now)
+              .add(Action.HOLD_RELEASED, auditTarget(hold.get()));
+          return true;
+        });
+  }
+
+  private record ReleasedHold(long holdId, @Nullable Long room, @Nullable Long user) {}
+
+  /**
+   * Deletes a batch of the data that only released holds retained. Returns whether more work may
+   * remain.
+   */
+  public static boolean sweep(Connection connection) throws SQLException {
+    Optional<ReleasedHold> next;
+    try (Query statement = LOCK_NEXT_RELEASED_HOLD.on(connection)) {
+      next =
+          statement.one(
+              row ->
+                  new ReleasedHold(
+                      row.getLong(1), SqlValues.longOrNull(row, 2), SqlValues.longOrNull(row, 3)));
+    }
+    if (next.isEmpty()) {
+      return false;
+    }
+    int messages = deleteBatch(DELETE_HELD_MESSAGES, next.get(), connection);
+    int files = deleteBatch(DELETE_HELD_FILES, next.get(), connection);
+    if (Math.max(messages, files) < BATCH_SIZE) {
+      try (Query statement = DELETE_HOLD.on(connection)) {
+        statement.set("hold_id", next.get().holdId());
+        statement.update();
+      }
+    }
+    return true;
+  }
+
+  private static int deleteBatch(Sql sql, ReleasedHold hold, Connection connection)
+      throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.setOrNull("room_id", hold.room());
+      statement.setOrNull("user_id", hold.user());
+      statement.set("limit", BATCH_SIZE);
+      return statement.update();
+    }
+  }
+
+  /**
+   * A legal hold.
+   *
+   * @param roomId null for a hold on a user
+   * @param userId null for a hold on a room
+   * @param name the name of the room or user when the hold began
+   */
+  public record LegalHold(
+      long holdId,
+      @Nullable RoomId roomId,
+      @Nullable UserId userId,
+      String name,
+      String reason,
+      Instant createdAt) {}
+}

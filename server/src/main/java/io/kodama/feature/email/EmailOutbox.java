@@ -1,0 +1,387 @@
+package io.kodama.feature.email;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.invitations.InviteStore;
+import io.kodama.feature.invitations.InviteStore.Invite;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of outgoing email, limited to {@link #MAX_QUEUE_SIZE} entries. Entries contain no
+ * secrets, because codes are generated when an email is composed. Several processes may poll the
+ * queue concurrently.
+ */
+public final class EmailOutbox {
+
+  /** The maximum number of queued emails. */
+  public static final int MAX_QUEUE_SIZE = 20_000;
+
+  /** Email invitations that a user other than an administrator may send in any 24 hours. */
+  public static final int MAX_INVITATIONS_PER_DAY = 100;
+
+  /** Password reset emails that unauthenticated requests can cause for one account in any hour. */
+  public static final int MAX_RESETS_PER_HOUR = 3;
+
+  private static final Sql ENQUEUE_EMAIL = Sql.of("letters", "add_letter");
+  private static final Sql ENQUEUE_INVITE_EMAILS = Sql.of("letters", "add_invite_letters");
+  private static final Sql LEASE_NEXT_EMAIL = Sql.of("letters", "take_letter");
+  private static final Sql FIND_RESET_RECIPIENTS = Sql.of("letters", "who_forgot");
+  private static final Sql INSERT_SELF_REGISTRATION = Sql.of("letters", "asked_to_join");
+  private static final Sql FIND_RECIPIENT = Sql.of("letters", "receiver");
+  private static final Sql RESCHEDULE_EMAIL = Sql.of("letters", "postpone_letter");
+  private static final Sql DELETE_EMAIL = Sql.of("letters", "delete_letter");
+  private static final Sql MARK_UNDELIVERABLE = Sql.of("letters", "note_undeliverable");
+  private static final Sql FIND_USER_LANGUAGE = Sql.of("letters", "language_of_user");
+
+  /**
+   * The maximum number of accounts with the same address that get an email for one password reset
+   * request.
+   */
+  private static final int MAX_ACCOUNTS_PER_REQUEST = 5;
+
+  /** The audit log actor for the mail sender. */
+  private static final Actor MAIL_ACTOR = new Actor(null, "mail", "");
+
+  private final ChatDatabase database;
+
+  public EmailOutbox(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Queues a password reset request. The account is looked up later, after the response has been
+   * sent.
+   *
+   * @param usernameOrEmail a username or an email address
+   */
+  public boolean enqueueForgotPassword(String usernameOrEmail, String language, Instant now) {
+    return database.autocommit(
+        "add letter",
+        connection ->
+            enqueue(connection, new Purpose.ForgotPassword(usernameOrEmail), language, now));
+  }
+
+  /**
+   * Queues a self-registration request for an email address. The check for an existing account also
+   * happens later.
+   */
+  public boolean enqueueSelfRegistration(String email, String language, Instant now) {
+    return database.autocommit(
+        "add letter",
+        connection -> enqueue(connection, new Purpose.SelfRegistration(email), language, now));
+  }
+
+  /**
+   * Queues a password reset link, which goes to the address that the user has at the time of
+   * sending.
+   *
+   * @param language used unless the user's devices specify another language
+   */
+  public boolean enqueuePasswordReset(UserId user, String language, Instant now) {
+    return database.transact(
+        "add letter",
+        connection -> {
+          Optional<String> deviceLanguage;
+          try (Query statement = FIND_USER_LANGUAGE.on(connection)) {
+            statement.set("user_id", user.value());
+            deviceLanguage = statement.one(row -> row.getString(1));
+          }
+          return enqueue(
+              connection, new Purpose.PasswordReset(user), deviceLanguage.orElse(language), now);
+        });
+  }
+
+  /**
+   * Stores invitations and queues an email for each, all or nothing.
+   *
+   * @param invites at least one, all by the same user and each with an address
+   * @param limited whether {@link #MAX_INVITATIONS_PER_DAY} applies; the list must not be longer
+   *     then
+   */
+  public EnqueueResult enqueueInvitations(
+      List<Invite> invites, String language, boolean limited, Actor by) {
+    return database.transact(
+        "add email invitations",
+        connection -> {
+          EnqueueResult result = enqueueInvitations(connection, invites, language, limited, by);
+          if (!(result instanceof EnqueueResult.Enqueued)) {
+            connection.rollback();
+          }
+          return result;
+        });
+  }
+
+  private static EnqueueResult enqueueInvitations(
+      Connection connection, List<Invite> invites, String language, boolean limited, Actor by)
+      throws SQLException {
+    Instant now = invites.getFirst().createdAt();
+    if (limited) {
+      Optional<Duration> wait =
+          EmailRateLimit.INVITATIONS.charge(
+              connection, invites.getFirst().userId(), invites.size(), now);
+      if (wait.isPresent()) {
+        return new EnqueueResult.OverDailyLimit(wait.get());
+      }
+    }
+    for (Invite invite : invites) {
+      // No code has this hash. The real code is generated when the email is sent.
+      TokenHash placeholder = new TokenHash("none " + UUID.randomUUID());
+      if (!InviteStore.insert(connection, invite, placeholder, by)) {
+        return new EnqueueResult.TooManyActive();
+      }
+    }
+    try (Query statement = ENQUEUE_INVITE_EMAILS.on(connection)) {
+      statement.setLongs("code_ids", invites, Invite::id);
+      statement.set("language", language);
+      statement.set("now", now);
+      statement.set("most", MAX_QUEUE_SIZE);
+      if (statement.update() == 0) {
+        return new EnqueueResult.QueueFull();
+      }
+    }
+    AuditLogWriter audit = new AuditLogWriter(connection, by, now);
+    for (Invite invite : invites) {
+      audit.add(Action.INVITE_MADE, Long.toString(invite.id()));
+    }
+    return new EnqueueResult.Enqueued();
+  }
+
+  /** Queues an email. Returns false if the queue is full. */
+  private static boolean enqueue(
+      Connection connection, Purpose purpose, String language, Instant now) throws SQLException {
+    return enqueue(connection, purpose, language, now, MAX_QUEUE_SIZE);
+  }
+
+  private static boolean enqueue(
+      Connection connection, Purpose purpose, String language, Instant now, int capacity)
+      throws SQLException {
+    try (Query statement = ENQUEUE_EMAIL.on(connection)) {
+      statement.set("kind", kind(purpose));
+      statement.set("typed", userInput(purpose));
+      statement.setOrNull(
+          "user_id", purpose instanceof Purpose.PasswordReset(UserId user) ? user.value() : null);
+      statement.setOrNull("code_id", purpose instanceof Purpose.Invite(long id) ? id : null);
+      statement.set("language", language);
+      statement.set("now", now);
+      statement.set("most", capacity);
+      return statement.update() > 0;
+    }
+  }
+
+  private static @Nullable String userInput(Purpose purpose) {
+    return switch (purpose) {
+      case Purpose.ForgotPassword(String usernameOrEmail) -> usernameOrEmail;
+      case Purpose.SelfRegistration(String email) -> email;
+      case Purpose.PasswordReset _, Purpose.Invite _ -> null;
+    };
+  }
+
+  private static String kind(Purpose purpose) {
+    return switch (purpose) {
+      case Purpose.ForgotPassword _ -> "forgotten";
+      case Purpose.SelfRegistration _ -> "join";
+      case Purpose.PasswordReset _ -> "reset";
+      case Purpose.Invite _ -> "invite";
+    };
+  }
+
+  /**
+   * Leases the email that has been due longest. It becomes due again when the lease expires, in
+   * case the caller crashes.
+   */
+  public Optional<QueuedEmail> leaseNext(Instant now, Duration lease) {
+    return database.autocommit(
+        "take letter",
+        connection -> {
+          try (Query statement = LEASE_NEXT_EMAIL.on(connection)) {
+            statement.set("now", now);
+            statement.set("until", now.plus(lease));
+            return statement.one(EmailOutbox::readQueuedEmail);
+          }
+        });
+  }
+
+  private static QueuedEmail readQueuedEmail(ResultSet row) throws SQLException {
+    Purpose purpose =
+        switch (row.getString(2)) {
+          case "forgotten" -> new Purpose.ForgotPassword(row.getString(3));
+          case "join" -> new Purpose.SelfRegistration(row.getString(3));
+          case "reset" -> new Purpose.PasswordReset(new UserId(row.getLong(4)));
+          default -> new Purpose.Invite(row.getLong(5));
+        };
+    return new QueuedEmail(
+        row.getLong(1), purpose, row.getString(6), row.getInt(7), SqlValues.instant(row, 8));
+  }
+
+  /**
+   * Replaces an unauthenticated request with an email to each matching recipient. A
+   * self-registration for an address without an account creates an invitation without an inviter.
+   * Accounts that have reached {@link #MAX_RESETS_PER_HOUR} are skipped.
+   *
+   * @param expires when that invitation expires
+   */
+  public void resolve(QueuedEmail request, Instant now, Instant expires) {
+    String usernameOrEmail = userInput(request.purpose());
+    if (usernameOrEmail == null) {
+      throw new IllegalArgumentException("it is known whom this is for: " + request);
+    }
+    database.transact(
+        "find whom a letter is for",
+        connection -> {
+          boolean found = enqueueResets(connection, usernameOrEmail, request.language(), now);
+          if (!found && request.purpose() instanceof Purpose.SelfRegistration) {
+            inviteForSelfRegistration(
+                connection, usernameOrEmail, request.language(), now, expires);
+          }
+          return delete(connection, request);
+        });
+  }
+
+  /**
+   * Queues a password reset email for each matching account that is within its limit.
+   *
+   * @return whether any account matches, even if it is over its limit
+   */
+  private static boolean enqueueResets(
+      Connection connection, String usernameOrEmail, String language, Instant now)
+      throws SQLException {
+    List<UserId> users;
+    try (Query statement = FIND_RESET_RECIPIENTS.on(connection)) {
+      statement.set("key", SqlValues.nameKey(usernameOrEmail));
+      statement.set("most", MAX_ACCOUNTS_PER_REQUEST);
+      users = statement.all(row -> new UserId(row.getLong(1)));
+    }
+    for (UserId user : users) {
+      if (EmailRateLimit.RESETS.charge(connection, user, 1, now).isEmpty()) {
+        // The request was already accepted, so a full queue must not drop it.
+        enqueue(connection, new Purpose.PasswordReset(user), language, now, Integer.MAX_VALUE);
+      }
+    }
+    return !users.isEmpty();
+  }
+
+  private static void inviteForSelfRegistration(
+      Connection connection, String email, String language, Instant now, Instant expires)
+      throws SQLException {
+    try (Query statement = INSERT_SELF_REGISTRATION.on(connection)) {
+      statement.set("email", email);
+      statement.set("language", language);
+      statement.set("now", now);
+      statement.set("expires_at", expires);
+      statement.update();
+    }
+  }
+
+  /**
+   * Returns the recipient of a password reset email, or empty if the user no longer exists or has
+   * no address.
+   */
+  public Optional<Recipient> findRecipient(UserId user) {
+    return database.autocommit(
+        "find who gets a letter",
+        connection -> {
+          try (Query statement = FIND_RECIPIENT.on(connection)) {
+            statement.set("user_id", user.value());
+            return statement.one(
+                row -> new Recipient(row.getString(1), row.getString(2), row.getString(3)));
+          }
+        });
+  }
+
+  public void reschedule(QueuedEmail email, Instant due) {
+    database.autocommit(
+        "postpone letter",
+        connection -> {
+          try (Query statement = RESCHEDULE_EMAIL.on(connection)) {
+            statement.set("due", due);
+            statement.set("letter_id", email.id());
+            return statement.update();
+          }
+        });
+  }
+
+  /** Deletes an email that was sent or has no recipient. */
+  public void delete(QueuedEmail email) {
+    database.autocommit("remove letter", connection -> delete(connection, email));
+  }
+
+  private static boolean delete(Connection connection, QueuedEmail email) throws SQLException {
+    try (Query statement = DELETE_EMAIL.on(connection)) {
+      statement.set("letter_id", email.id());
+      return statement.update() > 0;
+    }
+  }
+
+  /** Records a permanent delivery failure in the audit log and on the email's invitation. */
+  public void markUndeliverable(QueuedEmail email, String address, String reason, Instant now) {
+    database.transact(
+        "give up letter",
+        connection -> {
+          String target = address;
+          if (email.purpose() instanceof Purpose.PasswordReset(UserId user)) {
+            target = user.toString();
+          }
+          if (email.purpose() instanceof Purpose.Invite(long id)) {
+            try (Query statement = MARK_UNDELIVERABLE.on(connection)) {
+              statement.set("reason", reason);
+              statement.set("code_id", id);
+              statement.update();
+            }
+          }
+          new AuditLogWriter(connection, MAIL_ACTOR, now).add(Action.MAIL_REFUSED, target, reason);
+          return delete(connection, email);
+        });
+  }
+
+  /** The result of {@link #enqueueInvitations}. */
+  public sealed interface EnqueueResult {
+    record Enqueued() implements EnqueueResult {}
+
+    /**
+     * @param retryAfter the time until the same number of invitations fits into the limit
+     */
+    record OverDailyLimit(Duration retryAfter) implements EnqueueResult {}
+
+    /** The user would have more than {@link InviteStore#MAX_ACTIVE_PER_USER} active invitations. */
+    record TooManyActive() implements EnqueueResult {}
+
+    /** More than {@link #MAX_QUEUE_SIZE} emails would be queued. */
+    record QueueFull() implements EnqueueResult {}
+  }
+
+  /** The purpose of an email. */
+  public sealed interface Purpose {
+    record ForgotPassword(String usernameOrEmail) implements Purpose {}
+
+    record SelfRegistration(String email) implements Purpose {}
+
+    record PasswordReset(UserId user) implements Purpose {}
+
+    record Invite(long id) implements Purpose {}
+  }
+
+  /**
+   * An email in the queue.
+   *
+   * @param attempts the number of attempts, including the current one
+   */
+  public record QueuedEmail(
+      long id, Purpose purpose, String language, int attempts, Instant createdAt) {}
+
+  public record Recipient(String username, String displayName, String address) {}
+}

@@ -1,0 +1,198 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.feature.importexport.ExportRunStore.ExportRun;
+import io.kodama.feature.importexport.exports.ExportStore;
+import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.exports.Exporter.Progress;
+import io.kodama.feature.importexport.imports.ImportFileFetcher;
+import io.kodama.feature.importexport.imports.ImportStore;
+import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
+import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.model.RoomId;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.DiskSpace;
+import io.kodama.platform.runtime.ScratchFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the imports and exports that are requested through the API. */
+public final class DefaultImportExportService implements ImportExportService {
+
+  private static final InstantSource CLOCK = InstantSource.system();
+  private static final Path TEMP_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
+
+  /** An export without progress for this long has lost its server or was never downloaded. */
+  private static final Duration STALE_AFTER = Duration.ofHours(1);
+
+  /** Well below the ten minutes after which the API reports a stale import as failed. */
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(30);
+
+  private final Config config;
+  private final CoreStores stores;
+  private final LongSupplier ids;
+  private final @Nullable BlobStore blobStore;
+  private final ImportQueue imports;
+  private final ExportRunStore exports;
+
+  public DefaultImportExportService(
+      Config config, CoreStores stores, LongSupplier ids, @Nullable BlobStore blobStore) {
+    this.config = config;
+    this.stores = stores;
+    this.ids = ids;
+    this.blobStore = blobStore;
+    this.imports =
+        new ImportQueue(new ImportStore(stores.database())::saveRun, CLOCK, HEARTBEAT_INTERVAL);
+    this.exports = new ExportRunStore(stores.database());
+    ScratchFolder.deleteAbandoned(TEMP_DIRECTORY);
+  }
+
+  @Override
+  public long startImport(
+      InputStream body, long declaredBytes, String name, boolean dryRun, ZoneId zone)
+      throws IOException {
+    long id = ids.getAsLong();
+    imports.submit(
+        id,
+        ImportUpload.receive(
+            body,
+            declaredBytes,
+            name,
+            TEMP_DIRECTORY,
+            () -> DiskSpace.of(TEMP_DIRECTORY).freeBytes()),
+        (file, progress) ->
+            ImportRunner.run(
+                    stores, ids, config, file, zone, ImportFileFetcher.NONE, null, dryRun, progress)
+                .toJson());
+    return id;
+  }
+
+  @Override
+  public Optional<ImportRun> findImport(long id) {
+    return new ImportStore(stores.database()).findRun(id);
+  }
+
+  @Override
+  public void exportRooms(OutputStream out, ExportFormat format, List<RoomId> rooms)
+      throws IOException {
+    write(out, format, Exporter.Scope.MEMBER, rooms, _ -> {});
+  }
+
+  private void write(
+      OutputStream out,
+      ExportFormat format,
+      Exporter.Scope scope,
+      List<RoomId> rooms,
+      Consumer<Progress> progress)
+      throws IOException {
+    ExportRunner.write(
+        stores,
+        config,
+        blobStore,
+        out,
+        Exporter.OutputFormat.valueOf(format.name()),
+        scope,
+        rooms,
+        progress);
+  }
+
+  @Override
+  public long createExport(ExportFormat format) {
+    long id = ids.getAsLong();
+    save(id, new Export(format, State.RUNNING, true, 0, 0, 0));
+    return id;
+  }
+
+  private void save(long id, Export export) {
+    exports.save(
+        new ExportRun(
+            id,
+            export.kind().name().toLowerCase(Locale.ROOT),
+            export.state(),
+            !export.wanted(),
+            export.rooms(),
+            export.all(),
+            export.messages(),
+            CLOCK.instant()));
+  }
+
+  @Override
+  public Optional<Export> findExport(long id) {
+    return exports.find(id).map(DefaultImportExportService::export);
+  }
+
+  private static Export export(ExportRun run) {
+    boolean isAbandoned =
+        run.state() == State.RUNNING && run.updatedAt().plus(STALE_AFTER).isBefore(CLOCK.instant());
+    return new Export(
+        ExportFormat.valueOf(run.format().toUpperCase(Locale.ROOT)),
+        isAbandoned ? State.FAILED : run.state(),
+        !isAbandoned && !run.claimed(),
+        run.rooms(),
+        run.allRooms(),
+        run.messages());
+  }
+
+  @Override
+  public boolean claimExport(long id) {
+    return exports.claim(id, CLOCK.instant());
+  }
+
+  @Override
+  public void writeExport(OutputStream out, long id, Export export) throws IOException {
+    List<RoomId> rooms = new ExportStore(stores.database()).listRooms(null);
+    ProgressRecorder recorder = new ProgressRecorder(id, export.kind());
+    recorder.save(new Progress(0, rooms.size(), 0), State.RUNNING);
+    State end = State.FAILED;
+    try {
+      write(out, export.kind(), Exporter.Scope.SERVER, rooms, recorder::onProgress);
+      end = State.DONE;
+    } finally {
+      recorder.save(recorder.last, end);
+    }
+  }
+
+  /** Saves the progress of an export, at most once per second. */
+  private final class ProgressRecorder {
+
+    private static final long SAVE_INTERVAL_NANOS = 1_000_000_000L;
+
+    private final long id;
+    private final ExportFormat format;
+    private Progress last = new Progress(0, 0, 0);
+    private long savedAtNanos;
+
+    ProgressRecorder(long id, ExportFormat format) {
+      this.id = id;
+      this.format = format;
+    }
+
+    void onProgress(Progress progress) {
+      last = progress;
+      if (System.nanoTime() - savedAtNanos > SAVE_INTERVAL_NANOS) {
+        save(progress, State.RUNNING);
+      }
+    }
+
+    void save(Progress progress, State state) {
+      last = progress;
+      savedAtNanos = System.nanoTime();
+      DefaultImportExportService.this.save(
+          id,
+          new Export(
+              format, state, false, progress.rooms(), progress.totalRooms(), progress.messages()));
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.feature.attachments.BlobStores;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.exports.ExportStore;
+import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
+import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.Exporter.Summary;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Exports rooms and messages, whether or not the servers are running. */
+public final class ExportRunner {
+
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  private ExportRunner() {}
+
+  /**
+   * Writes an export to a file.
+   *
+   * @param file the output file, which must not exist
+   * @param rooms room names or ids; empty for all rooms
+   * @param username a username that limits the export to that user's rooms, or null
+   * @param progress receives progress messages
+   */
+  public static Summary run(
+      CoreStores stores,
+      Config config,
+      Path file,
+      OutputFormat format,
+      List<String> rooms,
+      @Nullable String username,
+      Consumer<String> progress)
+      throws StartupException {
+    if (Files.exists(file)) {
+      throw new StartupException("there is a file " + file + " already");
+    }
+
+    Path partFile = file.resolveSibling(file.getFileName() + ".part");
+    try (Lifecycle lifecycle = new Lifecycle();
+        OutputStream out = Files.newOutputStream(partFile)) {
+      BlobStores.Backend storage =
+          BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
+      Scope scope = username != null ? Scope.MEMBER : rooms.isEmpty() ? Scope.SERVER : Scope.ROOMS;
+      Summary summary =
+          write(
+              stores,
+              config,
+              storage == null ? null : storage.files(),
+              out,
+              format,
+              scope,
+              selectRooms(stores, rooms, username),
+              done -> progress.accept(done.toString()));
+      Files.move(partFile, file);
+      return summary;
+    } catch (IOException e) {
+      throw new StartupException(
+          "%s cannot be written (%s)".formatted(file, StartupException.rootMessage(e)), e);
+    } finally {
+      deleteIfExists(partFile);
+    }
+  }
+
+  /**
+   * Writes an export to a stream.
+   *
+   * @param blobStore null if the server stores no files
+   */
+  static Summary write(
+      CoreStores stores,
+      Config config,
+      @Nullable BlobStore blobStore,
+      OutputStream out,
+      OutputFormat format,
+      Scope scope,
+      List<RoomId> rooms,
+      Consumer<Exporter.Progress> progress)
+      throws IOException {
+    Exporter.Ports ports =
+        new Exporter.Ports(
+            new ExportStore(stores.database()),
+            stores.rooms(),
+            stores.messages(),
+            stores.changes(),
+            new CustomEmojiStore(stores.database()),
+            stores.profiles(),
+            new BotStore(stores.database()),
+            new PostgresRetentionStore(stores.database()),
+            config.team().or(stores.settings().read()),
+            blobStore);
+    return new Exporter(ports, progress).write(out, format, scope, rooms);
+  }
+
+  private static void deleteIfExists(Path file) throws StartupException {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw new StartupException("%s cannot be removed: %s".formatted(file, e), e);
+    }
+  }
+
+  private static List<RoomId> selectRooms(
+      CoreStores stores, List<String> rooms, @Nullable String username) throws StartupException {
+    UserId member = null;
+    if (username != null) {
+      member =
+          stores
+              .users()
+              .findCredentials(username)
+              .orElseThrow(() -> new StartupException("there is no user named " + username))
+              .user()
+              .userId();
+    }
+    List<RoomId> all = new ExportStore(stores.database()).listRooms(member);
+    if (rooms.isEmpty()) {
+      return all;
+    }
+    Set<RoomId> selected = new LinkedHashSet<>();
+    for (String room : rooms) {
+      List<RoomId> matches =
+          new ArrayList<>(new ExportStore(stores.database()).findRoomsByNameOrId(room));
+      matches.retainAll(all);
+      if (matches.isEmpty()) {
+        throw new StartupException("there is no room named " + room);
+      }
+      selected.addAll(matches);
+    }
+    return List.copyOf(selected);
+  }
+}

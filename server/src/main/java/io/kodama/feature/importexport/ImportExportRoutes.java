@@ -1,0 +1,243 @@
+package io.kodama.feature.importexport;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+import static io.kodama.core.rest.Permission.USER_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.BodyStream;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestAuthenticator;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.attachments.FileLinkSigner;
+import io.kodama.feature.importexport.ImportExportService.Export;
+import io.kodama.feature.importexport.ImportExportService.ExportFormat;
+import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
+import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.model.RoomId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Imports from other chat systems, and exports of one room or the whole server. */
+public final class ImportExportRoutes implements Routes {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ImportExportRoutes.class);
+  private static final String DEFAULT_TIME_ZONE = "Asia/Tokyo";
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+
+  /** An import without a progress update for this long is considered abandoned. */
+  private static final Duration STALE_AFTER = Duration.ofMinutes(10);
+
+  private final ImportExportService importExport;
+  private final RoomAccess access;
+  private final FileLinkSigner links;
+  private final RequestAuthenticator authenticator;
+  private final AuditStore audit;
+  private final InstantSource clock;
+
+  public ImportExportRoutes(
+      ImportExportService importExport,
+      RoomAccess access,
+      FileLinkSigner links,
+      RequestAuthenticator authenticator,
+      AuditStore audit,
+      InstantSource clock) {
+    this.importExport = importExport;
+    this.access = access;
+    this.links = links;
+    this.authenticator = authenticator;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.stream("POST", "/admin/imports", ADMIN_MANAGE, this::startImport),
+        Endpoint.of("GET", "/admin/imports/:import_id", ADMIN_READ, this::getImport),
+        Endpoint.of("POST", "/admin/exports", ADMIN_MANAGE, this::createExport),
+        Endpoint.of("GET", "/admin/exports/:export_id", ADMIN_READ, this::getExport),
+        Endpoint.unauthenticated("GET", "/exports/:export_id", this::downloadExport),
+        Endpoint.of("GET", "/rooms/:room_id/export", USER_READ, this::exportRoom));
+  }
+
+  /**
+   * @param told the progress, or the failure reason
+   */
+  record ImportView(String importId, State state, String told, @JsonRawValue String report) {
+    static ImportView of(ImportRun run) {
+      return new ImportView(Long.toString(run.id()), run.state(), run.told(), run.report());
+    }
+  }
+
+  private ApiResponse startImport(ApiRequest call) {
+    BodyStream file = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
+    String name = Objects.requireNonNullElse(call.queryText("name"), "export");
+    try {
+      long id =
+          importExport.startImport(
+              file, file.declaredBytes(), name, call.queryFlag("dry_run"), parseTimeZone(call));
+      if (!call.queryFlag("dry_run")) {
+        audit.add(call.actor(), Action.IMPORT_STARTED, Long.toString(id), clock.instant());
+      }
+      return ApiResponse.accepted(ImportView.of(importExport.findImport(id).orElseThrow()));
+    } catch (ImportExportService.NoSpaceException e) {
+      throw ApiException.of(
+          ApiException.Code.TOO_LARGE,
+          "The export does not fit into the server's temporary directory. Free disk space there,"
+              + " or run `kodama import` on the server.");
+    } catch (IOException e) {
+      LOG.warn("an uploaded export could not be stored", e);
+      throw ApiException.busy(
+          "The server could not store the export. See the server's log, then try again.",
+          RETRY_AFTER);
+    }
+  }
+
+  private static ZoneId parseTimeZone(ApiRequest call) {
+    try {
+      return ZoneId.of(Objects.requireNonNullElse(call.queryText("time_zone"), DEFAULT_TIME_ZONE));
+    } catch (DateTimeException e) {
+      throw ApiException.invalid("time_zone must be one that IANA knows");
+    }
+  }
+
+  private ApiResponse getImport(ApiRequest call) {
+    ImportRun run =
+        importExport
+            .findImport(call.idInPath("import_id"))
+            .orElseThrow(() -> ApiException.notFound("import"));
+    boolean isAbandoned =
+        run.state() == State.RUNNING && run.updatedAt().plus(STALE_AFTER).isBefore(clock.instant());
+    return ApiResponse.ok(
+        ImportView.of(
+            isAbandoned
+                ? new ImportRun(
+                    run.id(),
+                    State.FAILED,
+                    "the server that worked at it has gone; begin again",
+                    run.report(),
+                    run.updatedAt())
+                : run));
+  }
+
+  private ApiResponse exportRoom(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireMember(room, call.userId());
+    ExportFormat format = parseFormat(Objects.requireNonNullElse(call.queryText("format"), "html"));
+    return zipResponse(
+        format, room.toString(), out -> importExport.exportRooms(out, format, List.of(room)));
+  }
+
+  /**
+   * @param url the single-use download link; returned only on creation
+   */
+  record ExportView(
+      String exportId,
+      State state,
+      int rooms,
+      int allRooms,
+      long messages,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String url) {
+
+    static ExportView of(long id, Export export, @Nullable String url) {
+      return new ExportView(
+          Long.toString(id), export.state(), export.rooms(), export.all(), export.messages(), url);
+    }
+  }
+
+  private ApiResponse createExport(ApiRequest call) {
+    long id =
+        importExport.createExport(
+            parseFormat(Objects.requireNonNullElse(call.queryText("format"), "kodama")));
+    audit.add(call.actor(), Action.ROOMS_EXPORTED, "", clock.instant());
+    String key = links.sign(linkSubject(id), call.caller().credential());
+    String url = "%s/exports/%d?key=%s".formatted(Api.BASE, id, key);
+    return ApiResponse.created(ExportView.of(id, requireExport(id), url));
+  }
+
+  private static String linkSubject(long export) {
+    return "export-" + export;
+  }
+
+  private Export requireExport(long id) {
+    return importExport.findExport(id).orElseThrow(() -> ApiException.notFound("export"));
+  }
+
+  private ApiResponse getExport(ApiRequest call) {
+    long id = call.idInPath("export_id");
+    return ApiResponse.ok(ExportView.of(id, requireExport(id), null));
+  }
+
+  /**
+   * Streams the export to a browser, which authenticates with the signed link instead of a token.
+   */
+  private ApiResponse downloadExport(ApiRequest call) {
+    long id = call.idInPath("export_id");
+    String key = call.query().getOrDefault("key", "");
+    if (links.verify(linkSubject(id), key).filter(authenticator::mayAdminister).isEmpty()) {
+      throw ApiException.notFound("export");
+    }
+    Export export = requireExport(id);
+    if (!export.wanted()) {
+      throw linkUsed();
+    }
+    return zipResponse(
+        export.kind(),
+        "kodama",
+        new ApiResponse.BodyWriter() {
+          @Override
+          public void createExport() {
+            if (!importExport.claimExport(id)) {
+              throw linkUsed();
+            }
+          }
+
+          @Override
+          public void writeTo(OutputStream out) throws IOException {
+            importExport.writeExport(out, id, export);
+          }
+        });
+  }
+
+  private static ApiException linkUsed() {
+    return ApiException.notAllowed(
+        "This export link has been used or has expired. Start a new export.");
+  }
+
+  private static ApiResponse zipResponse(
+      ExportFormat format, String name, ApiResponse.BodyWriter writer) {
+    return new ApiResponse(200, new ApiResponse.Stream("application/zip", writer))
+        .withHeader(
+            "Content-Disposition",
+            "attachment; filename=\"%s-%s.zip\""
+                .formatted(name, format.name().toLowerCase(Locale.ROOT)));
+  }
+
+  private static ExportFormat parseFormat(String text) {
+    return switch (text) {
+      case "kodama" -> ExportFormat.KODAMA;
+      case "mattermost" -> ExportFormat.MATTERMOST;
+      case "html" -> ExportFormat.HTML;
+      default -> throw ApiException.invalid("format is html, mattermost or kodama");
+    };
+  }
+}

@@ -1,0 +1,73 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.feature.importexport.imports.ImportStore;
+import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.model.RoomId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** Imports data from other chat systems and exports rooms. */
+public interface ImportExportService {
+
+  /**
+   * Stores an uploaded export and starts importing it.
+   *
+   * @param declaredBytes the declared size of the file, or -1
+   * @param name the file name
+   * @param dryRun whether this is a dry run that changes nothing
+   * @param zone the time zone of timestamps that specify none
+   * @return the import id, for {@link #findImport}
+   * @throws NoSpaceException if the file does not fit on the disk
+   * @throws IOException if the file cannot be stored
+   */
+  long startImport(InputStream file, long declaredBytes, String name, boolean dryRun, ZoneId zone)
+      throws IOException;
+
+  /** The disk of the temporary directory is too full for an upload. */
+  final class NoSpaceException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  Optional<ImportStore.ImportRun> findImport(long id);
+
+  /** The export formats. */
+  enum ExportFormat {
+    KODAMA,
+    MATTERMOST,
+    HTML
+  }
+
+  /** Writes rooms to a ZIP archive. */
+  void exportRooms(OutputStream out, ExportFormat format, List<RoomId> rooms) throws IOException;
+
+  /**
+   * The state of a full export.
+   *
+   * @param kind the format
+   * @param wanted whether its single download is still available
+   * @param rooms the number of rooms written
+   * @param all the total number of rooms; 0 before the export starts
+   * @param messages the number of messages written
+   */
+  record Export(
+      ExportFormat kind, State state, boolean wanted, int rooms, int all, long messages) {}
+
+  /**
+   * Creates an export of all rooms, including private ones.
+   *
+   * @return the export id, for {@link #findExport}
+   */
+  long createExport(ExportFormat format);
+
+  Optional<Export> findExport(long id);
+
+  /** Atomically claims the only download of an export. Returns false if it is already claimed. */
+  boolean claimExport(long id);
+
+  /** Streams a claimed export as a ZIP archive. */
+  void writeExport(OutputStream out, long id, Export export) throws IOException;
+}

@@ -1,0 +1,160 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.feature.importexport.imports.BoundedLineReader;
+import io.kodama.feature.importexport.imports.ImportArchive;
+import io.kodama.feature.importexport.imports.ImportBundle;
+import io.kodama.feature.importexport.imports.ImportSource;
+import io.kodama.feature.importexport.imports.UserListSource;
+import io.kodama.feature.importexport.imports.line.LineSource;
+import io.kodama.feature.importexport.imports.mattermost.MattermostSource;
+import io.kodama.feature.importexport.imports.own.KodamaSource;
+import io.kodama.feature.importexport.imports.slack.SlackSource;
+import io.kodama.feature.users.csv.CharsetDetector;
+import io.kodama.feature.users.csv.UserList;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Detects the format of an export from its content, not its file name. */
+final class ImportFormatDetector {
+
+  /** Limits on the text inspected for detection: the number of lines, and characters per line. */
+  private static final int MAX_LINES = 50;
+
+  private static final int MAX_LINE_LENGTH = 10_000;
+
+  /** Maximum size of a user list, in bytes. */
+  private static final long MAX_USER_LIST_BYTES = 10 << 20;
+
+  private static final Set<String> DEFAULT_MANIFESTS = Set.of("kodama.jsonl", "import.jsonl");
+
+  private ImportFormatDetector() {}
+
+  /**
+   * Opens an export.
+   *
+   * @param zone the time zone of timestamps that specify none
+   * @throws IOException with a user-facing message, also if the format is not supported
+   */
+  static ImportSource open(Path file, ZoneId zone) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      throw new IOException("there is no file " + file);
+    }
+    return isZip(file) ? openZip(file) : openText(file, zone);
+  }
+
+  private static boolean isZip(Path file) throws IOException {
+    try (InputStream bytes = Files.newInputStream(file)) {
+      byte[] first = bytes.readNBytes(4);
+      return first.length == 4 && first[0] == 'P' && first[1] == 'K' && first[2] < 9;
+    }
+  }
+
+  private static ImportSource openZip(Path file) throws IOException {
+    ImportArchive archive;
+    try {
+      archive =
+          ImportArchive.open(
+              file, name -> SlackSource.isList(name) || ImportBundle.isManifest(name));
+    } catch (IOException e) {
+      throw new IOException("%s is not a readable zip: %s".formatted(file, e.getMessage()), e);
+    }
+    try {
+      return detectArchive(file, archive);
+    } catch (IOException | RuntimeException e) {
+      archive.close();
+      throw e;
+    }
+  }
+
+  /** A manifest is at the top level of the archive. Any file in a subdirectory is an attachment. */
+  private static ImportSource detectArchive(Path file, ImportArchive archive) throws IOException {
+    List<String> manifests = new ArrayList<>();
+    for (String name : archive.names()) {
+      if (ImportBundle.isManifest(name)
+          && name.indexOf('/') < 0
+          && isManifest(firstLines(archive, name))) {
+        manifests.add(name);
+      }
+    }
+    if (manifests.stream().anyMatch(DEFAULT_MANIFESTS::contains)) {
+      manifests.retainAll(DEFAULT_MANIFESTS);
+    }
+    if (manifests.size() > 1) {
+      throw new IOException(
+          "%s contains several exports (%s and %s). Import them one at a time."
+              .formatted(file, manifests.get(0), manifests.get(1)));
+    }
+    if (manifests.size() == 1) {
+      ImportBundle bundle = ImportBundle.ofArchive(archive, manifests.getFirst());
+      return isKodamaExport(firstLines(archive, bundle.name()))
+          ? new KodamaSource(bundle)
+          : new MattermostSource(bundle);
+    }
+    if (archive.names().stream().anyMatch(SlackSource::isList)) {
+      return new SlackSource(archive);
+    }
+    throw unknownFormat(file);
+  }
+
+  private static boolean isKodamaExport(List<String> head) {
+    return !head.isEmpty() && KodamaSource.isHeader(head.getFirst());
+  }
+
+  private static boolean isManifest(List<String> head) {
+    return isKodamaExport(head) || head.stream().anyMatch(MattermostSource::isRecord);
+  }
+
+  private static ImportSource openText(Path file, ZoneId zone) throws IOException {
+    Charset charset = CharsetDetector.of(file).orElseThrow(() -> unknownFormat(file)).charset();
+    List<String> head = firstLines(Files.newInputStream(file), charset);
+    if (isManifest(head)) {
+      ImportBundle bundle = ImportBundle.ofFile(file, charset);
+      return isKodamaExport(head) ? new KodamaSource(bundle) : new MattermostSource(bundle);
+    }
+    if (LineSource.isChatHistory(head)) {
+      return new LineSource(file, charset, zone);
+    }
+    if (Files.size(file) <= MAX_USER_LIST_BYTES) {
+      switch (UserList.parse(Files.readAllBytes(file), null)) {
+        case UserList.Result.Users(_, var entries) -> {
+          return new UserListSource(String.valueOf(file.getFileName()), entries);
+        }
+        case UserList.Result.TooMany() ->
+            throw new IOException(
+                "%s has more than %,d people: split it".formatted(file, UserList.MAX_USERS));
+        case UserList.Result.NotText(), UserList.Result.NoHeading() -> {}
+      }
+    }
+    throw unknownFormat(file);
+  }
+
+  private static List<String> firstLines(ImportArchive archive, String name) throws IOException {
+    return firstLines(archive.open(name), StandardCharsets.UTF_8);
+  }
+
+  private static List<String> firstLines(InputStream bytes, Charset charset) throws IOException {
+    List<String> head = new ArrayList<>();
+    try (BoundedLineReader lines = new BoundedLineReader(bytes, charset, MAX_LINE_LENGTH)) {
+      for (String line = lines.next();
+          line != null && head.size() < MAX_LINES;
+          line = lines.next()) {
+        head.add(line);
+      }
+    }
+    return head;
+  }
+
+  private static IOException unknownFormat(Path file) {
+    return new IOException(
+        "%s is neither an export of Slack or Mattermost nor a talk of LINE nor a table of people"
+            .formatted(file));
+  }
+}

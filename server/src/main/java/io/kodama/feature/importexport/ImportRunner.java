@@ -1,0 +1,146 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.feature.attachments.BlobStores;
+import io.kodama.feature.attachments.FileReceiver;
+import io.kodama.feature.attachments.FileStore;
+import io.kodama.feature.attachments.StorageQuotas;
+import io.kodama.feature.attachments.StorageUsageStore;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.imports.ImportFileFetcher;
+import io.kodama.feature.importexport.imports.ImportLimitException;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportSource;
+import io.kodama.feature.importexport.imports.ImportStore;
+import io.kodama.feature.importexport.imports.Importer;
+import io.kodama.feature.importexport.imports.NothingToImportException;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.users.UserAdminStore;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Imports data from another chat system, whether or not the servers are running. */
+public final class ImportRunner {
+
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  private ImportRunner() {}
+
+  /**
+   * Runs an import.
+   *
+   * @param file the export
+   * @param zone the time zone of timestamps that specify none
+   * @param userList a user list that maps the export's users, or null
+   * @param dryRun whether this is a dry run that changes nothing
+   * @param progress receives progress messages
+   */
+  public static ImportReport run(
+      CoreStores stores,
+      LongSupplier ids,
+      Config config,
+      Path file,
+      ZoneId zone,
+      ImportFileFetcher fetcher,
+      @Nullable Path userList,
+      boolean dryRun,
+      Consumer<String> progress)
+      throws StartupException {
+    return run(stores, ids, config, file, zone, fetcher, userList, dryRun, progress, _ -> {});
+  }
+
+  /**
+   * @param skipped receives a line for every record that is skipped or fails
+   */
+  public static ImportReport run(
+      CoreStores stores,
+      LongSupplier ids,
+      Config config,
+      Path file,
+      ZoneId zone,
+      ImportFileFetcher fetcher,
+      @Nullable Path userList,
+      boolean dryRun,
+      Consumer<String> progress,
+      Consumer<String> skipped)
+      throws StartupException {
+    TeamSettingsService rules = new TeamSettingsService(stores.settings(), config.team(), CLOCK);
+    try (ImportSource source = openSource(file, zone);
+        Lifecycle lifecycle = new Lifecycle()) {
+      Importer.Dependencies ports =
+          new Importer.Dependencies(
+              new ImportStore(stores.database()),
+              stores.users(),
+              new PostgresMessageStore(stores.database(), ids),
+              stores.changes(),
+              new CustomEmojiStore(stores.database()),
+              new UserAdminStore(stores.database()),
+              stores.profiles(),
+              new BotStore(stores.database()),
+              stores.rooms(),
+              new PostgresRetentionStore(stores.database()),
+              stores.settings(),
+              rules,
+              ids,
+              CLOCK,
+              dryRun ? null : fileReceiver(stores, ids, config, rules, lifecycle),
+              fetcher,
+              dryRun);
+      return new Importer(ports, source, progress, skipped).run(userList);
+    } catch (NothingToImportException e) {
+      throw new StartupException(String.valueOf(e.getMessage()), e);
+    } catch (ImportLimitException e) {
+      throw new StartupException("Nothing was imported. " + e.getMessage(), e);
+    } catch (IOException | UncheckedIOException e) {
+      throw new StartupException(
+          "the import ended early (%s); what came is kept: run it again"
+              .formatted(StartupException.rootMessage(e)),
+          e);
+    }
+  }
+
+  private static ImportSource openSource(Path file, ZoneId zone) throws StartupException {
+    try {
+      return ImportFormatDetector.open(file, zone);
+    } catch (IOException e) {
+      throw new StartupException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static @Nullable FileReceiver fileReceiver(
+      CoreStores stores,
+      LongSupplier ids,
+      Config config,
+      TeamSettingsService rules,
+      Lifecycle lifecycle)
+      throws StartupException {
+    BlobStores.Backend storage =
+        BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
+    if (storage == null) {
+      return null;
+    }
+    ThumbnailGenerator previews = new ThumbnailGenerator(config.heifDecoders());
+    lifecycle.onStop("previews", previews::close);
+    return new FileReceiver(
+        storage.files(),
+        new FileStore(stores.database()),
+        new StorageQuotas(new StorageUsageStore(stores.database()), rules::current, CLOCK),
+        previews,
+        ids,
+        CLOCK);
+  }
+}

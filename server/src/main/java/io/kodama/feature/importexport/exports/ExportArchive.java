@@ -1,0 +1,149 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
+import io.kodama.feature.emoji.CustomEmojiStore.Image;
+import io.kodama.model.Attachment;
+import io.kodama.platform.blob.Blob;
+import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.media.FileName;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ZIP archive of an export. Attachments and images are written last, because Mattermost treats
+ * the first {@code .jsonl} entry as the manifest. Not thread-safe.
+ */
+final class ExportArchive implements AutoCloseable {
+
+  /** Lists what the export omits. Only present if it omits something. */
+  static final String REPORT_ENTRY = "omitted.txt";
+
+  /** Opens the content of an entry. Returns empty if the content no longer exists. */
+  interface Content {
+    Optional<InputStream> open() throws IOException;
+  }
+
+  private final Zip zip;
+  private final @Nullable BlobStore blobStore;
+  private final CustomEmojiStore emoji;
+  private final String folder;
+  private final ExportOmissions omissions;
+  private final Map<String, Content> pending = new LinkedHashMap<>();
+
+  /**
+   * @param blobStore null if the server stores no files
+   * @param folder the directory for attachments and images, ending in a slash
+   */
+  ExportArchive(
+      OutputStream out,
+      @Nullable BlobStore blobStore,
+      CustomEmojiStore emoji,
+      String folder,
+      ExportOmissions omissions) {
+    this.zip = new Zip(new BufferedOutputStream(out));
+    this.blobStore = blobStore;
+    this.emoji = emoji;
+    this.folder = folder;
+    this.omissions = omissions;
+  }
+
+  /** Starts an entry. The stream is valid until the next entry starts, and must not be closed. */
+  OutputStream startEntry(String name) throws IOException {
+    zip.putNextEntry(new ZipEntry(name));
+    return zip;
+  }
+
+  void add(String name, String text) throws IOException {
+    startEntry(name).write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Schedules an entry below the directory for attachments, and returns its path in the zip. */
+  String schedule(String name, Content content) {
+    pending.put(folder + name, content);
+    return folder + name;
+  }
+
+  /** Schedules the image of a custom emoji. Returns its path, or empty if it was removed. */
+  Optional<String> scheduleEmoji(Emoji one) {
+    return emoji
+        .findImage(one.pictureId())
+        .map(image -> image.contentType().replaceFirst(".*/", ""))
+        .map(
+            type ->
+                schedule(
+                    "emoji/" + one.name() + "." + type,
+                    () -> emoji.findImage(one.pictureId()).map(ExportArchive::stream)));
+  }
+
+  private static InputStream stream(Image image) {
+    byte[] bytes = new byte[image.bytes().remaining()];
+    image.bytes().duplicate().get(bytes);
+    return new ByteArrayInputStream(bytes);
+  }
+
+  /** Schedules an attachment. Returns its path, or empty if its content is missing. */
+  Optional<String> scheduleAttachment(Attachment file) throws IOException {
+    String name = file.fileId() + "/" + FileName.forArchive(file.name());
+    Optional<Blob> source = blobStore == null ? Optional.empty() : blobStore.find(file.fileId());
+    if (source.isEmpty()) {
+      omissions.add(ExportOmissions.Reason.FILE_MISSING, name);
+      return Optional.empty();
+    }
+    return Optional.of(schedule(name, () -> open(file)));
+  }
+
+  private Optional<InputStream> open(Attachment file) throws IOException {
+    Optional<Blob> source = blobStore == null ? Optional.empty() : blobStore.find(file.fileId());
+    return source.isEmpty()
+        ? Optional.empty()
+        : Optional.of(source.get().read(0, source.get().size()));
+  }
+
+  /** Writes the scheduled entries and the archive's central directory, then closes the stream. */
+  void finish() throws IOException {
+    for (Map.Entry<String, Content> entry : pending.entrySet()) {
+      try (InputStream bytes = entry.getValue().open().orElse(null)) {
+        if (bytes == null) {
+          omissions.add(ExportOmissions.Reason.FILE_MISSING, entry.getKey());
+        } else {
+          bytes.transferTo(startEntry(entry.getKey()));
+        }
+      }
+    }
+    if (!omissions.lines().isEmpty()) {
+      add(REPORT_ENTRY, String.join("\n", omissions.lines()) + "\n");
+    }
+    zip.close();
+  }
+
+  /**
+   * Without {@link #finish} the archive has no central directory, so a failed export never looks
+   * complete.
+   */
+  @Override
+  public void close() {
+    zip.release();
+  }
+
+  private static final class Zip extends ZipOutputStream {
+
+    Zip(OutputStream out) {
+      super(out, StandardCharsets.UTF_8);
+    }
+
+    void release() {
+      def.end();
+    }
+  }
+}

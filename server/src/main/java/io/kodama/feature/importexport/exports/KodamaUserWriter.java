@@ -1,0 +1,103 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.core.store.Profile;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.feature.importexport.exports.ExportStore.Account;
+import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.integrations.bots.BotStore.Bot;
+import io.kodama.model.UserId;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.DayOfWeek;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Writes the {@code person} lines of the Kodama format. */
+final class KodamaUserWriter {
+
+  private final ExportArchive archive;
+  private final ProfileStore profiles;
+  private final Scope scope;
+  private final Map<UserId, Bot> bots = new HashMap<>();
+
+  KodamaUserWriter(ExportArchive archive, Exporter.Ports ports, Scope scope) {
+    this.archive = archive;
+    this.profiles = ports.profiles();
+    this.scope = scope;
+    if (scope != Scope.MEMBER) {
+      ports.bots().list().forEach(bot -> bots.put(bot.userId(), bot));
+    }
+  }
+
+  void write(List<Account> accounts, JsonLinesWriter lines) throws IOException {
+    Map<UserId, Profile> profilesById =
+        profiles.findProfiles(accounts.stream().map(Account::userId).toList());
+    for (Account account : accounts) {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("id", account.userId().toString());
+      line.put("username", account.username());
+      line.put("name", account.displayName());
+      line.put("active", account.active());
+      if (scope != Scope.MEMBER) {
+        line.put("email", account.email());
+        line.put("admin", account.admin());
+        line.put("created", KodamaExportWriter.epochMillis(account.createdAt()));
+      }
+      addProfile(
+          line, account.userId(), profilesById.getOrDefault(account.userId(), Profile.EMPTY));
+      Bot bot = bots.get(account.userId());
+      if (bot != null) {
+        line.put(
+            "rights",
+            bot.rights().stream()
+                .sorted()
+                .map(one -> one.name().toLowerCase(Locale.ROOT))
+                .toList());
+        line.put("commands", bot.commands());
+      }
+      lines.write("person", line);
+    }
+  }
+
+  private void addProfile(Map<String, Object> line, UserId user, Profile profile) {
+    line.put("bot", profile.bot());
+    line.put("reading", profile.reading());
+    Profile.Status status = profile.status();
+    if (status != null) {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("emoji", status.emoji());
+      fields.put("text", status.text());
+      fields.put("until", KodamaExportWriter.epochMillis(status.until()));
+      line.put("status", fields);
+    }
+    Profile.WorkingHours hours = profile.workingHours();
+    if (hours != null) {
+      line.put(
+          "working_hours",
+          Map.of(
+              "days", hours.days().stream().map(DayOfWeek::getValue).sorted().toList(),
+              "from", hours.from().toString(),
+              "to", hours.to().toString(),
+              "time_zone", hours.zone().getId()));
+    }
+    String avatarId = profile.pictureId();
+    if (avatarId != null) {
+      line.put(
+          "picture",
+          Map.of(
+              "small",
+              scheduleAvatar(user, avatarId, false),
+              "large",
+              scheduleAvatar(user, avatarId, true)));
+    }
+  }
+
+  private String scheduleAvatar(UserId user, String id, boolean isLarge) {
+    return archive.schedule(
+        "people/%s-%s.jpg".formatted(user, isLarge ? "large" : "small"),
+        () -> profiles.findAvatar(id, isLarge).map(ByteArrayInputStream::new));
+  }
+}

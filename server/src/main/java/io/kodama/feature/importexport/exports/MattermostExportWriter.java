@@ -1,0 +1,265 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
+import io.kodama.feature.importexport.exports.ExportOmissions.Reason;
+import io.kodama.feature.importexport.exports.ExportStore.Account;
+import io.kodama.model.Attachment;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.ScratchFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.StreamSupport;
+
+/**
+ * Writes Mattermost's bulk import format, in which every entity precedes its references. A name
+ * that Mattermost does not accept is kept as a display name next to a valid one.
+ */
+final class MattermostExportWriter implements ExportWriter {
+
+  /** The directory of attachments. Mattermost puts it in front of every path in the manifest. */
+  static final String DATA_DIRECTORY = "data/";
+
+  private static final String TEAM = "kodama";
+  private static final int MAX_NAME_LENGTH = 64;
+
+  /** In code points. */
+  private static final int MAX_POST_LENGTH = 16_383;
+
+  private final ExportArchive archive;
+  private final ExportedUsers exportedUsers;
+  private final String team;
+  private final ExportOmissions omissions;
+  private final List<Map<String, Object>> channels = new ArrayList<>();
+  private final Map<UserId, Map<String, Role>> channelsOf = new HashMap<>();
+  private final Set<String> emails = new HashSet<>();
+
+  /** Posts are buffered here until all their authors are known. */
+  private final FileChannel scratch = ScratchFile.open();
+
+  private final JsonLinesWriter posts = new JsonLinesWriter(Channels.newOutputStream(scratch));
+  private Map<String, Object> destination = Map.of();
+
+  MattermostExportWriter(
+      ExportArchive archive, ExportedUsers exportedUsers, String team, ExportOmissions omissions)
+      throws IOException {
+    this.archive = archive;
+    this.exportedUsers = exportedUsers;
+    this.team = team;
+    this.omissions = omissions;
+  }
+
+  @Override
+  public boolean isNested() {
+    return true;
+  }
+
+  private String username(UserId user) {
+    return MattermostNameRules.username(exportedUsers.get(user));
+  }
+
+  @Override
+  public void startRoom(Room room, List<Member> members) throws IOException {
+    if (room.type() == RoomType.DIRECT && members.size() == 2) {
+      destination =
+          Map.of("channel_members", members.stream().map(one -> username(one.userId())).toList());
+      posts.write("direct_channel", Map.of("members", destination.get("channel_members")));
+      return;
+    }
+    String name = "room-" + Long.toString(room.roomId().value(), 36);
+    destination = Map.of("team", TEAM, "channel", name);
+    String displayName =
+        room.name() == null
+            ? String.join(", ", members.stream().limit(5).map(Member::displayName).toList())
+            : room.name();
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("team", TEAM);
+    line.put("name", name);
+    line.put("display_name", truncate(displayName.isBlank() ? name : displayName, MAX_NAME_LENGTH));
+    line.put("type", room.type() == RoomType.CHANNEL ? "O" : "P");
+    if (room.archived()) {
+      line.put("deleted_at", room.createdAt().toEpochMilli());
+    }
+    channels.add(line);
+    for (Member member : members) {
+      channelsOf
+          .computeIfAbsent(member.userId(), any -> new LinkedHashMap<>())
+          .put(name, member.role());
+    }
+  }
+
+  private static String truncate(String text, int maxLength) {
+    return text.codePointCount(0, text.length()) <= maxLength
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, maxLength));
+  }
+
+  @Override
+  public void writeMessage(ExportedMessage exported) throws IOException {
+    Map<String, Object> post = new LinkedHashMap<>(destination);
+    post.putAll(toPost(exported));
+    Iterable<Map<String, Object>> replies =
+        () ->
+            StreamSupport.stream(exported.replies().spliterator(), false)
+                .map(this::toPost)
+                .iterator();
+    post.put("replies", replies);
+    posts.write(destination.containsKey("team") ? "post" : "direct_post", post);
+  }
+
+  private Map<String, Object> toPost(ExportedMessage exported) {
+    Message message = exported.message();
+    Map<String, Object> post = new LinkedHashMap<>();
+    post.put("user", username(message.userId()));
+    post.put("message", message.messageType().equals(Message.FILE_TYPE) ? "" : text(message));
+    post.put("create_at", message.timestamp().toEpochMilli());
+    post.put("edit_at", KodamaExportWriter.epochMillis(message.revision().editedAt()));
+    post.put("is_pinned", message.revision().pinnedAt() != null);
+    post.put("reactions", reactions(exported));
+    List<Map<String, Object>> files = new ArrayList<>();
+    try {
+      for (Attachment file : message.files()) {
+        archive
+            .scheduleAttachment(file)
+            .ifPresent(path -> files.add(Map.of("path", relative(path))));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    post.put("attachments", files);
+    return post;
+  }
+
+  private static String relative(String path) {
+    return path.substring(DATA_DIRECTORY.length());
+  }
+
+  /** Returns the text with each mention spelled as the user's name in Mattermost. */
+  private String text(Message message) {
+    String content = message.content();
+    int[] points = content.codePoints().toArray();
+    StringBuilder text = new StringBuilder();
+    int from = 0;
+    for (Mention mention : message.mentions()) {
+      UserId user = mention.userId();
+      if (user != null && mention.from() >= from && mention.to() <= points.length) {
+        text.append(new String(points, from, mention.from() - from));
+        text.append('@').append(username(user));
+        from = mention.to();
+      }
+    }
+    String whole = text.append(new String(points, from, points.length - from)).toString();
+    String truncated = truncate(whole, MAX_POST_LENGTH);
+    if (truncated.length() < whole.length()) {
+      omissions.add(Reason.TRUNCATED, "message " + message.seq() + " in room " + message.roomId());
+    }
+    return truncated;
+  }
+
+  private List<Map<String, Object>> reactions(ExportedMessage exported) {
+    long time = exported.message().timestamp().toEpochMilli();
+    List<Map<String, Object>> reactions = new ArrayList<>();
+    for (Map.Entry<String, List<UserId>> reaction : exported.reactions().entrySet()) {
+      String name = MattermostNameRules.reaction(reaction.getKey()).orElse(null);
+      for (UserId user : reaction.getValue()) {
+        if (name == null) {
+          omissions.add(Reason.REACTION, reaction.getKey());
+        } else {
+          reactions.add(Map.of("user", username(user), "emoji_name", name, "create_at", time));
+        }
+      }
+    }
+    return reactions;
+  }
+
+  @Override
+  public void writeEmoji(Emoji emoji) throws IOException {
+    String name = emoji.name().text();
+    if (!MattermostNameRules.isCustomEmoji(name)) {
+      omissions.add(Reason.EMOJI, name);
+      return;
+    }
+    Optional<String> path = archive.scheduleEmoji(emoji);
+    if (path.isPresent()) {
+      posts.write("emoji", Map.of("name", name, "image", relative(path.get())));
+    }
+  }
+
+  @Override
+  public void finish() throws IOException {
+    OutputStream manifest = archive.startEntry("import.jsonl");
+    JsonLinesWriter head = new JsonLinesWriter(manifest);
+    head.write("version", 1);
+    head.write(
+        "team", Map.of("name", TEAM, "display_name", truncate(team, MAX_NAME_LENGTH), "type", "I"));
+    for (Map<String, Object> channel : channels) {
+      head.write("channel", channel);
+    }
+    for (Account account : exportedUsers.all()) {
+      head.write("user", user(account));
+    }
+    head.flush();
+    posts.flush();
+    Channels.newInputStream(scratch.position(0)).transferTo(manifest);
+  }
+
+  @Override
+  public void close() throws IOException {
+    scratch.close();
+  }
+
+  private Map<String, Object> user(Account account) {
+    String username = username(account.userId());
+    if (!account.username().isEmpty() && !account.username().equalsIgnoreCase(username)) {
+      omissions.add(Reason.USERNAME, account.username() + " is now " + username);
+    }
+    List<Map<String, String>> memberships = new ArrayList<>();
+    channelsOf
+        .getOrDefault(account.userId(), Map.of())
+        .forEach(
+            (name, role) -> {
+              String roles = role == Role.MEMBER ? "channel_user" : "channel_user channel_admin";
+              memberships.add(Map.of("name", name, "roles", roles));
+            });
+    Map<String, Object> user = new LinkedHashMap<>();
+    user.put("username", username);
+    user.put("email", email(account, username));
+    user.put("nickname", account.displayName());
+    user.put("first_name", "");
+    user.put("last_name", "");
+    user.put("roles", "system_user");
+    user.put("teams", List.of(Map.of("name", TEAM, "roles", "team_user", "channels", memberships)));
+    if (!account.active()) {
+      user.put("delete_at", 1);
+    }
+    return user;
+  }
+
+  /** Mattermost requires a valid, unique address for every user. */
+  private String email(Account account, String username) {
+    Optional<String> own =
+        Optional.ofNullable(account.email())
+            .flatMap(MattermostNameRules::email)
+            .filter(emails::add);
+    if (own.isEmpty() && account.email() != null) {
+      omissions.add(Reason.EMAIL, username);
+    }
+    return own.orElse("user-" + Long.toString(account.userId().value(), 36) + "@kodama.invalid");
+  }
+}

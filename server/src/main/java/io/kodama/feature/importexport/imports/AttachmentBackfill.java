@@ -1,0 +1,79 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.core.store.postgres.AttachmentBatch;
+import io.kodama.core.store.postgres.AttachmentColumns;
+import io.kodama.core.store.postgres.MessageRowKey;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Attaches files to a message that an earlier import stored. */
+final class AttachmentBackfill {
+
+  private static final Sql READ =
+      Sql.combine(
+          Sql.of("changes", "lock_rooms"),
+          Sql.of("messages", "messages_at"),
+          AttachmentBatch.LOCK_UNATTACHED_FILES);
+
+  private static final Sql WRITE =
+      Sql.combine(
+          Sql.of("changes", "write_revs"),
+          Sql.of("imports", "write_files"),
+          Sql.of("changes", "write_texts"));
+
+  private AttachmentBackfill() {}
+
+  /**
+   * Attaches the files.
+   *
+   * @param placeholder the placeholder text of a message that had neither text nor files; it is
+   *     removed
+   * @return whether the message still exists
+   */
+  static boolean add(
+      Connection connection, MessageRowKey position, List<FileId> ids, String placeholder)
+      throws SQLException {
+    List<RoomId> room = List.of(position.room());
+    AttachmentBatch files = new AttachmentBatch();
+    files.add(ids);
+    List<Long> revs;
+    List<Message> found;
+    try (Query statement = READ.on(connection)) {
+      statement.setLongs("locked_rooms", room, RoomId::value);
+      MessageRowKey.bind(statement, "room_ids", "seqs", List.of(position));
+      files.bind(statement);
+      Query.Results results = statement.results();
+      revs = results.next(row -> row.getLong(2));
+      found = results.next(Rows::messageWithDetails);
+      files.read(results);
+    }
+    if (found.isEmpty() || found.getFirst().isDeleted()) {
+      return false;
+    }
+    Message message = found.getFirst();
+    boolean isPlaceholder = message.files().isEmpty() && message.content().equals(placeholder);
+    Message completed = files.complete(isPlaceholder ? message.withoutText() : message, ids);
+    long rev = revs.getFirst() + 1;
+    files.write(connection);
+    try (Query statement = WRITE.on(connection)) {
+      statement.setLongs("changed_rooms", room, RoomId::value);
+      statement.setLongs("last_revs", List.of(rev), next -> next);
+      statement.set("room_id", position.room().value());
+      statement.set("seq", position.seq());
+      statement.set("rev", rev);
+      statement.set("files", AttachmentColumns.write(completed.files()));
+      MessageRowKey.bind(statement, "text_rooms", "text_seqs", List.of(position));
+      statement.setTexts("types", List.of(completed), Message::messageType);
+      statement.setTexts("contents", List.of(completed), Message::content);
+      statement.run();
+    }
+    return true;
+  }
+}

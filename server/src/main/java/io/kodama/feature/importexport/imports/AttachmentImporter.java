@@ -1,0 +1,230 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.feature.attachments.FileReceiver;
+import io.kodama.feature.attachments.FileReceiver.IncomingFile;
+import io.kodama.feature.attachments.FileReceiver.Outcome;
+import io.kodama.feature.importexport.imports.ImportMessageWriter.Item;
+import io.kodama.feature.importexport.imports.ImportReport.Kind;
+import io.kodama.feature.importexport.imports.ImportReport.Result;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Imports the attachments of one room's messages. Files are imported with their message. A later
+ * import adds those that were unavailable, each at most once. Not thread-safe.
+ */
+final class AttachmentImporter {
+
+  private final Importer.Dependencies ports;
+  private final ImportSource source;
+  private final ImportReport report;
+  private final String roomName;
+  private final long maxFileSize;
+
+  /** An attachment of a message, with its deterministic import id. */
+  private record PendingFile(UUID id, SourceFile file) {}
+
+  /**
+   * @param roomName the name of the room in the report
+   * @param maxFileSize in bytes
+   */
+  AttachmentImporter(
+      Importer.Dependencies ports,
+      ImportSource source,
+      ImportReport report,
+      String roomName,
+      long maxFileSize) {
+    this.maxFileSize = maxFileSize;
+    this.ports = ports;
+    this.source = source;
+    this.report = report;
+    this.roomName = roomName;
+  }
+
+  /**
+   * Returns the ids of the message parts over which the attachments of a source message are
+   * distributed.
+   */
+  static Stream<UUID> parts(Item item) {
+    int count = Math.ceilDiv(item.message().files().size(), Attachment.MAX_PER_MESSAGE);
+    return IntStream.range(0, count).mapToObj(item::part);
+  }
+
+  private static List<PendingFile> filesOf(Item item) {
+    List<SourceFile> files = item.message().files();
+    return IntStream.range(0, files.size())
+        .mapToObj(
+            number -> {
+              String name = item.id() + "/file/" + number;
+              UUID id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+              return new PendingFile(id, files.get(number));
+            })
+        .toList();
+  }
+
+  /** Counts the attachments of new messages. */
+  void count(List<Item> newItems) {
+    newItems.forEach(item -> item.message().files().forEach(this::count));
+  }
+
+  /** Counts a file as imported and returns true, or reports why it is skipped. */
+  private boolean count(SourceFile file) {
+    if (ports.files().isAvailable(file)) {
+      report.add(Kind.FILES, Result.IMPORTED);
+      return true;
+    }
+    report.skipped(Kind.FILES, file.skipReason(), file.describe(nameOf(file)));
+    return false;
+  }
+
+  private String nameOf(SourceFile file) {
+    return roomName + ": " + file.name();
+  }
+
+  /** Stores the available attachments of a new message. */
+  List<FileId> store(RoomId roomId, UserId author, Item item) {
+    return filesOf(item).stream()
+        .filter(pendingFile -> ports.files().isAvailable(pendingFile.file()))
+        .flatMap(pendingFile -> store(roomId, author, pendingFile).stream())
+        .toList();
+  }
+
+  /**
+   * Adds missing attachments to previously imported messages.
+   *
+   * @param seqs the sequence numbers of those messages and their parts
+   */
+  void addMissing(
+      RoomId roomId,
+      List<Item> existing,
+      Map<UUID, Long> seqs,
+      Function<SourceMessage, UserId> authors) {
+    List<UUID> fileIds =
+        existing.stream().flatMap(item -> filesOf(item).stream()).map(PendingFile::id).toList();
+    if (fileIds.isEmpty()) {
+      return;
+    }
+    Set<UUID> known = ports.imports().findImportedFiles(fileIds);
+    report.add(Kind.FILES, Result.THERE_ALREADY, known.size());
+    Map<Item, List<PendingFile>> missing = new LinkedHashMap<>();
+    for (Item item : existing) {
+      List<PendingFile> pendingFiles =
+          filesOf(item).stream().filter(pendingFile -> !known.contains(pendingFile.id())).toList();
+      if (!pendingFiles.isEmpty()) {
+        missing.put(item, pendingFiles);
+      }
+    }
+    Map<Long, Integer> counts =
+        ports
+            .imports()
+            .countFiles(
+                roomId, missing.keySet().stream().flatMap(item -> seqsOf(item, seqs)).toList());
+    missing.forEach(
+        (item, pendingFiles) -> {
+          Map<Long, Integer> free = new LinkedHashMap<>();
+          seqsOf(item, seqs)
+              .filter(counts::containsKey)
+              .forEach(
+                  seq -> free.put(seq, Attachment.MAX_PER_MESSAGE - counts.getOrDefault(seq, 0)));
+          addMissing(roomId, pendingFiles, free, () -> authors.apply(item.message()));
+        });
+  }
+
+  private static Stream<Long> seqsOf(Item item, Map<UUID, Long> seqs) {
+    return parts(item).flatMap(part -> Stream.ofNullable(seqs.get(part)));
+  }
+
+  /**
+   * @param free the number of files that each part of the message can still hold; empty if the
+   *     message was deleted
+   */
+  private void addMissing(
+      RoomId roomId, List<PendingFile> missing, Map<Long, Integer> free, Supplier<UserId> author) {
+    if (free.isEmpty()) {
+      missing.forEach(
+          pendingFile ->
+              report.skipped(Kind.FILES, SkipReason.DELETED, nameOf(pendingFile.file())));
+      return;
+    }
+    List<PendingFile> available =
+        missing.stream().filter(pendingFile -> count(pendingFile.file())).toList();
+    int next = 0;
+    for (Map.Entry<Long, Integer> part : free.entrySet()) {
+      int end = Math.min(available.size(), next + Math.max(0, part.getValue()));
+      if (!ports.isDryRun() && end > next) {
+        add(roomId, part.getKey(), author.get(), available.subList(next, end));
+      }
+      next = end;
+    }
+    fail(available.subList(next, available.size()), "its message has as many as it takes");
+  }
+
+  private void add(RoomId roomId, long seq, UserId author, List<PendingFile> pendingFiles) {
+    List<PendingFile> stored = new ArrayList<>();
+    List<FileId> files = new ArrayList<>();
+    for (PendingFile pendingFile : pendingFiles) {
+      store(roomId, author, pendingFile)
+          .ifPresent(
+              file -> {
+                stored.add(pendingFile);
+                files.add(file);
+              });
+    }
+    if (!files.isEmpty()
+        && !ports.imports().addFiles(roomId, seq, files, ImportMessageWriter.MISSING_FILE_TEXT)) {
+      fail(stored, "its message was deleted here");
+    }
+  }
+
+  private void fail(List<PendingFile> pendingFiles, String reason) {
+    pendingFiles.forEach(
+        pendingFile -> report.failed(Kind.FILES, nameOf(pendingFile.file()), reason));
+  }
+
+  private Optional<FileId> store(RoomId roomId, UserId author, PendingFile pendingFile) {
+    SourceFile file = pendingFile.file();
+    FileReceiver receiver = ports.receiver();
+    if (receiver == null) {
+      fail(List.of(pendingFile), "there is no place for files here");
+      return Optional.empty();
+    }
+    try (InputStream bytes = ports.files().open(source, file)) {
+      Outcome outcome =
+          receiver.receive(
+              new IncomingFile(roomId, author, file.name(), -1, bytes, null), maxFileSize);
+      if (outcome instanceof Outcome.Stored(Attachment stored)) {
+        ports.imports().saveImportedFile(pendingFile.id(), stored.fileId());
+        return Optional.of(stored.fileId());
+      }
+      fail(
+          List.of(pendingFile),
+          switch (outcome) {
+            case Outcome.TooLarge() -> "it is larger than files may be here (files.max-size)";
+            case Outcome.OverQuota _ -> "there is no quota left for it";
+            default -> "there is no room for it";
+          });
+    } catch (IOException e) {
+      fail(List.of(pendingFile), Objects.requireNonNullElse(e.getMessage(), e.toString()));
+    }
+    return Optional.empty();
+  }
+}

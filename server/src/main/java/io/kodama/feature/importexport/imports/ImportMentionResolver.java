@@ -1,0 +1,63 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.feature.importexport.imports.SourceMessage.SourceMention;
+import io.kodama.model.Mention;
+import io.kodama.model.Mentions;
+import io.kodama.model.Message;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the mentions in the imported messages of one room. The store cannot: it only resolves the
+ * names of current members, and a room gets its members after its messages.
+ */
+final class ImportMentionResolver {
+
+  private final ImportAccountMatcher accounts;
+  private final Map<String, Optional<UserId>> names = new HashMap<>();
+
+  ImportMentionResolver(ImportAccountMatcher accounts, SourceRoom room) {
+    this.accounts = accounts;
+    for (String member : room.members()) {
+      SourceUser person = accounts.sourceUser(member);
+      // The texts of a Kodama export keep the usernames of the other server.
+      String name =
+          person != null && room.own() != null ? person.username() : accounts.username(member);
+      UserId user = accounts.userId(member);
+      if (name != null && user != null) {
+        names.put(ImportUsernames.key(name), Optional.of(user));
+      }
+    }
+    names.put(Mentions.ALL, Optional.empty());
+  }
+
+  /** Returns the mentions that a stored message should have. */
+  List<Mention> resolve(Message stored, SourceMessage source) {
+    if (stored.messageType().equals(Message.FILE_TYPE)) {
+      return List.of();
+    }
+    String text = stored.content();
+    List<SourceMention> exported = source.own() == null ? null : source.own().mentions();
+    if (exported == null || !text.equals(source.text())) {
+      List<Mention> found = Mentions.resolve(Mentions.findCandidates(text), names);
+      return found.size() < stored.mentions().size() ? stored.mentions() : found;
+    }
+    List<Mention> mentions = new ArrayList<>();
+    int length = text.codePointCount(0, text.length());
+    int end = 0;
+    for (SourceMention mention : exported) {
+      UserId user = mention.user() == null ? null : accounts.userId(mention.user());
+      boolean fits =
+          end <= mention.from() && mention.from() < mention.to() && mention.to() <= length;
+      if (fits && (mention.user() == null || user != null)) {
+        mentions.add(new Mention(mention.from(), mention.to(), user));
+        end = mention.to();
+      }
+    }
+    return mentions;
+  }
+}

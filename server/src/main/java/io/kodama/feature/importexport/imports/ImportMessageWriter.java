@@ -1,0 +1,341 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.core.store.AppendOutcome;
+import io.kodama.feature.importexport.imports.ImportReport.Kind;
+import io.kodama.feature.importexport.imports.ImportReport.Result;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.ImportStore.References;
+import io.kodama.feature.importexport.imports.MessageChangeImporter.PlannedChange;
+import io.kodama.model.Attachment;
+import io.kodama.model.Draft;
+import io.kodama.model.FileId;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.MessageText;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the messages of one room in order, in batches of 1,000. Each message gets an id derived
+ * from its source id, so a repeated import stores it only once. Not thread-safe.
+ */
+final class ImportMessageWriter {
+
+  private static final int BATCH_SIZE = 1_000;
+
+  /** A batch also ends at about this many bytes. */
+  private static final int MAX_BATCH_BYTES = 8 << 20;
+
+  /** The text of a message whose only content was a file that is missing from the export. */
+  static final String MISSING_FILE_TEXT = "[file]";
+
+  private final Importer.Dependencies ports;
+  private final ImportSource source;
+  private final ImportAccountMatcher accounts;
+  private final ImportReport report;
+  private final String sourceRoomId;
+  private final AttachmentImporter files;
+  private final MessageChangeImporter details;
+  private final ImportMentionResolver mentions;
+  private final Set<String> authors = new LinkedHashSet<>();
+  private final @Nullable RoomId room;
+  private final boolean isExclusive;
+  private final boolean isInUse;
+  private final long startedMillis;
+  private final Set<UserId> writers = new HashSet<>();
+  private final Map<UUID, Item> pending = new LinkedHashMap<>();
+  private final Map<String, Integer> sameTime = new HashMap<>();
+  private long time = Long.MIN_VALUE;
+  private long pendingBytes;
+
+  /** The newest sequence number in a room that only this import writes to. */
+  private long newest;
+
+  /**
+   * A message of the export.
+   *
+   * @param root the id of its thread's root message; null for none
+   * @param quoted the id of the message that it quotes; null for none
+   */
+  record Item(UUID id, @Nullable UUID root, @Nullable UUID quoted, SourceMessage message) {
+
+    /** Returns the id of a part, for a source message that is split into several messages. */
+    UUID part(int number) {
+      return number == 0
+          ? id
+          : UUID.nameUUIDFromBytes((id + "/" + number).getBytes(StandardCharsets.UTF_8));
+    }
+
+    Stream<UUID> references() {
+      return Stream.of(root, quoted).filter(Objects::nonNull).map(Objects::requireNonNull);
+    }
+  }
+
+  ImportMessageWriter(
+      Importer.Dependencies ports,
+      ImportSource source,
+      ImportAccountMatcher accounts,
+      ImportReport report,
+      SourceRoom from,
+      RoomImporter.Target target,
+      AttachmentImporter files) {
+    this.ports = ports;
+    this.source = source;
+    this.accounts = accounts;
+    this.report = report;
+    this.sourceRoomId = from.id();
+    this.files = files;
+    this.details = new MessageChangeImporter(ports, accounts, report, target.name());
+    this.mentions = new ImportMentionResolver(accounts, from);
+    this.room = target.id();
+    this.isExclusive = target.isExclusive();
+    this.isInUse = target.isInUse();
+    this.startedMillis = ports.clock().millis();
+  }
+
+  /** Returns the source ids of the authors. */
+  Set<String> authors() {
+    return authors;
+  }
+
+  void add(SourceMessage message) throws IOException {
+    if (message.order() != time) {
+      time = message.order();
+      sameTime.clear();
+    }
+    int number = sameTime.merge(message.id(), 1, Integer::sum);
+    if (pending.size() >= BATCH_SIZE || pendingBytes >= MAX_BATCH_BYTES) {
+      flush();
+    }
+    authors.add(message.author());
+    pendingBytes += message.size();
+    UUID root = message.thread() == null ? null : id(message.thread(), 1);
+    SourceMessage.KodamaFields own = message.own();
+    UUID quoted = own == null || own.quote() == null ? null : id(own.quote(), 1);
+    Item item = new Item(id(message.id(), number), root, quoted, message);
+    if (pending.putIfAbsent(item.id(), item) != null) {
+      report.skipped(Kind.MESSAGES, SkipReason.DUPLICATE, details.nameOf(message));
+    }
+  }
+
+  private UUID id(String message, int number) {
+    return UUID.nameUUIDFromBytes(
+        "%s\n%s\n%s\n%d"
+            .formatted(source.name(), sourceRoomId, message, number)
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  void flush() throws IOException {
+    if (pending.isEmpty()) {
+      return;
+    }
+    Set<UUID> ids = new LinkedHashSet<>();
+    for (Item item : pending.values()) {
+      ids.add(item.id());
+      item.references().forEach(ids::add);
+      AttachmentImporter.parts(item).forEach(ids::add);
+    }
+    Map<UUID, Long> known =
+        room == null ? Map.of() : ports.imports().findImportedMessages(room, ids);
+    List<Item> newItems = new ArrayList<>();
+    List<Item> existing = new ArrayList<>();
+    List<PlannedChange> changes = new ArrayList<>();
+    for (Item item : pending.values()) {
+      boolean exists = known.containsKey(item.id());
+      Result result = exists ? Result.THERE_ALREADY : Result.IMPORTED;
+      report.add(Kind.MESSAGES, result);
+      List<PlannedChange> planned = details.plan(item, result);
+      if (!exists) {
+        changes.addAll(planned);
+      }
+      if (item.root() != null) {
+        report.add(Kind.REPLIES, result);
+      }
+      (exists ? existing : newItems).add(item);
+    }
+    files.count(newItems);
+    if (room != null) {
+      files.addMissing(room, existing, known, this::author);
+    }
+    if (!ports.isDryRun() && !newItems.isEmpty()) {
+      store(Objects.requireNonNull(room), newItems, new HashMap<>(known), changes);
+    }
+    pending.clear();
+    pendingBytes = 0;
+  }
+
+  /**
+   * A reply needs the sequence number of its thread's root. If only this import writes to the room,
+   * that number is known in advance. Otherwise the reply waits until the root is stored.
+   */
+  private void store(
+      RoomId target, List<Item> newItems, Map<UUID, Long> seqs, List<PlannedChange> changes)
+      throws IOException {
+    Set<UserId> adjustedAuthors = admitAuthors(target, newItems);
+    Map<UUID, Long> stored = new LinkedHashMap<>();
+    Map<Draft, SourceMessage> drafts = new LinkedHashMap<>();
+    Set<UUID> drafted = new HashSet<>();
+    for (Item item : newItems) {
+      if (!isExclusive && item.references().anyMatch(drafted::contains)) {
+        append(target, drafts, stored);
+        seqs.putAll(stored);
+        drafts.clear();
+        drafted.clear();
+      }
+      long seq = newest + drafts.size() + 1;
+      toDrafts(target, item, seqs).forEach(draft -> drafts.put(draft, item.message()));
+      drafted.add(item.id());
+      if (isExclusive) {
+        seqs.put(item.id(), seq);
+      }
+    }
+    append(target, drafts, stored);
+    if (!adjustedAuthors.isEmpty()) {
+      ports.imports().allowAuthors(target, adjustedAuthors, ports.clock().instant());
+    }
+    newest += drafts.size();
+    if (isExclusive && !stored.containsValue(newest)) {
+      throw new IOException("somebody else wrote in a room that nobody is in: " + target);
+    }
+    details.apply(target, newItems, changes, stored);
+    ports.imports().saveImportedMessages(target, stored);
+  }
+
+  /** Stores messages, and restores the mentions and quotes that the store does not resolve. */
+  private void append(RoomId target, Map<Draft, SourceMessage> drafts, Map<UUID, Long> stored)
+      throws IOException {
+    Iterator<AppendOutcome> outcomes =
+        ports.messages().append(List.copyOf(drafts.keySet())).iterator();
+    List<References> missing = new ArrayList<>();
+    for (Map.Entry<Draft, SourceMessage> draft : drafts.entrySet()) {
+      Message message =
+          switch (outcomes.next()) {
+            case AppendOutcome.Stored(var one, _) -> one;
+            case AppendOutcome.Duplicate(var one) -> one;
+            case AppendOutcome.NotMember _ ->
+                throw new IOException("the room was deleted meanwhile: " + target);
+          };
+      stored.put(message.clientId(), message.seq());
+      List<Mention> expectedMentions = mentions.resolve(message, draft.getValue());
+      Long quote = draft.getKey().placement().quoteSeq();
+      boolean isComplete =
+          expectedMentions.equals(message.mentions())
+              && Objects.equals(quote, message.placement().quoteSeq());
+      if (!isComplete && !message.isDeleted()) {
+        missing.add(new References(message.seq(), expectedMentions, quote));
+      }
+    }
+    if (!missing.isEmpty()) {
+      ports.imports().setReferences(target, missing);
+    }
+  }
+
+  /**
+   * The store accepts a message only if its author left the room after it. For a message dated in
+   * the future, as with a wrong clock or time zone, that time is moved until the batch is stored.
+   *
+   * @return the authors whose time was moved
+   */
+  private Set<UserId> admitAuthors(RoomId target, List<Item> newItems) {
+    Set<UserId> batchAuthors = new HashSet<>();
+    newItems.forEach(item -> batchAuthors.add(author(item.message())));
+    long latest = newItems.stream().mapToLong(item -> item.message().atMillis()).max().orElse(0);
+    if (latest > startedMillis) {
+      ports.imports().allowAuthors(target, batchAuthors, Instant.ofEpochMilli(latest));
+      return batchAuthors;
+    }
+    batchAuthors.removeAll(writers);
+    if (!batchAuthors.isEmpty()) {
+      ports.imports().allowAuthors(target, batchAuthors, ports.clock().instant());
+      writers.addAll(batchAuthors);
+    }
+    return Set.of();
+  }
+
+  private UserId author(SourceMessage message) {
+    return Objects.requireNonNull(accounts.userId(message.author()), message.author());
+  }
+
+  /**
+   * Splits a source message that exceeds the limits of one message. The texts of the parts
+   * concatenate to the original text.
+   */
+  private List<Draft> toDrafts(RoomId target, Item item, Map<UUID, Long> seqs) throws IOException {
+    SourceMessage message = item.message();
+    Long thread = item.root() == null ? null : seqs.get(item.root());
+    Long quoted = item.quoted() == null ? null : seqs.get(item.quoted());
+    if (thread == null && item.root() != null) {
+      report.changed(SkipReason.NO_THREAD, details.nameOf(message));
+    }
+    SourceMessage.KodamaFields own = message.own();
+    boolean isQuiet = isInUse || (own != null && own.quiet());
+    Placement placement = new Placement(quoted, thread, message.inRoom(), isQuiet);
+    String text =
+        own == null
+            ? MentionPlaceholders.resolve(message.text(), accounts::username)
+            : message.text();
+    String type = type(own, text);
+    List<FileId> files = this.files.store(target, author(message), item);
+    if (files.isEmpty() && MessageText.isBlank(type, text)) {
+      text = MISSING_FILE_TEXT;
+    }
+    List<Draft> drafts = new ArrayList<>();
+    int from = 0;
+    int attached = 0;
+    while (from < text.length() || attached < files.size()) {
+      int to = type.equals(MessageText.DEFAULT_TYPE) ? endOfPart(text, from) : text.length();
+      int next = Math.min(files.size(), attached + Attachment.MAX_PER_MESSAGE);
+      String part = text.substring(from, to);
+      drafts.add(
+          new Draft(
+              target,
+              author(message),
+              item.part(drafts.size()),
+              part.isEmpty() ? Message.FILE_TYPE : type,
+              part,
+              Instant.ofEpochMilli(message.atMillis()),
+              null,
+              placement,
+              files.subList(attached, next),
+              own == null || !drafts.isEmpty() ? List.of() : own.buttons()));
+      from = to;
+      attached = next;
+    }
+    return drafts;
+  }
+
+  private static int endOfPart(String text, int from) {
+    int to = from;
+    for (int count = 0; count < MessageText.MAX_CODE_POINTS && to < text.length(); count++) {
+      to += Character.charCount(text.codePointAt(to));
+    }
+    return to;
+  }
+
+  /** Content that is not valid for its custom type is imported as text. */
+  private static String type(SourceMessage.@Nullable KodamaFields own, String content) {
+    boolean isCustom =
+        own != null
+            && MessageText.isValidType(own.type())
+            && !MessageText.isReserved(own.type())
+            && MessageText.check(own.type(), content) == MessageText.Check.OK;
+    return own != null && isCustom ? own.type() : MessageText.DEFAULT_TYPE;
+  }
+}

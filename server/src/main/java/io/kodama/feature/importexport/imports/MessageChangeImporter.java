@@ -1,0 +1,143 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.feature.importexport.imports.ImportMessageWriter.Item;
+import io.kodama.feature.importexport.imports.ImportReport.Kind;
+import io.kodama.feature.importexport.imports.ImportReport.Result;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
+import io.kodama.model.ReactionText;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+/** Counts and applies the edits, deletions, pins and reactions of one room. Not thread-safe. */
+final class MessageChangeImporter {
+
+  private static final int BATCH_SIZE = 1_000;
+
+  private final Importer.Dependencies ports;
+  private final ImportAccountMatcher accounts;
+  private final ImportReport report;
+  private final String roomName;
+  private int pins;
+
+  /** A change that waits for its message to be stored. */
+  record PlannedChange(Item item, String user, Change change, long atMillis) {}
+
+  MessageChangeImporter(
+      Importer.Dependencies ports,
+      ImportAccountMatcher accounts,
+      ImportReport report,
+      String roomName) {
+    this.ports = ports;
+    this.accounts = accounts;
+    this.report = report;
+    this.roomName = roomName;
+  }
+
+  /** Names a message in the report. */
+  String nameOf(SourceMessage message) {
+    return "the message of %s in %s".formatted(Instant.ofEpochMilli(message.atMillis()), roomName);
+  }
+
+  /** Counts the details of a message, and returns the changes that Kodama's limits allow. */
+  List<PlannedChange> plan(Item item, Result result) {
+    SourceMessage message = item.message();
+    KodamaFields own = message.own();
+    if (own != null && own.isDeleted()) {
+      return List.of(
+          new PlannedChange(item, message.author(), new Change.Delete(), message.atMillis()));
+    }
+    List<PlannedChange> changes = new ArrayList<>();
+    if (ImportContents.isValidTime(message.editedMillis())) {
+      report.add(Kind.EDITED, result);
+    }
+    if (message.pinned() && ++pins > MessageChangeRules.MAX_PINS) {
+      report.skipped(Kind.PINNED, SkipReason.OVER_LIMIT, "the pin of " + nameOf(message));
+    } else if (message.pinned()) {
+      report.add(Kind.PINNED, result);
+      long at =
+          own != null && ImportContents.isValidTime(own.pinnedMillis())
+              ? own.pinnedMillis()
+              : message.atMillis();
+      changes.add(new PlannedChange(item, message.author(), new Change.Pin(true), at));
+    }
+    Set<String> distinct = new HashSet<>();
+    for (SourceReaction reaction : message.reactions()) {
+      String text =
+          (own == null ? ImportedReactions.of(reaction.name()) : ReactionText.of(reaction.name()))
+              .orElse(null);
+      if (text == null) {
+        skip(message, reaction, SkipReason.BAD_NAME);
+      } else if (accounts.sourceUser(reaction.user()) == null) {
+        skip(message, reaction, SkipReason.UNKNOWN_USER);
+      } else if (distinct.size() == MessageChangeRules.MAX_REACTIONS && !distinct.contains(text)) {
+        skip(message, reaction, SkipReason.OVER_LIMIT);
+      } else {
+        distinct.add(text);
+        report.add(Kind.REACTIONS, result);
+        Change react = new Change.React(text, true);
+        changes.add(new PlannedChange(item, reaction.user(), react, message.atMillis()));
+      }
+    }
+    return changes;
+  }
+
+  private void skip(SourceMessage message, SourceReaction reaction, SkipReason reason) {
+    report.skipped(
+        Kind.REACTIONS,
+        reason,
+        "the reaction %s to %s".formatted(reaction.name(), nameOf(message)));
+  }
+
+  /**
+   * @param seqs the sequence numbers of the stored messages
+   */
+  void apply(RoomId room, List<Item> stored, List<PlannedChange> changes, Map<UUID, Long> seqs) {
+    Map<Long, Instant> edited = new LinkedHashMap<>();
+    for (Item item : stored) {
+      if (ImportContents.isValidTime(item.message().editedMillis())) {
+        edited.put(seqs.get(item.id()), Instant.ofEpochMilli(item.message().editedMillis()));
+      }
+    }
+    if (!edited.isEmpty()) {
+      ports.imports().markEdited(room, edited);
+    }
+    for (int from = 0; from < changes.size(); from += BATCH_SIZE) {
+      List<PlannedChange> batch =
+          changes.subList(from, Math.min(changes.size(), from + BATCH_SIZE));
+      List<Outcome> outcomes =
+          ports.changes().apply(batch.stream().map(one -> toRequest(room, one, seqs)).toList());
+      for (int i = 0; i < batch.size(); i++) {
+        if (outcomes.get(i) instanceof Outcome.Rejected(var refusal)) {
+          PlannedChange rejected = batch.get(i);
+          boolean isPin = rejected.change() instanceof Change.Pin;
+          report.failed(
+              isPin ? Kind.PINNED : Kind.REACTIONS,
+              nameOf(rejected.item().message()),
+              "its %s was refused (%s)".formatted(isPin ? "pin" : "reaction", refusal));
+        }
+      }
+    }
+  }
+
+  private ChangeRequest toRequest(RoomId room, PlannedChange planned, Map<UUID, Long> seqs) {
+    long seq = Objects.requireNonNull(seqs.get(planned.item().id()));
+    UserId user = Objects.requireNonNull(accounts.userId(planned.user()));
+    Instant at = Instant.ofEpochMilli(planned.atMillis());
+    return new ChangeRequest(room, seq, user, planned.change(), true, Instant.EPOCH, at);
+  }
+}

@@ -1,0 +1,82 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.feature.integrations.bots.BotStore;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user of the source system.
+ *
+ * @param username the username in the source system; may be any text
+ * @param name the display name
+ * @param isActive whether the user can still sign in to the source system
+ * @param own null unless the source is Kodama
+ */
+public record SourceUser(
+    String id,
+    String username,
+    String name,
+    @Nullable String email,
+    boolean isActive,
+    Type type,
+    @Nullable KodamaFields own) {
+
+  /**
+   * The fields that only a Kodama export has.
+   *
+   * @param createdMillis 0 if unknown
+   * @param bot the permissions and commands of a bot; null for users and webhook accounts
+   */
+  public record KodamaFields(
+      boolean isAdmin,
+      long createdMillis,
+      ProfileStore.@Nullable Update profile,
+      @Nullable Avatar picture,
+      BotStore.@Nullable Update bot) {}
+
+  /** The paths of an avatar in the export. */
+  public record Avatar(String small, String large) {}
+
+  /** The type of account. */
+  public enum Type {
+    MEMBER,
+    /** Restricted to some rooms. Kodama has no such accounts, so a guest arrives deactivated. */
+    GUEST,
+    /** A bot, an app or the account of a webhook. */
+    BOT
+  }
+
+  /** Creates a member. */
+  public SourceUser(
+      String id, String username, String name, @Nullable String email, boolean isActive) {
+    this(id, username, name, email, isActive, Type.MEMBER, null);
+  }
+
+  /** Creates an active member. */
+  public SourceUser(String id, String username, String name, @Nullable String email) {
+    this(id, username, name, email, true);
+  }
+
+  /** Returns this user with another type of account. */
+  public SourceUser withType(Type other) {
+    return new SourceUser(id, username, name, email, isActive, other, own);
+  }
+
+  boolean isAdmin() {
+    return own != null && own.isAdmin() && type == Type.MEMBER && !isDeleted();
+  }
+
+  /** A Kodama export keeps nothing but the id of a deleted user. */
+  boolean isDeleted() {
+    return own != null && username.isEmpty();
+  }
+
+  /**
+   * Returns the email address if it is valid. Bots have none, which prevents signing in as a bot.
+   */
+  Optional<String> validEmail() {
+    return Optional.ofNullable(type == Type.BOT ? null : email).flatMap(AccountRules::email);
+  }
+}

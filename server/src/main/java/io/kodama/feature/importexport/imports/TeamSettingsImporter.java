@@ -1,0 +1,75 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.core.store.Actor;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamOverrides;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * Imports the settings of another Kodama server. A setting is applied only if it is not chosen on
+ * this server and this server has no messages of its own, which an imported retention period would
+ * delete. The report lists what is applied and what is not.
+ */
+final class TeamSettingsImporter {
+
+  private final Importer.Dependencies ports;
+  private final TeamOverrides planned;
+
+  /**
+   * @param importedRooms the rooms that earlier runs of this import created
+   */
+  TeamSettingsImporter(
+      Importer.Dependencies ports,
+      TeamOverrides exported,
+      Collection<Long> importedRooms,
+      ImportReport report) {
+    this.ports = ports;
+    TeamOverrides before = ports.rules().fixed().or(ports.settings().read());
+    boolean mayApply =
+        !exported.equals(TeamOverrides.NONE) && !ports.imports().hasMessagesOutside(importedRooms);
+    planned = mayApply ? onlyUnset(exported, before) : TeamOverrides.NONE;
+    if (!planned.equals(TeamOverrides.NONE)) {
+      report.note(
+          "Team settings from the export: " + planned.describeChangesFrom(TeamOverrides.NONE));
+    }
+    String kept = exported.describeChangesFrom(before.or(planned));
+    if (!kept.isEmpty()) {
+      report.note(
+          "Team settings not applied, because this server %s: %s"
+              .formatted(mayApply ? "has chosen its own" : "already has messages", kept));
+    }
+  }
+
+  private static TeamOverrides onlyUnset(TeamOverrides exported, TeamOverrides current) {
+    return new TeamOverrides(
+        unlessSet(current.name(), exported.name()),
+        unlessSet(current.registration(), exported.registration()),
+        unlessSet(current.invites(), exported.invites()),
+        unlessSet(current.emoji(), exported.emoji()),
+        unlessSet(current.editWindow(), exported.editWindow()),
+        unlessSet(current.maxFileSize(), exported.maxFileSize()),
+        unlessSet(current.retentionDays(), exported.retentionDays()),
+        unlessSet(current.roomRetention(), exported.roomRetention()),
+        unlessSet(current.emailDomains(), exported.emailDomains()),
+        unlessSet(current.fileQuota(), exported.fileQuota()),
+        unlessSet(current.fileQuotaPerPerson(), exported.fileQuotaPerPerson()));
+  }
+
+  private static <T> Optional<T> unlessSet(Optional<T> chosen, Optional<T> exported) {
+    return chosen.isPresent() ? Optional.empty() : exported;
+  }
+
+  /** Returns the size limit for imported files: the larger of the current and the imported one. */
+  long maxFileSize() {
+    TeamConfig now = ports.rules().current();
+    return Math.max(now.maxFileSize(), now.with(planned).maxFileSize());
+  }
+
+  /** Called last, so that imported quotas do not reject files that the other server held. */
+  void apply() {
+    if (!ports.isDryRun() && !planned.equals(TeamOverrides.NONE)) {
+      ports.rules().update(onlyUnset(planned, ports.settings().read()), Actor.OPERATOR);
+    }
+  }
+}

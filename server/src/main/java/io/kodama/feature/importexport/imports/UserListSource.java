@@ -1,0 +1,57 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.feature.users.csv.UserList;
+import io.kodama.feature.users.csv.UserList.Entry;
+import java.util.List;
+import java.util.Locale;
+
+/** Imports only users, from a CSV user list. */
+public final class UserListSource implements ImportSource {
+
+  private final String file;
+  private final List<Entry> entries;
+
+  /**
+   * @param file the file name, for the report
+   */
+  public UserListSource(String file, List<Entry> entries) {
+    this.file = file;
+    this.entries = entries;
+  }
+
+  @Override
+  public String name() {
+    return "people";
+  }
+
+  @Override
+  public void read(Sink sink) {
+    for (Entry entry : entries) {
+      UserList.Reason reason = entry.leftOut();
+      if (reason == null) {
+        sink.user(toUser(entry));
+      } else {
+        sink.skipped(reason(reason), "%s, line %d".formatted(file, entry.line()));
+      }
+    }
+  }
+
+  private static SkipReason reason(UserList.Reason reason) {
+    return switch (reason) {
+      case DUPLICATE -> SkipReason.DUPLICATE;
+      case DEACTIVATED -> SkipReason.DEACTIVATED;
+      case BOT -> SkipReason.BOT;
+      case BAD_ADDRESS -> SkipReason.BAD_ADDRESS;
+      case NOBODY -> SkipReason.NOBODY;
+    };
+  }
+
+  private static SourceUser toUser(Entry entry) {
+    String email = entry.email();
+    String id = email == null ? entry.name() : email.toLowerCase(Locale.ROOT);
+    String name = entry.name().isBlank() ? id.replaceFirst("@.*", "") : entry.name();
+    String username = email == null ? name : email.replaceFirst("@.*", "");
+    return new SourceUser("people:" + id, username, name, email)
+        .withType(entry.isGuest() ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER);
+  }
+}

@@ -1,0 +1,123 @@
+package io.kodama.feature.importexport.imports;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVPrinter;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The CSV file that maps source users to accounts. A dry run writes it, with the account filled in
+ * for users matched by email address. The administrator completes the last column for the others.
+ */
+public final class UserMappingFile {
+
+  private static final String ID = "id";
+  private static final String ACCOUNT = "account";
+  private static final String GUEST = "guest";
+  private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+  /** Leading characters that a spreadsheet treats as the start of a formula. */
+  private static final String FORMULA_PREFIXES = "=+-@\t\r";
+
+  private UserMappingFile() {}
+
+  /**
+   * One row of the file.
+   *
+   * @param sameName an existing account with the same username, which may belong to a different
+   *     person
+   * @param account the username of the matching account; empty to create a new one
+   */
+  public record Row(SourceUser person, String sameName, String account) {}
+
+  /** Returns the usernames in the file, by source id. */
+  static Map<String, String> read(Path file) throws IOException {
+    Map<String, String> accounts = new HashMap<>();
+    CSVFormat format = CSVFormat.DEFAULT.builder().setTrim(true).get();
+    try (Reader in = Files.newBufferedReader(file);
+        CSVParser rows = CSVParser.parse(in, format)) {
+      int id = -1;
+      int account = -1;
+      for (CSVRecord row : rows) {
+        if (id < 0) {
+          for (int column = 0; column < row.size(); column++) {
+            String heading = unescape(row.get(column)).toLowerCase(Locale.ROOT);
+            id = heading.equals(ID) ? column : id;
+            account = heading.equals(ACCOUNT) ? column : account;
+          }
+          if (id < 0 || account < 0) {
+            throw new IOException(file + " has no row with the headings id and account");
+          }
+        } else if (row.size() > Math.max(id, account) && !unescape(row.get(account)).isEmpty()) {
+          accounts.put(unescape(row.get(id)), unescape(row.get(account)));
+        }
+      }
+    }
+    return accounts;
+  }
+
+  private static String unescape(String cell) {
+    String text = !cell.isEmpty() && cell.charAt(0) == BYTE_ORDER_MARK ? cell.substring(1) : cell;
+    return text.startsWith("'") ? text.substring(1) : text;
+  }
+
+  static void write(Path file, Collection<Row> mappings) throws IOException {
+    try (Writer out = Files.newBufferedWriter(file);
+        CSVPrinter rows = new CSVPrinter(out, CSVFormat.EXCEL)) {
+      out.write(BYTE_ORDER_MARK); // without it, Excel assumes another encoding
+      boolean hasGuests = mappings.stream().anyMatch(UserMappingFile::isGuest);
+      print(
+          rows,
+          hasGuests ? GUEST : null,
+          ACCOUNT,
+          ID,
+          "name",
+          "username",
+          "email",
+          "same name here");
+      for (Row line : mappings) {
+        SourceUser person = line.person();
+        print(
+            rows,
+            hasGuests ? (isGuest(line) ? GUEST : "") : null,
+            line.account(),
+            person.id(),
+            person.name(),
+            person.username(),
+            person.email() == null ? "" : person.email(),
+            line.sameName());
+      }
+    }
+  }
+
+  private static boolean isGuest(Row line) {
+    return line.person().type() == SourceUser.Type.GUEST;
+  }
+
+  /**
+   * @param guest null if the file has no such column; the account is always the last column
+   */
+  private static void print(
+      CSVPrinter rows, @Nullable String guest, String account, String... first) throws IOException {
+    rows.printRecord(
+        Stream.of(Stream.of(first), Stream.ofNullable(guest), Stream.of(account))
+            .flatMap(cells -> cells)
+            .map(UserMappingFile::escapeFormula)
+            .toList());
+  }
+
+  private static String escapeFormula(String text) {
+    return !text.isEmpty() && FORMULA_PREFIXES.indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
+  }
+}

@@ -1,0 +1,119 @@
+package io.kodama.feature.importexport.imports.own;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.store.Profile.Status;
+import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.Right;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.feature.importexport.imports.ImportBundle;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportSource.Sink;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SourceUser;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.model.ReactionText;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@code person} lines of a Kodama export, within the limits of the API. */
+final class KodamaUserParser {
+
+  private static final int MAX_COMMANDS = 50;
+
+  private KodamaUserParser() {}
+
+  static SourceUser read(JsonNode person, ImportBundle bundle, Sink sink) {
+    String username = person.path("username").asText("");
+    String email = person.path("email").asText("");
+    boolean isBot = person.path("bot").asBoolean();
+    ProfileStore.Update profile = null;
+    BotStore.Update bot = null;
+    try {
+      bot = isBot && person.has("rights") ? bot(person) : null;
+      profile = profile(person);
+    } catch (IllegalArgumentException | DateTimeException e) {
+      sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "the profile of " + username);
+    }
+    Optional<String> small = bundle.find(person.path("picture").path("small").asText(""));
+    Optional<String> large = bundle.find(person.path("picture").path("large").asText(""));
+    SourceUser.Avatar picture = null;
+    if (small.isPresent() && large.isPresent()) {
+      picture = new SourceUser.Avatar(small.get(), large.get());
+    } else if (person.has("picture")) {
+      sink.skipped(
+          ImportReport.Kind.OTHER, SkipReason.FILE_GONE, "the profile picture of " + username);
+    }
+    return new SourceUser(
+        KodamaSource.id(person.path("id")),
+        username,
+        person.path("name").asText(username),
+        email.isEmpty() ? null : email,
+        person.path("active").asBoolean(),
+        isBot ? SourceUser.Type.BOT : SourceUser.Type.MEMBER,
+        new SourceUser.KodamaFields(
+            person.path("admin").asBoolean(),
+            person.path("created").asLong(),
+            profile,
+            picture,
+            bot));
+  }
+
+  private static ProfileStore.@Nullable Update profile(JsonNode person) {
+    String reading = KodamaExportFields.line(person.path("reading"), 64);
+    Status status = person.hasNonNull("status") ? status(person.path("status")) : null;
+    WorkingHours hours =
+        person.hasNonNull("working_hours") ? hours(person.path("working_hours")) : null;
+    return reading == null && status == null && hours == null
+        ? null
+        : new ProfileStore.Update(null, reading, status, hours);
+  }
+
+  private static Status status(JsonNode status) {
+    String emoji = KodamaExportFields.line(status.path("emoji"), ReactionText.MAX_CODE_POINTS);
+    long until = KodamaExportFields.number(status.path("until"), 0, 1L << 45).orElse(0L);
+    return new Status(
+        emoji,
+        KodamaExportFields.line(status.path("text"), 100),
+        until == 0 ? null : Instant.ofEpochMilli(until));
+  }
+
+  private static WorkingHours hours(JsonNode hours) {
+    Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
+    hours.path("days").forEach(day -> days.add(DayOfWeek.of(day.asInt())));
+    return new WorkingHours(
+        days,
+        LocalTime.parse(hours.path("from").asText()),
+        LocalTime.parse(hours.path("to").asText()),
+        ZoneId.of(hours.path("time_zone").asText()));
+  }
+
+  private static BotStore.Update bot(JsonNode person) {
+    Set<Right> rights = EnumSet.noneOf(Right.class);
+    person
+        .path("rights")
+        .forEach(right -> KodamaExportFields.enumValue(right, Right.class).ifPresent(rights::add));
+    rights.retainAll(EnumSet.of(Right.READ, Right.WRITE));
+    List<BotStore.Command> commands = new ArrayList<>();
+    for (JsonNode command : person.path("commands")) {
+      String name = KodamaExportFields.line(command.path("name"), 32);
+      if (name == null || commands.size() == MAX_COMMANDS) {
+        throw new IllegalArgumentException("invalid commands");
+      }
+      commands.add(
+          new BotStore.Command(
+              name,
+              KodamaExportFields.line(command.path("hint"), 100),
+              KodamaExportFields.line(command.path("description"), 200)));
+    }
+    return new BotStore.Update(null, null, rights, commands);
+  }
+}

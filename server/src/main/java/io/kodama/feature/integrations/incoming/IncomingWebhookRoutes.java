@@ -1,0 +1,253 @@
+package io.kodama.feature.integrations.incoming;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.api.MessageSubmitter;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.integrations.bots.BotClient;
+import io.kodama.feature.integrations.bots.CallbackEndpoint;
+import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
+import io.kodama.model.Button;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.slack.EmojiNames;
+import io.kodama.platform.slack.SlackButton;
+import io.kodama.platform.slack.SlackMentionResolver;
+import io.kodama.platform.slack.SlackMessageConverter;
+import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages incoming webhooks and receives their messages. The payload format is compatible with
+ * Slack's, so an existing integration needs only a new URL.
+ */
+public final class IncomingWebhookRoutes implements Routes {
+
+  private final IncomingWebhookService webhooks;
+
+  private final WebhookSenderResolver senders;
+  private final SplitMessageIds splitIds;
+  private final RoomAccess access;
+
+  private final MessageSubmitter submitter;
+  private final PublicUrls links;
+  private final InstantSource clock;
+
+  public IncomingWebhookRoutes(
+      CoreStores stores,
+      IncomingWebhookService webhooks,
+      WebhookSenderResolver senders,
+      RoomAccess access,
+      MessageSubmitter submitter,
+      PublicUrls links,
+      InstantSource clock) {
+    this.webhooks = webhooks;
+
+    this.senders = senders;
+    this.splitIds = new SplitMessageIds(stores.messages(), clock);
+    this.access = access;
+
+    this.submitter = submitter;
+    this.links = links;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/rooms/:room_id/webhooks", USER_READ, this::list),
+        Endpoint.of("POST", "/rooms/:room_id/webhooks", USER_WRITE, this::create),
+        Endpoint.of("DELETE", "/rooms/:room_id/webhooks/:webhook_id", USER_WRITE, this::delete),
+        Endpoint.unauthenticated("POST", "/webhooks/:secret", this::receive));
+  }
+
+  /**
+   * @param url the callback URL for button presses
+   */
+  public record CreateWebhookRequest(@Nullable String name, @Nullable String url) {}
+
+  /**
+   * @param url the URL to post to; returned only once
+   * @param calls the callback URL for button presses
+   * @param secret the key that signs callbacks; returned only once
+   * @param userId the creator
+   * @param usedAt accurate to the hour
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record IncomingWebhookView(
+      String webhookId,
+      String name,
+      @Nullable String url,
+      @Nullable String calls,
+      @Nullable String secret,
+      UserId userId,
+      Instant createdAt,
+      @Nullable Instant usedAt) {
+
+    static IncomingWebhookView of(IncomingWebhook webhook, @Nullable String url) {
+      CallbackEndpoint callback = webhook.program();
+      return new IncomingWebhookView(
+          Long.toString(webhook.id()),
+          webhook.name(),
+          url,
+          callback == null ? null : callback.url(),
+          callback == null || url == null ? null : callback.secret(),
+          webhook.madeBy(),
+          webhook.createdAt(),
+          webhook.usedAt());
+    }
+  }
+
+  record IncomingWebhookList(List<IncomingWebhookView> webhooks) {}
+
+  private ApiResponse list(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireAdmin(room, call.userId());
+    return ApiResponse.ok(
+        new IncomingWebhookList(
+            webhooks.list(room).stream()
+                .map(webhook -> IncomingWebhookView.of(webhook, null))
+                .toList()));
+  }
+
+  private ApiResponse create(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireAdmin(room, call.userId());
+    CreateWebhookRequest body = call.body(CreateWebhookRequest.class);
+    String name = RequestFields.displayName(RequestFields.required(body.name(), "name"));
+    String url = body.url();
+    CallbackEndpoint callback =
+        url == null || url.isEmpty()
+            ? null
+            : new CallbackEndpoint(RequestFields.url(url), BotClient.newSecret());
+    return webhooks
+        .create(room, name, callback, call.userId(), call.actor())
+        .map(
+            created ->
+                IncomingWebhookView.of(created.webhook(), links.webhook(call, created.secret())))
+        .map(ApiResponse::created)
+        .orElseThrow(
+            () ->
+                ApiException.invalid(
+                    "a room has at most %d webhooks: end some first"
+                        .formatted(IncomingWebhookStore.MAX_WEBHOOKS_PER_ROOM)));
+  }
+
+  private ApiResponse delete(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireAdmin(room, call.userId());
+    senders.revoke(call.idInPath("webhook_id"), room, call.actor());
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse receive(ApiRequest call) {
+    IncomingWebhook webhook =
+        webhooks
+            .find(call.path().getOrDefault("secret", ""))
+            .orElseThrow(IncomingWebhookRoutes::notFound);
+    byte[] body = call.body().getBytes();
+    JsonNode payload = WebhookPayloadParser.parse(body);
+    List<String> texts =
+        WebhookTextSplitter.split(
+            SlackMessageConverter.toMarkdown(payload, new UsernameMentions()));
+    if (texts.isEmpty()) {
+      throw ApiException.invalid("no_text");
+    }
+    int count = texts.size();
+    UserId sender = senders.resolve(webhook, senderName(webhook, payload), texts);
+    List<UUID> clientIds = splitIds.clientIds(webhook.roomId(), sender, body, count);
+    for (int part = 0; part < count; part++) {
+      boolean isLast = part == count - 1;
+      submitter.send(
+          new MessageSubmission(
+              webhook.roomId(),
+              clientIds.get(part),
+              null,
+              texts.get(part),
+              Placement.PLAIN,
+              List.of(),
+              isLast && webhook.program() != null ? buttons(payload) : List.of()),
+          sender);
+    }
+    // Some integrations check for exactly this body.
+    return ApiResponse.ok(new ApiResponse.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8"));
+  }
+
+  /** Returns the payload's valid buttons, up to the maximum number. */
+  private static List<Button> buttons(JsonNode payload) {
+    return SlackButton.findAll(payload).stream()
+        .map(one -> new Button(one.id(), truncateLabel(one.label()), parseStyle(one.style())))
+        .filter(button -> Button.areValid(List.of(button)))
+        .limit(Button.MAX_PER_MESSAGE)
+        .toList();
+  }
+
+  private static String truncateLabel(String text) {
+    return text.codePointCount(0, text.length()) <= Button.MAX_LENGTH
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, Button.MAX_LENGTH - 1)) + "…";
+  }
+
+  private static Button.@Nullable Style parseStyle(String word) {
+    return switch (word) {
+      case "primary" -> Button.Style.PRIMARY;
+      case "danger" -> Button.Style.DANGER;
+      default -> null;
+    };
+  }
+
+  /**
+   * Returns the sender name from the payload, or the webhook's name, prefixed with the icon emoji.
+   */
+  private static String senderName(IncomingWebhook webhook, JsonNode payload) {
+    String customName = payload.path("username").asText("");
+    String icon =
+        EmojiNames.findEmoji(payload.path("icon_emoji").asText("").replace(":", "")).orElse("");
+    return (icon + " " + (customName.isBlank() ? webhook.name() : customName)).strip();
+  }
+
+  private static ApiException notFound() {
+    return ApiException.notFound("webhook");
+  }
+
+  /** Renders Slack mentions, in which integrations refer to users by username. */
+  private static final class UsernameMentions implements SlackMentionResolver {
+
+    @Override
+    public String user(String id, @Nullable String label) {
+      return "@" + (label == null ? id : label);
+    }
+
+    @Override
+    public String channel(String id, @Nullable String label) {
+      return "#" + (label == null ? id : label);
+    }
+
+    @Override
+    public String broadcast(String which) {
+      return "@all";
+    }
+
+    @Override
+    public String emoji(String name) {
+      return EmojiNames.toText(name);
+    }
+  }
+}

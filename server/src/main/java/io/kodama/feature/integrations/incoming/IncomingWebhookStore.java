@@ -1,0 +1,224 @@
+package io.kodama.feature.integrations.incoming;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.integrations.bots.CallbackEndpoint;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Incoming webhooks: URLs at which integrations post messages to a room. Thread-safe; calls block.
+ */
+public final class IncomingWebhookStore {
+
+  /** The maximum number of webhooks per room. */
+  public static final int MAX_WEBHOOKS_PER_ROOM = 50;
+
+  private static final Sql INSERT = Sql.of("webhooks", "insert_webhook");
+  private static final Sql LIST = Sql.of("webhooks", "list_webhooks");
+  private static final Sql LOCK = Sql.of("webhooks", "lock_webhook");
+  private static final Sql FIND = Sql.of("webhooks", "find_webhook");
+  private static final Sql FIND_WEBHOOK_BY_BOT_ACCOUNT = Sql.of("webhooks", "webhook_of_writer");
+  private static final Sql RECORD_WEBHOOK_USE = Sql.of("webhooks", "use_webhook");
+  private static final Sql DELETE = Sql.of("webhooks", "delete_webhook");
+  private static final Sql LIST_BOT_ACCOUNTS = Sql.of("webhooks", "writers_of_webhook");
+  private static final Sql INSERT_BOT_ACCOUNT = Sql.of("webhooks", "add_writer");
+
+  private final ChatDatabase database;
+
+  public IncomingWebhookStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Stores a new webhook. Returns false if its room already has {@link #MAX_WEBHOOKS_PER_ROOM}. */
+  public boolean add(IncomingWebhook webhook, TokenHash secret, Actor by) {
+    return database.transact(
+        "add a webhook",
+        connection -> {
+          try (Query statement = INSERT.on(connection)) {
+            statement.set("webhook_id", webhook.id());
+            statement.set("hash", secret.value());
+            statement.set("room_id", webhook.roomId().value());
+            statement.set("name", webhook.name());
+            statement.set("made_by", webhook.madeBy().value());
+            statement.set("now", webhook.createdAt());
+            CallbackEndpoint endpoint = webhook.program();
+            statement.set("url", endpoint == null ? null : endpoint.url());
+            statement.set("program_secret", endpoint == null ? null : endpoint.secret());
+            statement.set("most", MAX_WEBHOOKS_PER_ROOM);
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLogWriter(connection, by, webhook.createdAt())
+              .add(Action.WEBHOOK_MADE, webhook.roomId().toString(), webhook.name());
+          return true;
+        });
+  }
+
+  public List<IncomingWebhook> list(RoomId room) {
+    return database.autocommit(
+        "list webhooks",
+        connection -> {
+          try (Query statement = LIST.on(connection)) {
+            statement.set("room_id", room.value());
+            return statement.all(IncomingWebhookStore::readWebhook);
+          }
+        });
+  }
+
+  public Optional<IncomingWebhook> find(TokenHash secret) {
+    return database.autocommit(
+        "find a webhook",
+        connection -> {
+          try (Query statement = FIND.on(connection)) {
+            statement.set("hash", secret.value());
+            return statement.one(IncomingWebhookStore::readWebhook);
+          }
+        });
+  }
+
+  private static IncomingWebhook readWebhook(ResultSet row) throws SQLException {
+    return new IncomingWebhook(
+        row.getLong(1),
+        new RoomId(row.getLong(2)),
+        row.getString(3),
+        new UserId(row.getLong(4)),
+        SqlValues.instant(row, 5),
+        SqlValues.instantOrNull(row, 6),
+        BotStore.readEndpoint(row, 7));
+  }
+
+  /** Returns the webhook that posts as this account. */
+  public Optional<IncomingWebhook> findByBotAccount(UserId user) {
+    return database.autocommit(
+        "find the webhook of an account",
+        connection -> {
+          try (Query statement = FIND_WEBHOOK_BY_BOT_ACCOUNT.on(connection)) {
+            statement.set("user_id", user.value());
+            return statement.one(IncomingWebhookStore::readWebhook);
+          }
+        });
+  }
+
+  /** Records the time of last use. */
+  public void recordUse(long id, Instant now) {
+    database.transact(
+        "note the use of a webhook",
+        connection -> {
+          try (Query statement = RECORD_WEBHOOK_USE.on(connection)) {
+            statement.set("webhook_id", id);
+            statement.set("now", now);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Deletes a webhook. Returns false if the room has no such webhook. */
+  public boolean delete(long id, RoomId room, Actor by, Instant now) {
+    return database.transact(
+        "remove a webhook",
+        connection -> {
+          try (Query statement = DELETE.on(connection)) {
+            statement.set("webhook_id", id);
+            statement.set("room_id", room.value());
+            Optional<String> name = statement.one(row -> row.getString(1));
+            if (name.isPresent()) {
+              new AuditLogWriter(connection, by, now)
+                  .add(Action.WEBHOOK_ENDED, room.toString(), name.get());
+            }
+            return name.isPresent();
+          }
+        });
+  }
+
+  /**
+   * Returns the bot accounts that a webhook posts as, by the display names that the integrations
+   * supplied.
+   */
+  public Map<String, UserId> listBotAccounts(long id) {
+    return database.autocommit(
+        "list the accounts of a webhook", connection -> listBotAccounts(connection, id));
+  }
+
+  private static Map<String, UserId> listBotAccounts(Connection connection, long id)
+      throws SQLException {
+    Map<String, UserId> botAccounts = new HashMap<>();
+    try (Query statement = LIST_BOT_ACCOUNTS.on(connection)) {
+      statement.set("webhook_id", id);
+      statement.all(row -> botAccounts.put(row.getString(1), new UserId(row.getLong(2))));
+    }
+    return botAccounts;
+  }
+
+  /**
+   * Creates a bot account for a webhook, unless the webhook has one with that display name.
+   *
+   * @param maxAccounts the limit of accounts for this webhook
+   * @return the account with that display name; empty when the limit is reached or the webhook was
+   *     deleted
+   */
+  public Optional<UserId> addBotAccount(long id, NewUser account, int maxAccounts) {
+    return database.transact(
+        "create an account for a webhook",
+        connection -> {
+          try (Query statement = LOCK.on(connection)) {
+            statement.set("webhook_id", id);
+            if (statement.one(_ -> true).isEmpty()) {
+              return Optional.empty();
+            }
+          }
+          Map<String, UserId> botAccounts = listBotAccounts(connection, id);
+          UserId existing = botAccounts.get(account.displayName());
+          if (existing != null || botAccounts.size() >= maxAccounts) {
+            return Optional.ofNullable(existing);
+          }
+          try (Query statement = INSERT_BOT_ACCOUNT.on(connection)) {
+            statement.set("webhook_id", id);
+            statement.set("user_id", account.userId().value());
+            statement.set("username", account.username());
+            statement.set("username_key", SqlValues.nameKey(account.username()));
+            statement.set("name", account.displayName());
+            statement.set("display_key", SqlValues.nameKey(account.displayName()));
+            statement.set(
+                "search_key", NameSearchKey.of(account.displayName(), account.username()));
+            statement.set("now", account.now());
+            statement.update();
+          }
+          return Optional.of(account.userId());
+        });
+  }
+
+  /**
+   * An incoming webhook.
+   *
+   * @param usedAt the last use, accurate to the hour; null if never used
+   * @param program the endpoint that is called when a user presses a button; null for none
+   */
+  public record IncomingWebhook(
+      long id,
+      RoomId roomId,
+      String name,
+      UserId madeBy,
+      Instant createdAt,
+      @Nullable Instant usedAt,
+      @Nullable CallbackEndpoint program) {}
+}

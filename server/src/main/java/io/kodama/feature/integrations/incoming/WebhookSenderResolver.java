@@ -1,0 +1,106 @@
+package io.kodama.feature.integrations.incoming;
+
+import io.kodama.core.api.MembershipNotifier;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.RoomStore;
+import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
+import io.kodama.model.Mentions;
+import io.kodama.model.MessageText;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Provides the account under which an incoming webhook posts. Only members can post, so the account
+ * has to exist and join before the intake sees the message. A message that the intake would reject
+ * is therefore rejected here first, and leaves no account behind. Thread-safe and blocking.
+ */
+public final class WebhookSenderResolver {
+
+  private static final Map<String, Optional<UserId>> EVERYONE = Map.of("all", Optional.empty());
+
+  private final IncomingWebhookService webhooks;
+  private final RoomStore rooms;
+  private final RoomChangePublisher publisher;
+  private final MembershipNotifier membershipNotifier;
+  private final InstantSource clock;
+
+  public WebhookSenderResolver(
+      IncomingWebhookService webhooks,
+      RoomStore rooms,
+      RoomChangePublisher publisher,
+      MembershipNotifier membershipNotifier,
+      InstantSource clock) {
+    this.webhooks = webhooks;
+    this.rooms = rooms;
+    this.publisher = publisher;
+    this.membershipNotifier = membershipNotifier;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns the member of the webhook's room that posts under a sender name.
+   *
+   * @param texts the messages that it is about to post
+   * @throws ApiException if the account would have to be created or added for a rejected message
+   */
+  UserId resolve(IncomingWebhook webhook, String name, List<String> texts) {
+    return webhooks
+        .findSender(webhook, name)
+        .filter(sender -> rooms.findMembership(webhook.roomId(), sender).isPresent())
+        .orElseGet(() -> join(webhook, name, texts));
+  }
+
+  private UserId join(IncomingWebhook webhook, String name, List<String> texts) {
+    RoomId id = webhook.roomId();
+    Room room = rooms.find(id).orElseThrow(RoomAccess::notFound);
+    texts.forEach(text -> requireAcceptable(room, text));
+    UserId sender =
+        webhooks
+            .getOrCreateSender(webhook, name)
+            .orElseThrow(() -> ApiException.notFound("webhook"));
+    rooms.putMember(id, sender, Role.MEMBER, webhook.madeBy(), clock.instant());
+    rooms
+        .find(id)
+        .map(found -> RoomChangePublisher.membersAdded(found, List.of(sender)))
+        .ifPresent(publisher::publish);
+    membershipNotifier.membersChanged(id);
+    return sender;
+  }
+
+  private static void requireAcceptable(Room room, String text) {
+    if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
+      throw ApiException.invalid(Reason.NOT_TEXT.text());
+    }
+    if (room.archived()) {
+      throw ApiException.notAllowed(Reason.ARCHIVED.text());
+    }
+    if (room.membersCount() > MessageChangeRules.MAX_MENTIONED_USERS
+        && !Mentions.resolve(Mentions.findCandidates(text), EVERYONE).isEmpty()) {
+      throw ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());
+    }
+  }
+
+  /** Deletes a webhook and removes its accounts from the room. */
+  public void revoke(long id, RoomId room, Actor actor) {
+    List<UserId> senders =
+        webhooks.delete(id, room, actor).orElseThrow(() -> ApiException.notFound("webhook"));
+    for (UserId sender : senders) {
+      UserId remover = Objects.requireNonNullElse(actor.userId(), sender);
+      publisher.publishRemoval(
+          room, sender, rooms.removeMember(room, sender, remover, clock.instant()));
+    }
+    membershipNotifier.membersChanged(room);
+  }
+}

@@ -1,0 +1,205 @@
+package io.kodama.feature.integrations.outgoing;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_READ_WRITE;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.integrations.bots.BotClient;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OutgoingWebhook;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.PauseReason;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Outgoing webhooks. Room admins manage them; every member can see that they exist. */
+public final class OutgoingWebhookRoutes implements Routes {
+
+  private static final String COLLECTION_PATH = "/rooms/:room_id/listeners";
+  private static final String ITEM_PATH = COLLECTION_PATH + "/:listener_id";
+
+  private final OutgoingWebhookStore listeners;
+  private final RoomAccess access;
+  private final LongSupplier ids;
+  private final InstantSource clock;
+
+  public OutgoingWebhookRoutes(
+      OutgoingWebhookStore listeners, RoomAccess access, LongSupplier ids, InstantSource clock) {
+    this.listeners = listeners;
+    this.access = access;
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", COLLECTION_PATH, USER_READ, this::list),
+        Endpoint.of("POST", COLLECTION_PATH, USER_READ_WRITE, this::create),
+        Endpoint.of("DELETE", ITEM_PATH, USER_WRITE, this::delete),
+        Endpoint.of("POST", ITEM_PATH + "/confirm", USER_READ_WRITE, this::confirm),
+        Endpoint.of("GET", "/rooms/:room_id/integrations", USER_READ, this::listIntegrations),
+        Endpoint.of("GET", ITEM_PATH + "/untold", USER_READ, this::listFailedDeliveries),
+        Endpoint.of("POST", ITEM_PATH + "/untold", USER_WRITE, this::retryFailedDeliveries));
+  }
+
+  public record CreateOutgoingWebhookRequest(@Nullable String url) {}
+
+  /**
+   * @param secret the key that signs deliveries; returned only once
+   * @param userId the owner
+   * @param error the error of the last attempt
+   * @param paused null while it is active
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record OutgoingWebhookView(
+      String listenerId,
+      String url,
+      @Nullable String secret,
+      UserId userId,
+      Instant createdAt,
+      @Nullable String error,
+      long untold,
+      @Nullable String paused) {
+
+    static OutgoingWebhookView of(OutgoingWebhook webhook, @Nullable String secret) {
+      return new OutgoingWebhookView(
+          Long.toString(webhook.id()),
+          webhook.url(),
+          secret,
+          webhook.madeBy(),
+          webhook.createdAt(),
+          webhook.error(),
+          webhook.untold(),
+          pauseReason(webhook));
+    }
+  }
+
+  /**
+   * The details that every member may see. Omits the URL and the error, which can contain secrets.
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record SummaryView(String listenerId, UserId userId, Instant createdAt, @Nullable String paused) {
+
+    static SummaryView of(OutgoingWebhook webhook) {
+      return new SummaryView(
+          Long.toString(webhook.id()), webhook.madeBy(), webhook.createdAt(), pauseReason(webhook));
+    }
+  }
+
+  record IntegrationList(List<SummaryView> outgoingWebhooks) {}
+
+  private static @Nullable String pauseReason(OutgoingWebhook webhook) {
+    PauseReason paused = webhook.paused();
+    return paused == null ? null : paused.name().toLowerCase(Locale.ROOT);
+  }
+
+  record OutgoingWebhookList(List<OutgoingWebhookView> listeners) {}
+
+  /**
+   * @param rev the revision of a change, or 0 for a new message
+   */
+  record FailedDeliveryView(long seq, long rev, Instant givenUpAt, String error, boolean again) {
+    static FailedDeliveryView of(FailedDelivery untold) {
+      return new FailedDeliveryView(
+          untold.seq(), untold.rev(), untold.givenUpAt(), untold.error(), untold.again());
+    }
+  }
+
+  record FailedDeliveryList(List<FailedDeliveryView> untold) {}
+
+  private RoomId requireAdministeredRoom(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireAdmin(room, call.userId());
+    return room;
+  }
+
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
+        new OutgoingWebhookList(
+            listeners.list(requireAdministeredRoom(call)).stream()
+                .map(webhook -> OutgoingWebhookView.of(webhook, null))
+                .toList()));
+  }
+
+  private ApiResponse create(ApiRequest call) {
+    RoomId room = requireAdministeredRoom(call);
+    String url =
+        RequestFields.url(
+            RequestFields.required(call.body(CreateOutgoingWebhookRequest.class).url(), "url"));
+    OutgoingWebhook webhook =
+        new OutgoingWebhook(
+            ids.getAsLong(), room, url, call.userId(), clock.instant(), null, 0, null);
+    String secret = BotClient.newSecret();
+    return switch (listeners.add(webhook, secret, call.actor())) {
+      case DONE -> ApiResponse.created(OutgoingWebhookView.of(webhook, secret));
+      case NOT_ADMIN -> throw notAdmin();
+      case TOO_MANY ->
+          throw ApiException.invalid(
+              "a room has at most %d outgoing webhooks: delete one first"
+                  .formatted(OutgoingWebhookStore.MAX_WEBHOOKS_PER_ROOM));
+    };
+  }
+
+  private ApiResponse confirm(ApiRequest call) {
+    RoomId room = requireAdministeredRoom(call);
+    long id = call.idInPath("listener_id");
+    return switch (listeners.confirm(id, room, call.userId(), call.actor(), clock.instant())) {
+      case DONE -> ApiResponse.noContent();
+      case NOT_ADMIN -> throw notAdmin();
+      case NOT_FOUND -> throw ApiException.notFound("listener");
+    };
+  }
+
+  private static ApiException notAdmin() {
+    return ApiException.notAllowed("only an active room admin can own an outgoing webhook");
+  }
+
+  private ApiResponse listIntegrations(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    access.requireMember(room, call.userId());
+    return ApiResponse.ok(
+        new IntegrationList(listeners.list(room).stream().map(SummaryView::of).toList()));
+  }
+
+  private ApiResponse delete(ApiRequest call) {
+    if (!listeners.delete(
+        call.idInPath("listener_id"),
+        requireAdministeredRoom(call),
+        call.actor(),
+        clock.instant())) {
+      throw ApiException.notFound("listener");
+    }
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse listFailedDeliveries(ApiRequest call) {
+    return ApiResponse.ok(
+        new FailedDeliveryList(
+            listeners
+                .listFailedDeliveries(call.idInPath("listener_id"), requireAdministeredRoom(call))
+                .stream()
+                .map(FailedDeliveryView::of)
+                .toList()));
+  }
+
+  private ApiResponse retryFailedDeliveries(ApiRequest call) {
+    if (!listeners.markForRedelivery(call.idInPath("listener_id"), requireAdministeredRoom(call))) {
+      throw ApiException.notFound("anything untold");
+    }
+    return ApiResponse.noContent();
+  }
+}

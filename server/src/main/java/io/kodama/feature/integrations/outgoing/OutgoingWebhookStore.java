@@ -1,0 +1,427 @@
+package io.kodama.feature.integrations.outgoing;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Outgoing webhooks and their delivery checkpoints.
+ *
+ * <p>A webhook is paused in the transaction in which its owner leaves the room, is removed, stops
+ * being a room admin, or is deactivated or deleted. Only {@link #confirm} resumes it. Thread-safe;
+ * calls block.
+ */
+public final class OutgoingWebhookStore {
+
+  /** The maximum number of webhooks per room. */
+  public static final int MAX_WEBHOOKS_PER_ROOM = 20;
+
+  private static final int MAX_LISTED_FAILURES = 1_000;
+
+  private static final Sql INSERT_WEBHOOK = Sql.of("listeners", "insert_listener");
+  private static final Sql LIST_WEBHOOKS = Sql.of("listeners", "list_listeners");
+  private static final Sql DELETE_WEBHOOK = Sql.of("listeners", "delete_listener");
+  private static final Sql LEASE_NEXT_WEBHOOK = Sql.of("listeners", "take_listener");
+  private static final Sql ADVANCE_CHECKPOINT = Sql.of("listeners", "advance_listener");
+  private static final Sql RELEASE_LEASE = Sql.of("listeners", "release_listener");
+  private static final Sql LOCK_ADMIN = Sql.of("listeners", "lock_admin");
+  private static final Sql CONFIRM_WEBHOOK = Sql.of("listeners", "confirm_listener");
+  private static final Sql CHECK_LEASE = Sql.of("listeners", "holds_lease");
+  private static final Sql DISABLE_WEBHOOK = Sql.of("listeners", "disable_listener");
+  private static final Sql RECORD_FAILED_ATTEMPT = Sql.of("listeners", "note_failure");
+  private static final Sql FIND_CHANGE_TIME = Sql.of("listeners", "change_time");
+  private static final Sql UPSERT_FAILED_DELIVERY = Sql.of("listeners", "give_up");
+  private static final Sql LIST_FAILED_DELIVERIES = Sql.of("listeners", "list_untold");
+  private static final Sql LIST_REDELIVERIES = Sql.of("listeners", "untold_again");
+  private static final Sql MARK_FOR_REDELIVERY = Sql.of("listeners", "tell_again");
+  private static final Sql DELETE_FAILED_DELIVERY = Sql.of("listeners", "forget_untold");
+
+  private final ChatDatabase database;
+
+  public OutgoingWebhookStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Stores a webhook. It receives all subsequent events. */
+  public AddResult add(OutgoingWebhook webhook, String secret, Actor by) {
+    return database.transact(
+        "add a listener",
+        connection -> {
+          if (!lockAdmin(connection, webhook.roomId(), webhook.madeBy())) {
+            return AddResult.NOT_ADMIN;
+          }
+          try (Query statement = INSERT_WEBHOOK.on(connection)) {
+            statement.set("listener_id", webhook.id());
+            statement.set("room_id", webhook.roomId().value());
+            statement.set("url", webhook.url());
+            statement.set("secret", secret);
+            statement.set("made_by", webhook.madeBy().value());
+            statement.set("now", webhook.createdAt());
+            statement.set("most", MAX_WEBHOOKS_PER_ROOM);
+            if (statement.update() == 0) {
+              return AddResult.TOO_MANY;
+            }
+          }
+          new AuditLogWriter(connection, by, webhook.createdAt())
+              .add(Action.LISTENER_ADDED, webhook.roomId().toString(), webhook.url());
+          return AddResult.DONE;
+        });
+  }
+
+  private static boolean lockAdmin(Connection connection, RoomId room, UserId user)
+      throws SQLException {
+    try (Query statement = LOCK_ADMIN.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      return statement.one(_ -> true).isPresent();
+    }
+  }
+
+  public List<OutgoingWebhook> list(RoomId room) {
+    return select(
+        "list outgoing webhooks",
+        LIST_WEBHOOKS,
+        statement -> statement.set("room_id", room.value()),
+        OutgoingWebhookStore::readWebhook);
+  }
+
+  private static OutgoingWebhook readWebhook(ResultSet row) throws SQLException {
+    String paused = row.getString(8);
+    return new OutgoingWebhook(
+        row.getLong(1),
+        new RoomId(row.getLong(2)),
+        row.getString(3),
+        new UserId(row.getLong(4)),
+        SqlValues.instant(row, 5),
+        row.getString(6),
+        row.getLong(7),
+        paused == null ? null : PauseReason.valueOf(paused.toUpperCase(Locale.ROOT)));
+  }
+
+  /** Deletes a webhook; returns false when the room has none with this id. */
+  public boolean delete(long id, RoomId room, Actor by, Instant now) {
+    return database.transact(
+        "remove a listener",
+        connection -> {
+          try (Query statement = DELETE_WEBHOOK.on(connection)) {
+            statement.set("listener_id", id);
+            statement.set("room_id", room.value());
+            Optional<String> url = statement.one(row -> row.getString(1));
+            if (url.isPresent()) {
+              new AuditLogWriter(connection, by, now)
+                  .add(Action.LISTENER_REMOVED, room.toString(), url.get());
+            }
+            return url.isPresent();
+          }
+        });
+  }
+
+  /** Makes a room admin the owner of a webhook, and resumes it where it paused. */
+  public ConfirmResult confirm(long id, RoomId room, UserId owner, Actor by, Instant now) {
+    return database.transact(
+        "confirm an outgoing webhook",
+        connection -> {
+          if (!lockAdmin(connection, room, owner)) {
+            return ConfirmResult.NOT_ADMIN;
+          }
+          try (Query statement = CONFIRM_WEBHOOK.on(connection)) {
+            statement.set("listener_id", id);
+            statement.set("room_id", room.value());
+            statement.set("user_id", owner.value());
+            statement.set("now", now);
+            Optional<String> url = statement.one(row -> row.getString(1));
+            if (url.isEmpty()) {
+              return ConfirmResult.NOT_FOUND;
+            }
+            new AuditLogWriter(connection, by, now)
+                .add(Action.LISTENER_CONFIRMED, room.toString(), url.get());
+            return ConfirmResult.DONE;
+          }
+        });
+  }
+
+  /** Leases the active webhook with pending events that has been due for longest. */
+  public Optional<LeasedWebhook> leaseNext(Instant now, Instant until, Exclusions excluded) {
+    return database.transact(
+        "take a listener",
+        connection -> {
+          try (Query statement = LEASE_NEXT_WEBHOOK.on(connection)) {
+            statement.set("now", now);
+            statement.set("until", until);
+            statement.setLongs("owners", excluded.owners(), UserId::value);
+            statement.setLongs("room_owners", excluded.rooms(), pair -> pair.owner().value());
+            statement.setLongs("rooms", excluded.rooms(), pair -> pair.room().value());
+            return statement.one(
+                row ->
+                    new LeasedWebhook(
+                        row.getLong(1),
+                        new RoomId(row.getLong(2)),
+                        new UserId(row.getLong(3)),
+                        row.getString(4),
+                        row.getString(5),
+                        new RoomHead(row.getLong(6), row.getLong(7)),
+                        row.getInt(8),
+                        SqlValues.instant(row, 9),
+                        until));
+          }
+        });
+  }
+
+  /** Whether the lease still holds: the webhook was not paused, deleted or leased again. */
+  public boolean isLeaseValid(LeasedWebhook task) {
+    return !select(
+            "check the lease of an outgoing webhook",
+            CHECK_LEASE,
+            statement -> bindLease(statement, task),
+            _ -> true)
+        .isEmpty();
+  }
+
+  private static void bindLease(Query statement, LeasedWebhook task) throws SQLException {
+    statement.set("listener_id", task.id());
+    statement.set("lease", task.lease());
+  }
+
+  /** Returns when a message last changed; empty when that is not stored. */
+  public Optional<Instant> findChangeTime(RoomId room, long seq) {
+    return select(
+            "find when a message changed",
+            FIND_CHANGE_TIME,
+            statement -> {
+              statement.set("room_id", room.value());
+              statement.set("seq", seq);
+            },
+            row -> SqlValues.instant(row, 1))
+        .stream()
+        .findFirst();
+  }
+
+  private <T> List<T> select(
+      String operation, Sql sql, Database.ParameterBinder binder, Query.RowMapper<T> reader) {
+    return database.autocommit(
+        operation,
+        connection -> {
+          try (Query statement = sql.on(connection)) {
+            binder.bind(statement);
+            return statement.all(reader);
+          }
+        });
+  }
+
+  /** Records the position up to which all events were delivered or skipped. */
+  public void advance(long id, RoomHead checkpoint) {
+    database.write(
+        "note what a listener heard",
+        ADVANCE_CHECKPOINT,
+        statement -> {
+          statement.set("listener_id", id);
+          statement.set("seq", checkpoint.seq());
+          statement.set("rev", checkpoint.rev());
+        });
+  }
+
+  /** Ends the lease, if it still holds. The webhook is due again at the given time. */
+  public void release(LeasedWebhook task, Instant due) {
+    database.write(
+        "release a listener",
+        RELEASE_LEASE,
+        statement -> {
+          bindLease(statement, task);
+          statement.set("due_at", due);
+        });
+  }
+
+  /** Pauses the webhook as {@link PauseReason#GONE}, if the lease still holds. */
+  public void disable(LeasedWebhook task, String error) {
+    database.write(
+        "disable an outgoing webhook",
+        DISABLE_WEBHOOK,
+        statement -> {
+          bindLease(statement, task);
+          statement.set("error", error);
+        });
+  }
+
+  /** Records a failed attempt to deliver the next event. */
+  public void recordFailedAttempt(long id, String error) {
+    database.write(
+        "record a failed delivery",
+        RECORD_FAILED_ATTEMPT,
+        statement -> {
+          statement.set("listener_id", id);
+          statement.set("error", error);
+        });
+  }
+
+  /**
+   * Records a skipped event.
+   *
+   * @param deleteBefore records older than this are deleted
+   */
+  public void addFailedDelivery(long id, FailedDelivery delivery, Instant deleteBefore) {
+    database.write(
+        "give up what a listener does not hear",
+        UPSERT_FAILED_DELIVERY,
+        statement -> {
+          statement.set("listener_id", id);
+          statement.set("seq", delivery.seq());
+          statement.set("rev", delivery.rev());
+          statement.set("now", delivery.givenUpAt());
+          statement.set("error", delivery.error());
+          statement.set("forgotten", deleteBefore);
+        });
+  }
+
+  /** Returns the skipped events. */
+  public List<FailedDelivery> listFailedDeliveries(long id, RoomId room) {
+    return select(
+        "list skipped events",
+        LIST_FAILED_DELIVERIES,
+        statement -> {
+          statement.set("listener_id", id);
+          statement.set("room_id", room.value());
+          statement.set("limit", MAX_LISTED_FAILURES);
+        },
+        OutgoingWebhookStore::listFailedDeliveries);
+  }
+
+  /** Returns the first skipped events that are marked for redelivery. */
+  public List<FailedDelivery> listRedeliveries(long id, int limit) {
+    return select(
+        "list events to redeliver",
+        LIST_REDELIVERIES,
+        statement -> {
+          statement.set("listener_id", id);
+          statement.set("limit", limit);
+        },
+        OutgoingWebhookStore::listFailedDeliveries);
+  }
+
+  private static FailedDelivery listFailedDeliveries(ResultSet row) throws SQLException {
+    return new FailedDelivery(
+        row.getLong(1),
+        row.getLong(2),
+        SqlValues.instant(row, 3),
+        row.getString(4),
+        row.getBoolean(5));
+  }
+
+  /** Marks all skipped events for redelivery; returns false when there are none. */
+  public boolean markForRedelivery(long id, RoomId room) {
+    return database.write(
+            "have a listener hear it again",
+            MARK_FOR_REDELIVERY,
+            statement -> {
+              statement.set("listener_id", id);
+              statement.set("room_id", room.value());
+            })
+        > 0;
+  }
+
+  /** Deletes the record of a skipped event. */
+  public void deleteFailedDelivery(long id, FailedDelivery delivery) {
+    database.write(
+        "forget what a listener heard after all",
+        DELETE_FAILED_DELIVERY,
+        statement -> {
+          statement.set("listener_id", id);
+          statement.set("seq", delivery.seq());
+          statement.set("rev", delivery.rev());
+        });
+  }
+
+  /** The result of {@link #add}. */
+  public enum AddResult {
+    DONE,
+    /** The room already has {@link #MAX_WEBHOOKS_PER_ROOM} webhooks. */
+    TOO_MANY,
+    /** The owner is not an active admin of the room. */
+    NOT_ADMIN
+  }
+
+  /** The result of {@link #confirm}. */
+  public enum ConfirmResult {
+    DONE,
+    NOT_FOUND,
+    /** The new owner is not an active admin of the room. */
+    NOT_ADMIN
+  }
+
+  /** Why a webhook is paused. */
+  public enum PauseReason {
+    OWNER_LOST_ACCESS,
+    /** The receiver responded with 410. */
+    GONE
+  }
+
+  /**
+   * An outgoing webhook.
+   *
+   * @param madeBy the owner: the user who created it or last confirmed it
+   * @param error the error of the last attempt; null on success
+   * @param untold the number of skipped events
+   * @param paused null while it is active
+   */
+  public record OutgoingWebhook(
+      long id,
+      RoomId roomId,
+      String url,
+      UserId madeBy,
+      Instant createdAt,
+      @Nullable String error,
+      long untold,
+      @Nullable PauseReason paused) {}
+
+  /**
+   * The webhooks that {@link #leaseNext} skips: all webhooks of some owners, and those of other
+   * owners in some rooms.
+   */
+  public record Exclusions(Collection<UserId> owners, Collection<OwnerInRoom> rooms) {}
+
+  /** The webhooks of one owner in one room. */
+  public record OwnerInRoom(UserId owner, RoomId room) {}
+
+  /**
+   * A leased webhook.
+   *
+   * @param attempts the failed attempts at the next event
+   * @param activeSince when its last pause ended; the epoch when it was never paused
+   * @param lease when the lease expires; identifies the lease
+   */
+  public record LeasedWebhook(
+      long id,
+      RoomId roomId,
+      UserId owner,
+      String url,
+      String secret,
+      RoomHead done,
+      int attempts,
+      Instant activeSince,
+      Instant lease) {}
+
+  /**
+   * A skipped event.
+   *
+   * @param rev the revision of a change; 0 for a new message
+   * @param again whether it is marked for redelivery
+   */
+  public record FailedDelivery(
+      long seq, long rev, Instant givenUpAt, String error, boolean again) {}
+}

@@ -1,0 +1,210 @@
+package io.kodama.feature.integrations.outgoing;
+
+import io.kodama.core.store.ChangePage;
+import io.kodama.core.store.RoomHead;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.outbound.BoundedHttpClient;
+import io.kodama.platform.outbound.WebhookClient;
+import io.kodama.platform.outbound.WebhookClient.Result;
+import io.kodama.platform.runtime.RetryPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/**
+ * Delivers one batch of events to one outgoing webhook: in the order of its room, at least once. A
+ * failed event is retried with backoff for a day and blocks the events behind it; then it is
+ * skipped and recorded. Used once, on one thread.
+ */
+final class WebhookDeliveryRun {
+
+  private static final int BATCH_SIZE = 20;
+  private static final int HTTP_GONE = 410;
+
+  /** No request starts later than this after the start of the run. */
+  private static final Duration MAX_DURATION = Duration.ofSeconds(10);
+
+  private static final RetryPolicy RETRY_POLICY =
+      new RetryPolicy(Duration.ofSeconds(5), 9, Duration.ofDays(1));
+
+  /** How long skipped events stay listed. */
+  private static final Duration FAILURE_RETENTION = Duration.ofDays(30);
+
+  private final LeasedWebhook task;
+  private final RoomId room;
+  private final OutgoingWebhookDispatcher.Ports ports;
+  private final OutgoingWebhookStore webhooks;
+  private final WebhookClient client;
+  private final Semaphore database;
+  private final InstantSource clock;
+  private final Instant deadline;
+  private RoomHead delivered;
+  private int attempts;
+
+  /** The earliest start of the next run. */
+  private Instant nextRunAt = Instant.EPOCH;
+
+  /**
+   * @param database held by the run except while it waits for the receiver
+   */
+  WebhookDeliveryRun(
+      LeasedWebhook task,
+      OutgoingWebhookDispatcher.Ports ports,
+      WebhookClient client,
+      Semaphore database,
+      InstantSource clock) {
+    this.task = task;
+    this.room = task.roomId();
+    this.ports = ports;
+    this.webhooks = ports.webhooks();
+    this.client = client;
+    this.database = database;
+    this.clock = clock;
+    this.deadline = clock.instant().plus(MAX_DURATION);
+    this.delivered = task.done();
+    this.attempts = task.attempts();
+  }
+
+  void run() throws InterruptedException {
+    database.acquire();
+    try {
+      if (sendMessages() && sendChanges()) {
+        resendSkipped();
+      }
+      webhooks.release(task, later(nextRunAt, clock.instant()));
+    } finally {
+      database.release();
+    }
+  }
+
+  /** Returns whether the run continues, as do the other methods that send. */
+  private boolean sendMessages() throws InterruptedException {
+    for (Message message :
+        ports.messages().readRange(room, delivered.seq() + 1, Long.MAX_VALUE, BATCH_SIZE)) {
+      if (!sendInOrder(
+          WebhookEvent.created(message), new RoomHead(message.seq(), delivered.rev()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A message that was not sent yet needs no change event: it is sent in its current state. */
+  private boolean sendChanges() throws InterruptedException {
+    ChangePage page = ports.changes().listChangesAfter(room, delivered.rev(), 0, BATCH_SIZE);
+    for (Message message : page.messages()) {
+      long rev = message.revision().rev();
+      if (message.seq() <= delivered.seq()
+          && !sendInOrder(event(message, rev), new RoomHead(delivered.seq(), rev))) {
+        return false;
+      }
+    }
+    if (page.rev() > delivered.rev()) {
+      advance(new RoomHead(delivered.seq(), page.rev()));
+    }
+    return true;
+  }
+
+  /** Retries once each skipped event for which a room admin requested it. */
+  private void resendSkipped() throws InterruptedException {
+    for (FailedDelivery failedDelivery : webhooks.listRedeliveries(task.id(), BATCH_SIZE)) {
+      List<Message> found =
+          ports.messages().readRange(room, failedDelivery.seq(), failedDelivery.seq(), 1);
+      Runnable removeFailure = () -> webhooks.deleteFailedDelivery(task.id(), failedDelivery);
+      if (found.isEmpty()) {
+        removeFailure.run();
+        continue;
+      }
+      WebhookEvent event = event(found.getFirst(), failedDelivery.rev());
+      if (!send(event, removeFailure, failure -> skip(event, failure))) {
+        return;
+      }
+    }
+  }
+
+  private WebhookEvent event(Message message, long rev) {
+    return rev == 0
+        ? WebhookEvent.created(message)
+        : WebhookEvent.changed(message, rev, webhooks.findChangeTime(room, message.seq()));
+  }
+
+  private boolean sendInOrder(WebhookEvent event, RoomHead next) throws InterruptedException {
+    return send(
+        event,
+        () -> advance(next),
+        failure -> {
+          if (isExpired(event)) {
+            skip(event, failure);
+            advance(next);
+          } else {
+            nextRunAt = later(nextRunAt, clock.instant().plus(RETRY_POLICY.delay(attempts)));
+            webhooks.recordFailedAttempt(task.id(), failure);
+          }
+        });
+  }
+
+  /** The time during which the webhook was paused does not count. */
+  private boolean isExpired(WebhookEvent event) {
+    Instant since = later(event.timestamp(), task.activeSince());
+    return attempts > RETRY_POLICY.maxAttempts()
+        || RETRY_POLICY.isExpired(Duration.between(since, clock.instant()));
+  }
+
+  /**
+   * Checks the lease after the event was read and before it is sent. A pause ends the lease, so
+   * nothing that was written after a pause is sent.
+   */
+  private boolean send(WebhookEvent event, Runnable onSuccess, Consumer<String> onFailure)
+      throws InterruptedException {
+    if (clock.instant().isAfter(deadline) || !webhooks.isLeaseValid(task)) {
+      return false;
+    }
+    switch (post(event)) {
+      case Result.Accepted _ -> {
+        onSuccess.run();
+        return true;
+      }
+      case Result.Rejected(var response) when response.statusCode() == HTTP_GONE ->
+          webhooks.disable(task, BoundedHttpClient.describe(response));
+      case Result.Rejected(var response) -> {
+        Instant now = clock.instant();
+        nextRunAt = now.plus(BoundedHttpClient.retryAfter(response, now).orElse(Duration.ZERO));
+        onFailure.accept(BoundedHttpClient.describe(response));
+      }
+      case Result.Failed(String reason) -> onFailure.accept(reason);
+    }
+    return false;
+  }
+
+  private Result post(WebhookEvent event) throws InterruptedException {
+    database.release();
+    try {
+      return client.post(task.url(), task.secret(), event.id(task.id()), event.body());
+    } finally {
+      database.acquireUninterruptibly();
+    }
+  }
+
+  private void skip(WebhookEvent event, String failure) {
+    Instant now = clock.instant();
+    FailedDelivery failedDelivery =
+        new FailedDelivery(event.message().seq(), event.rev(), now, failure, false);
+    webhooks.addFailedDelivery(task.id(), failedDelivery, now.minus(FAILURE_RETENTION));
+  }
+
+  private void advance(RoomHead next) {
+    delivered = next;
+    attempts = 0;
+    webhooks.advance(task.id(), next);
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}

@@ -1,0 +1,158 @@
+package io.kodama.feature.invitations;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.invitations.InviteStore.AcceptResult;
+import io.kodama.feature.invitations.InviteStore.Invitation;
+import io.kodama.feature.invitations.InviteStore.InvitedRoom;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Manages invitations to the server and to rooms. */
+public final class InvitationRoutes implements Routes {
+
+  private static final int MAX_USES = 10_000;
+
+  private final InvitationService invitations;
+  private final TeamSettingsService rules;
+  private final InviteValidator validator;
+  private final MembershipPublisher membershipPublisher;
+  private final PublicUrls links;
+
+  public InvitationRoutes(
+      InvitationService invitations,
+      TeamSettingsService rules,
+      RoomAccess access,
+      MembershipPublisher membershipPublisher,
+      PublicUrls links) {
+    this.invitations = invitations;
+    this.rules = rules;
+    this.validator = new InviteValidator(rules, access);
+    this.membershipPublisher = membershipPublisher;
+    this.links = links;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("POST", "/invites", USER_WRITE, this::create),
+        Endpoint.of("GET", "/invites", USER_READ, this::list),
+        Endpoint.unauthenticated("GET", "/invites/:invite", this::preview),
+        Endpoint.of("DELETE", "/invites/:invite", USER_WRITE, this::revoke),
+        Endpoint.of("POST", "/invites/:invite/accept", USER_WRITE, this::accept));
+  }
+
+  public record CreateInvitationRequest(
+      @Nullable List<@Nullable String> roomIds, @Nullable Long expiresIn, @Nullable Long uses) {}
+
+  /**
+   * @param name the server's name
+   * @param invitedBy the inviter's name, or the server's name if the recipient requested the
+   *     invitation
+   * @param asked whether the recipient requested it
+   */
+  record InvitationPreview(
+      String name,
+      String invitedBy,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean asked,
+      List<InvitedRoom> rooms,
+      Instant expiresAt) {}
+
+  private ApiResponse create(ApiRequest call) {
+    CreateInvitationRequest body = call.body(CreateInvitationRequest.class);
+    Duration lifetime = InviteValidator.lifetime(body.expiresIn());
+    Integer uses =
+        body.uses() == null
+            ? null
+            : Math.toIntExact(
+                InviteValidator.requireInRange(body.uses(), "uses", MAX_USES, MAX_USES));
+    List<RoomId> rooms = validator.authorizedRooms(body.roomIds(), call);
+    return invitations
+        .create(call.userId(), rooms, uses, lifetime, call.actor())
+        .map(
+            created ->
+                InviteView.of(
+                    created.invite(), created.code(), links.invitation(call, created.code())))
+        .map(ApiResponse::created)
+        .orElseThrow(InvitationRoutes::tooManyInvitations);
+  }
+
+  static ApiException tooManyInvitations() {
+    return ApiException.invalid(
+        "you have %d invitations: end some first".formatted(InviteStore.MAX_ACTIVE_PER_USER));
+  }
+
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
+        new InviteList(
+            invitations.list(inviterFilter(call)).stream()
+                .map(invite -> InviteView.of(invite, null, null))
+                .toList()));
+  }
+
+  /**
+   * Returns the inviter to filter by, or null for an administrator, who manages all invitations.
+   */
+  private static @Nullable UserId inviterFilter(ApiRequest call) {
+    return call.requireUser().admin() ? null : call.userId();
+  }
+
+  private ApiResponse preview(ApiRequest call) {
+    TeamConfig settings = rules.current();
+    Invitation invitation =
+        invitations
+            .find(codeInPath(call), settings.invites() == PermittedUsers.ADMINS)
+            .orElseThrow(InvitationRoutes::notFound);
+    String team = settings.name();
+    String inviter = invitation.invitedBy();
+    return ApiResponse.ok(
+        new InvitationPreview(
+            team,
+            inviter == null ? team : inviter,
+            inviter == null,
+            invitation.rooms(),
+            invitation.expiresAt()));
+  }
+
+  private ApiResponse accept(ApiRequest call) {
+    return switch (invitations.accept(codeInPath(call), call.userId())) {
+      case AcceptResult.Accepted(List<RoomId> joined) -> {
+        membershipPublisher.publishJoined(call.userId(), joined);
+        yield ApiResponse.noContent();
+      }
+      case AcceptResult.Invalid() -> throw notFound();
+    };
+  }
+
+  private ApiResponse revoke(ApiRequest call) {
+    if (!invitations.revoke(call.idInPath("invite"), inviterFilter(call), call.actor())) {
+      throw notFound();
+    }
+    return ApiResponse.noContent();
+  }
+
+  private static String codeInPath(ApiRequest call) {
+    return call.path().getOrDefault("invite", "");
+  }
+
+  private static ApiException notFound() {
+    return ApiException.notFound("invitation");
+  }
+}

@@ -1,0 +1,164 @@
+package io.kodama.feature.invitations;
+
+import io.kodama.core.room.MembershipChange;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.RoomStore.PutMemberResult;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.feature.invitations.InviteStore.InvitedRoom;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Redeems an invitation that is unexpired and whose issuer's credential is not revoked. Bound to
+ * one connection.
+ */
+public final class InviteRedemption {
+
+  private static final Sql FIND = Sql.of("invites", "find_invite");
+  private static final Sql LOCK = Sql.of("invites", "lock_invite");
+  private static final Sql LIST_INVITE_ROOMS = Sql.of("invites", "rooms_of_invite");
+  private static final Sql HAS_USED_INVITE = Sql.of("invites", "has_used");
+  private static final Sql RECORD_INVITE_USE = Sql.of("invites", "use_invite");
+
+  private final Connection connection;
+  private final Row row;
+
+  private record Row(
+      long id,
+      @Nullable Long usesLeft,
+      Instant expiresAt,
+      @Nullable Long inviter,
+      @Nullable String invitedBy,
+      @Nullable String email,
+      @Nullable String issuer,
+      boolean byAdmin) {
+
+    static Row of(ResultSet row) throws SQLException {
+      return new Row(
+          row.getLong(1),
+          SqlValues.longOrNull(row, 2),
+          SqlValues.instant(row, 3),
+          SqlValues.longOrNull(row, 4),
+          row.getString(5),
+          row.getString(6),
+          row.getString(7),
+          row.getBoolean(8));
+    }
+  }
+
+  private InviteRedemption(Connection connection, Row row) {
+    this.connection = connection;
+    this.row = row;
+  }
+
+  public static Optional<InviteRedemption> find(Connection connection, TokenHash code, Instant now)
+      throws SQLException {
+    return find(connection, FIND, code, now);
+  }
+
+  /**
+   * Finds an invitation and locks its row until the transaction ends, so that uses are counted
+   * correctly.
+   */
+  public static Optional<InviteRedemption> lock(Connection connection, TokenHash code, Instant now)
+      throws SQLException {
+    return find(connection, LOCK, code, now);
+  }
+
+  private static Optional<InviteRedemption> find(
+      Connection connection, Sql sql, TokenHash code, Instant now) throws SQLException {
+    Optional<Row> found;
+    try (Query statement = sql.on(connection)) {
+      statement.set("hash", code.value());
+      statement.set("now", now);
+      found = statement.one(Row::of);
+    }
+    boolean revoked =
+        found.isPresent()
+            && CredentialRevocation.isRevoked(connection, Credential.parse(found.get().issuer()));
+    return revoked ? Optional.empty() : found.map(row -> new InviteRedemption(connection, row));
+  }
+
+  public long id() {
+    return row.id();
+  }
+
+  /** Returns the inviter's display name, or null for self-registration. */
+  @Nullable String invitedBy() {
+    return row.invitedBy();
+  }
+
+  Instant expiresAt() {
+    return row.expiresAt();
+  }
+
+  /** Returns the address that the invitation was sent to. Only that recipient has seen the code. */
+  public @Nullable String email() {
+    return row.email();
+  }
+
+  /**
+   * Returns whether the invitation allows another registration.
+   *
+   * @param adminsOnly whether only administrators may currently invite; this does not apply to the
+   *     operator's invitations and those of earlier releases, which have no issuer
+   */
+  public boolean allowsRegistration(boolean adminsOnly) {
+    return !isExhausted() && (!adminsOnly || row.byAdmin() || row.issuer() == null);
+  }
+
+  boolean isExhausted() {
+    Long remaining = row.usesLeft();
+    return remaining != null && remaining == 0;
+  }
+
+  boolean wasUsedBy(UserId user) throws SQLException {
+    try (Query statement = HAS_USED_INVITE.on(connection)) {
+      statement.set("code_id", row.id());
+      statement.set("user_id", user.value());
+      return statement.one(found -> found.getBoolean(1)).orElseThrow();
+    }
+  }
+
+  /** Returns the rooms to which the inviter may still add members. */
+  List<InvitedRoom> rooms() throws SQLException {
+    try (Query statement = LIST_INVITE_ROOMS.on(connection)) {
+      statement.set("code_id", row.id());
+      return statement.all(room -> new InvitedRoom(new RoomId(room.getLong(1)), room.getString(2)));
+    }
+  }
+
+  /** Adds the user to the rooms. Returns those of which the user was not a member before. */
+  public List<RoomId> join(UserId user, Instant now) throws SQLException {
+    List<RoomId> joined = new ArrayList<>();
+    for (InvitedRoom room : rooms()) {
+      MembershipChange change = new MembershipChange(connection, room.roomId(), user);
+      UserId inviter = row.inviter() == null ? user : new UserId(row.inviter());
+      if (change.join(inviter, now) == PutMemberResult.ADDED) {
+        joined.add(room.roomId());
+      }
+    }
+    return joined;
+  }
+
+  /** Records one use. */
+  public void recordUse(UserId user) throws SQLException {
+    try (Query statement = RECORD_INVITE_USE.on(connection)) {
+      statement.set("code_id", row.id());
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+  }
+}

@@ -1,6 +1,0 @@
-package io.kodama.feature.invitations;
-
-import java.util.List;
-
-/** A list of invitations in a response. */
-public record Invites(List<InviteView> invites) {}

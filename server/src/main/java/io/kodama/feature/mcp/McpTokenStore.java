@@ -1,0 +1,141 @@
+package io.kodama.feature.mcp;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The access tokens that users create for MCP clients. Thread-safe; calls block. */
+public final class McpTokenStore {
+
+  /** The maximum number of tokens per user. */
+  public static final int MAX_TOKENS_PER_USER = 20;
+
+  private static final Sql INSERT_MCP_TOKEN = Sql.of("assistants", "insert_assistant");
+  private static final Sql LIST_MCP_TOKENS = Sql.of("assistants", "list_assistants");
+  private static final Sql FIND_MCP_TOKEN = Sql.of("assistants", "find_assistant");
+  private static final Sql RECORD_MCP_TOKEN_USE = Sql.of("assistants", "use_assistant");
+  private static final Sql DELETE_MCP_TOKEN = Sql.of("assistants", "delete_assistant");
+
+  private final ChatDatabase database;
+
+  public McpTokenStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Stores a new token. Returns false if the user already has {@link #MAX_TOKENS_PER_USER}. */
+  public boolean add(McpToken mcpToken, TokenHash token, Actor by) {
+    return database.transact(
+        "let an assistant in",
+        connection -> {
+          try (Query statement = INSERT_MCP_TOKEN.on(connection)) {
+            statement.set("token_id", mcpToken.id());
+            statement.set("hash", token.value());
+            statement.set("user_id", mcpToken.userId().value());
+            statement.set("name", mcpToken.name());
+            statement.set("now", mcpToken.createdAt());
+            statement.set("issuer", mcpToken.issuer().encode());
+            statement.set("expires_at", mcpToken.expiresAt());
+            statement.set("most", MAX_TOKENS_PER_USER);
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLogWriter(connection, by, mcpToken.createdAt())
+              .add(Action.ASSISTANT_ADDED, mcpToken.userId().toString(), mcpToken.name());
+          return true;
+        });
+  }
+
+  public List<McpToken> list(UserId user) {
+    return database.autocommit(
+        "list assistants",
+        connection -> {
+          try (Query statement = LIST_MCP_TOKENS.on(connection)) {
+            statement.set("user_id", user.value());
+            return statement.all(McpTokenStore::readToken);
+          }
+        });
+  }
+
+  /** Finds a token by its hash. Returns empty if its user may no longer sign in. */
+  public Optional<McpToken> find(TokenHash token) {
+    return database.autocommit(
+        "find an assistant",
+        connection -> {
+          try (Query statement = FIND_MCP_TOKEN.on(connection)) {
+            statement.set("hash", token.value());
+            return statement.one(McpTokenStore::readToken);
+          }
+        });
+  }
+
+  private static McpToken readToken(ResultSet row) throws SQLException {
+    return new McpToken(
+        row.getLong(1),
+        new UserId(row.getLong(2)),
+        row.getString(3),
+        SqlValues.instant(row, 4),
+        SqlValues.instantOrNull(row, 5),
+        Credential.parse(row.getString(6)),
+        SqlValues.instantOrNull(row, 7));
+  }
+
+  /** Records the time of last use. */
+  public void recordUse(long id, Instant now) {
+    database.transact(
+        "note the use of an assistant",
+        connection -> {
+          try (Query statement = RECORD_MCP_TOKEN_USE.on(connection)) {
+            statement.set("token_id", id);
+            statement.set("now", now);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Revokes a token. Returns false if the user has no such token. */
+  public boolean revoke(long id, UserId user, Actor by, Instant now) {
+    return database.transact(
+        "shut an assistant out",
+        connection -> {
+          try (Query statement = DELETE_MCP_TOKEN.on(connection)) {
+            statement.set("token_id", id);
+            statement.set("user_id", user.value());
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLogWriter(connection, by, now).add(Action.ASSISTANT_REMOVED, user.toString());
+          return true;
+        });
+  }
+
+  /**
+   * An MCP token without its secret.
+   *
+   * @param usedAt the last use, accurate to the hour; null if never used
+   * @param issuer the administrators and API key behind the credential that created it
+   * @param expiresAt null if it does not expire
+   */
+  public record McpToken(
+      long id,
+      UserId userId,
+      String name,
+      Instant createdAt,
+      @Nullable Instant usedAt,
+      Credential issuer,
+      @Nullable Instant expiresAt) {}
+}

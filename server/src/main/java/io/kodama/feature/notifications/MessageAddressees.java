@@ -1,0 +1,26 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
+import io.kodama.model.Message;
+import io.kodama.model.UserId;
+import java.util.Collection;
+
+/**
+ * The users that messages specifically address: those mentioned, and those who follow the thread.
+ */
+record MessageAddressees(ResolvedMentions mentions, ThreadFollowers threadFollowers) {
+
+  static MessageAddressees load(Collection<Message> messages, PendingNotificationStore store) {
+    return new MessageAddressees(
+        ResolvedMentions.in(messages, store), ThreadFollowers.load(messages, store));
+  }
+
+  boolean isMentioned(Message message, Member member) {
+    return mentions.in(message, member);
+  }
+
+  boolean isAddressed(Message message, UserId user, Member member) {
+    return isMentioned(message, member) || threadFollowers.isUnreadFor(user, message);
+  }
+}

@@ -1,0 +1,256 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.core.presence.Presence;
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.store.RoomHead;
+import io.kodama.feature.notifications.GracePeriodTracker.PendingRoom;
+import io.kodama.feature.notifications.store.MessageConsumer;
+import io.kodama.feature.notifications.store.MessageConsumer.Backlog;
+import io.kodama.feature.notifications.store.MessageConsumer.Purpose;
+import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Candidate;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Edits;
+import io.kodama.feature.notifications.store.PendingNotificationStore.PendingNotification;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.telemetry.Metrics.PushStage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which devices to notify of new messages. Rooms are processed in batches, and large rooms
+ * a few thousand devices at a time. Not thread-safe; blocks.
+ *
+ * <p>A room's checkpoint is written last. If the process dies before that, another one repeats the
+ * decisions, which is idempotent.
+ */
+public final class NotificationPlanner {
+
+  /** Rooms per batch. */
+  private static final int ROOM_BATCH_SIZE = 500;
+
+  private static final int DEVICE_BATCH_SIZE = 2_000;
+
+  /** If a room receives more messages than this within seconds, only the newest are considered. */
+  private static final int MAX_MESSAGES_PER_ROOM = 200;
+
+  /** Longer than it takes to process the largest room. */
+  private static final Duration LEASE = Duration.ofMinutes(1);
+
+  private final MessageConsumer consumer;
+  private final PendingNotificationStore store;
+  private final DeliveryReceipts receipts;
+  private final Presence presence;
+  private final GracePeriodTracker firstSeen;
+  private final Duration expiry;
+  private final InstantSource clock;
+  private final LongSupplier nanoTime;
+  private final Metrics metrics;
+  private volatile long lag;
+
+  NotificationPlanner(
+      MessageConsumer consumer,
+      PendingNotificationStore store,
+      DeliveryReceipts receipts,
+      Presence presence,
+      GracePeriodTracker firstSeen,
+      Duration expiry,
+      InstantSource clock,
+      LongSupplier nanoTime,
+      Metrics metrics) {
+    this.consumer = consumer;
+    this.store = store;
+    this.receipts = receipts;
+    this.presence = presence;
+    this.firstSeen = firstSeen;
+    this.expiry = expiry;
+    this.clock = clock;
+    this.nanoTime = nanoTime;
+    this.metrics = metrics;
+    metrics.registerConsumerLag(Purpose.PUSH, this, decider -> decider.lag);
+  }
+
+  /**
+   * The new messages of a room, newest first.
+   *
+   * @param matured messages whose grace period for connected devices has elapsed
+   * @param fresh messages that are still within the grace period
+   * @param addressees the addressees of the messages of all rooms in the batch
+   */
+  private record NewMessages(
+      PendingRoom pendingRoom,
+      List<Message> matured,
+      List<Message> fresh,
+      MessageAddressees addressees) {
+
+    List<Message> all() {
+      return Stream.concat(fresh.stream(), matured.stream()).toList();
+    }
+  }
+
+  /**
+   * Processes new messages: immediately for users without a connected device, and after the grace
+   * period for the others.
+   */
+  void plan() throws InterruptedException {
+    List<Backlog> behind = consumer.listBacklogs();
+    lag = behind.stream().mapToLong(Backlog::remaining).sum();
+    List<PendingRoom> pendingRooms = firstSeen.update(behind, nanoTime.getAsLong());
+    for (int from = 0; from < pendingRooms.size(); from += ROOM_BATCH_SIZE) {
+      plan(pendingRooms.subList(from, Math.min(from + ROOM_BATCH_SIZE, pendingRooms.size())));
+    }
+  }
+
+  private void plan(List<PendingRoom> pendingRooms) throws InterruptedException {
+    Instant now = clock.instant();
+    Set<RoomId> leased =
+        consumer.acquire(
+            pendingRooms.stream().map(PendingRoom::room).toList(), now, now.plus(LEASE));
+    if (leased.isEmpty()) {
+      return;
+    }
+    List<PendingRoom> leasedRooms =
+        pendingRooms.stream().filter(pendingRoom -> leased.contains(pendingRoom.roomId())).toList();
+    Map<RoomId, Long> decided = new HashMap<>();
+    leasedRooms.forEach(pendingRoom -> decided.put(pendingRoom.roomId(), pendingRoom.lastSeq()));
+    List<Candidate> page = store.listCandidates(leased, null, now, DEVICE_BATCH_SIZE);
+    // Most rooms have no device to notify, so their messages need not be read.
+    Map<RoomId, NewMessages> newMessages = page.isEmpty() ? Map.of() : loadNewMessages(leasedRooms);
+    while (page.size() == DEVICE_BATCH_SIZE) {
+      store.upsert(createNotifications(page, newMessages, decided, now.minus(expiry)));
+      page = store.listCandidates(leased, page.getLast(), now, DEVICE_BATCH_SIZE);
+    }
+    store.upsert(createNotifications(page, newMessages, decided, now.minus(expiry)));
+    store.upsertForEditedMentions(edits(leasedRooms), now);
+    consumer.advance(checkpoints(leasedRooms, decided));
+  }
+
+  private static List<Edits> edits(List<PendingRoom> pendingRooms) {
+    return pendingRooms.stream()
+        .map(PendingRoom::room)
+        .filter(room -> room.head().rev() > room.checkpoint().rev())
+        .map(
+            room ->
+                new Edits(
+                    room.roomId(),
+                    room.checkpoint().seq(),
+                    room.checkpoint().rev(),
+                    room.head().rev()))
+        .toList();
+  }
+
+  /** Returns each room's new checkpoint, including the revision that was observed. */
+  private static Map<RoomId, RoomHead> checkpoints(
+      List<PendingRoom> pendingRooms, Map<RoomId, Long> decided) {
+    Map<RoomId, RoomHead> checkpoints = new HashMap<>();
+    for (PendingRoom pendingRoom : pendingRooms) {
+      long seq = Objects.requireNonNull(decided.get(pendingRoom.roomId()));
+      checkpoints.put(pendingRoom.roomId(), new RoomHead(seq, pendingRoom.room().head().rev()));
+    }
+    return checkpoints;
+  }
+
+  private Map<RoomId, NewMessages> loadNewMessages(List<PendingRoom> pendingRooms) {
+    List<Range> ranges = new ArrayList<>();
+    pendingRooms.forEach(
+        pendingRoom -> ranges.addAll(List.of(maturedRange(pendingRoom), freshRange(pendingRoom))));
+    Map<Range, List<Message>> newest = store.findNewestMessages(ranges, MAX_MESSAGES_PER_ROOM);
+    MessageAddressees addressees =
+        MessageAddressees.load(newest.values().stream().flatMap(List::stream).toList(), store);
+    Map<RoomId, NewMessages> newMessages = new HashMap<>();
+    for (PendingRoom pendingRoom : pendingRooms) {
+      List<Message> matured = newest.getOrDefault(maturedRange(pendingRoom), List.of());
+      List<Message> fresh = newest.getOrDefault(freshRange(pendingRoom), List.of());
+      newMessages.put(
+          pendingRoom.roomId(), new NewMessages(pendingRoom, matured, fresh, addressees));
+    }
+    return newMessages;
+  }
+
+  private static Range maturedRange(PendingRoom pendingRoom) {
+    return new Range(pendingRoom.roomId(), pendingRoom.decidedSeq(), pendingRoom.maturedSeq());
+  }
+
+  private static Range freshRange(PendingRoom pendingRoom) {
+    return new Range(pendingRoom.roomId(), pendingRoom.maturedSeq(), pendingRoom.lastSeq());
+  }
+
+  /**
+   * @param decided is moved back for rooms in which a connected device is still within its grace
+   *     period
+   */
+  private List<PendingNotification> createNotifications(
+      List<Candidate> devices,
+      Map<RoomId, NewMessages> rooms,
+      Map<RoomId, Long> decided,
+      Instant notBefore)
+      throws InterruptedException {
+    DeliveredSeqs delivered = DeliveredSeqs.read(receipts, members(devices));
+    ConnectedUsers connected = ConnectedUsers.among(usersInGracePeriod(devices, rooms), presence);
+    List<PendingNotification> notifications = new ArrayList<>();
+    for (Candidate device : devices) {
+      NewMessages newMessages = Objects.requireNonNull(rooms.get(device.roomId()));
+      long deliveredSeq = delivered.upTo(device.roomId(), device.userId(), device.member());
+      Function<List<Message>, Optional<NotificationDigest>> digest =
+          messages ->
+              NotificationDigest.of(
+                  messages,
+                  device.userId(),
+                  device.member(),
+                  deliveredSeq,
+                  notBefore,
+                  newMessages.addressees());
+      boolean isConnected = connected.users().contains(device.userId());
+      if (isConnected && digest.apply(newMessages.fresh()).isPresent()) {
+        decided.put(device.roomId(), newMessages.pendingRoom().maturedSeq());
+      }
+      digest
+          .apply(isConnected ? newMessages.matured() : newMessages.all())
+          .ifPresent(
+              summary -> {
+                metrics.recordPush(PushStage.DECIDED, device.kind());
+                notifications.add(
+                    new PendingNotification(
+                        device.roomId(),
+                        device.userId(),
+                        device.deviceId(),
+                        summary.newest().seq(),
+                        summary.since()));
+              });
+    }
+    return notifications;
+  }
+
+  /** Returns the members of rooms that have messages within the grace period. */
+  private static Set<UserId> usersInGracePeriod(
+      List<Candidate> devices, Map<RoomId, NewMessages> rooms) {
+    return devices.stream()
+        .filter(device -> !Objects.requireNonNull(rooms.get(device.roomId())).fresh().isEmpty())
+        .map(Candidate::userId)
+        .collect(Collectors.toSet());
+  }
+
+  private static Map<RoomId, Set<UserId>> members(List<Candidate> devices) {
+    Map<RoomId, Set<UserId>> members = new HashMap<>();
+    devices.forEach(
+        device ->
+            members.computeIfAbsent(device.roomId(), _ -> new HashSet<>()).add(device.userId()));
+    return members;
+  }
+}

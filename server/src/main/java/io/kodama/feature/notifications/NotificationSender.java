@@ -1,0 +1,246 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.user.UserStore;
+import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
+import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
+import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
+import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.telemetry.Metrics.PushStage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the pending notifications of one push service, each batch concurrently. It first rechecks
+ * each one: notifications for messages that have since been read, shown or muted are dropped, and
+ * those in quiet hours are postponed. Thread-safe; blocks.
+ */
+public final class NotificationSender {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NotificationSender.class);
+
+  /** A notification's message count is capped at this number. */
+  private static final int MAX_COUNT = 100;
+
+  private final PendingNotificationStore store;
+  private final UserStore users;
+  private final DeliveryReceipts receipts;
+  private final PushService service;
+  private final PushCaller caller;
+  private final PushOutcomeHandler outcomeHandler;
+  private final Rules rules;
+  private final InstantSource clock;
+  private final Metrics metrics;
+
+  /**
+   * @param pause the minimum interval between two notifications for a room on one device
+   * @param expiry the age after which a message triggers no notification
+   * @param includesContent whether message content may be sent to this service
+   */
+  record Rules(Duration pause, Duration expiry, boolean includesContent) {}
+
+  NotificationSender(
+      PushNotifier.Dependencies ports,
+      PushService service,
+      PushCaller caller,
+      Rules rules,
+      InstantSource clock,
+      Metrics metrics) {
+    this.store = ports.notices();
+    this.users = ports.users();
+    this.receipts = ports.receipts();
+    this.service = service;
+    this.caller = caller;
+    this.outcomeHandler =
+        new PushOutcomeHandler(service.kind(), ports.devices(), caller, rules.pause(), metrics);
+    this.rules = rules;
+    this.clock = clock;
+    this.metrics = metrics;
+  }
+
+  void send(List<Lease> batch) throws InterruptedException {
+    Instant now = now();
+    List<NotificationDetails> cases = store.loadDetails(batch, now);
+    List<LeaseResult> settled = new ArrayList<>(withdrawn(batch, cases, now));
+    List<OutgoingNotification> outgoing = new ArrayList<>();
+    DeliveredSeqs delivered = DeliveredSeqs.read(receipts, members(cases));
+    Map<Range, List<Message>> messages =
+        store.findNewestMessages(
+            cases.stream().flatMap(NotificationSender::ranges).distinct().toList(), MAX_COUNT);
+    MessageAddressees addressees =
+        MessageAddressees.load(messages.values().stream().flatMap(List::stream).toList(), store);
+    for (NotificationDetails pending : cases) {
+      Optional<Instant> quietUntil =
+          Optional.ofNullable(pending.quiet()).flatMap(quiet -> quiet.endAt(now));
+      Optional<NotificationDigest> digest =
+          NotificationDigest.of(
+                  messages.getOrDefault(range(pending), List.of()),
+                  pending.lease().userId(),
+                  pending.member(),
+                  delivered.upTo(
+                      pending.lease().roomId(), pending.lease().userId(), pending.member()),
+                  now.minus(rules.expiry()),
+                  addressees)
+              .or(() -> mentionedByEdit(pending, messages, addressees));
+      if (digest.isEmpty()) {
+        metrics.recordPush(PushStage.DROPPED, service.kind());
+        settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));
+      } else if (quietUntil.isPresent()) {
+        settled.add(new LeaseResult(pending.lease(), 0, quietUntil.get(), LeaseResult.UNCHANGED));
+      } else {
+        boolean names = addressees.isMentioned(digest.get().newest(), pending.member());
+        outgoing.add(new OutgoingNotification(pending, digest.get(), names));
+      }
+    }
+    settled.addAll(deliver(outgoing));
+    store.release(settled, now());
+  }
+
+  /** Returns the current time at the store's precision. */
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  private static Range range(NotificationDetails pending) {
+    return new Range(pending.lease().roomId(), pending.member().readSeq(), pending.newestSeq());
+  }
+
+  /** Returns the range of the message that was edited to mention the user, if any. */
+  private static Optional<Range> edited(NotificationDetails pending) {
+    return Optional.ofNullable(pending.mentionSeq())
+        .map(seq -> new Range(pending.lease().roomId(), seq - 1, seq));
+  }
+
+  private static Stream<Range> ranges(NotificationDetails pending) {
+    return Stream.concat(Stream.of(range(pending)), edited(pending).stream());
+  }
+
+  /**
+   * Notifies even a user who read the message before the edit, unless it no longer mentions the
+   * user.
+   */
+  private static Optional<NotificationDigest> mentionedByEdit(
+      NotificationDetails pending,
+      Map<Range, List<Message>> messages,
+      MessageAddressees addressees) {
+    return edited(pending).map(range -> messages.getOrDefault(range, List.of())).stream()
+        .flatMap(List::stream)
+        .filter(message -> addressees.isMentioned(message, pending.member()))
+        .map(message -> new NotificationDigest(message, 1, pending.since()))
+        .findFirst();
+  }
+
+  private static Map<RoomId, Set<UserId>> members(List<NotificationDetails> cases) {
+    Map<RoomId, Set<UserId>> members = new HashMap<>();
+    cases.forEach(
+        pending ->
+            members
+                .computeIfAbsent(pending.lease().roomId(), _ -> new HashSet<>())
+                .add(pending.lease().userId()));
+    return members;
+  }
+
+  /** Settles the notifications that are no longer wanted or that another process has taken over. */
+  private static List<LeaseResult> withdrawn(
+      List<Lease> batch, List<NotificationDetails> cases, Instant now) {
+    Set<Lease> current = new HashSet<>();
+    cases.forEach(pending -> current.add(pending.lease()));
+    return batch.stream()
+        .filter(due -> !current.contains(due))
+        .map(due -> new LeaseResult(due, LeaseResult.ALL, now, 0))
+        .toList();
+  }
+
+  private Collection<LeaseResult> deliver(List<OutgoingNotification> outgoing)
+      throws InterruptedException {
+    Set<UserId> shown = new HashSet<>();
+    for (OutgoingNotification next : outgoing) {
+      Message newest = next.digest().newest();
+      shown.add(newest.userId());
+      newest.mentions().stream().map(Mention::userId).filter(Objects::nonNull).forEach(shown::add);
+    }
+    Map<UserId, String> names = new HashMap<>();
+    users.findAll(shown).forEach(user -> names.put(user.userId(), user.displayName()));
+    Map<UserId, Map<RoomId, Integer>> unread = unread(outgoing);
+    List<Callable<LeaseResult>> calls = new ArrayList<>(outgoing.size());
+    for (OutgoingNotification next : outgoing) {
+      PushNotification notification =
+          next.render(
+              names,
+              unread.getOrDefault(next.notice().lease().userId(), Map.of()),
+              rules,
+              clock.instant());
+      calls.add(() -> deliver(next, notification));
+    }
+    List<LeaseResult> settled = new ArrayList<>(outgoing.size());
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<LeaseResult> call : threads.invokeAll(calls)) {
+        try {
+          settled.add(call.get());
+        } catch (ExecutionException e) {
+          LOG.atError().setCause(e.getCause()).log("a notification failed and comes due again");
+        }
+      }
+    }
+    return settled;
+  }
+
+  /** Returns the unread counts of users whose device may show only one notification in total. */
+  private Map<UserId, Map<RoomId, Integer>> unread(List<OutgoingNotification> outgoing) {
+    Set<UserId> userIds = new HashSet<>();
+    for (OutgoingNotification next : outgoing) {
+      if (service.keepsOnlyLatest(next.notice().subscription())) {
+        userIds.add(next.notice().lease().userId());
+      }
+    }
+    Instant now = now();
+    return userIds.isEmpty()
+        ? Map.of()
+        : store.countUnread(userIds, now, now.minus(rules.expiry()));
+  }
+
+  private LeaseResult deliver(OutgoingNotification next, PushNotification notification)
+      throws InterruptedException {
+    NotificationDetails pending = next.notice();
+    PushCaller.Result result =
+        caller.send(
+            service,
+            pending.subscription(),
+            notification,
+            () -> {
+              metrics.recordPush(PushStage.SENT, service.kind());
+              if (pending.attempts() == 0) {
+                metrics.recordMessageToPush(
+                    Duration.between(next.digest().since(), clock.instant()));
+              }
+            });
+    return outcomeHandler.settle(pending, result, now());
+  }
+}

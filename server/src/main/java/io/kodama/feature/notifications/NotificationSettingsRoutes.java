@@ -1,0 +1,186 @@
+package io.kodama.feature.notifications;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.api.RoomNotificationsView;
+import io.kodama.core.delivery.StateChange.Topic;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.room.RoomNotificationSettings;
+import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.notifications.store.DeviceStore.NotificationPreferences;
+import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
+import io.kodama.model.NotificationLevel;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Manages a user's notification settings, both global and per room. */
+public final class NotificationSettingsRoutes implements Routes {
+
+  private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
+
+  private final DeviceStore devices;
+  private final RoomChangePublisher publisher;
+
+  public NotificationSettingsRoutes(DeviceStore devices, RoomChangePublisher publisher) {
+    this.devices = devices;
+    this.publisher = publisher;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/users/me/notifications", USER_READ, this::getGlobalSettings),
+        Endpoint.of("PUT", "/users/me/notifications", USER_WRITE, this::putGlobalSettings),
+        Endpoint.of("GET", "/rooms/:room_id/notifications", USER_READ, this::getRoomSettings),
+        Endpoint.of("PUT", "/rooms/:room_id/notifications", USER_WRITE, this::putRoomSettings));
+  }
+
+  public record GlobalSettings(@Nullable String level, @Nullable QuietHoursFields quietHours) {
+
+    static GlobalSettings of(NotificationPreferences settings) {
+      QuietHours quiet = settings.quiet();
+      return new GlobalSettings(
+          wireName(settings.level()),
+          quiet == null
+              ? null
+              : new QuietHoursFields(
+                  quiet.from().toString(),
+                  quiet.to().toString(),
+                  quiet.zone().getId(),
+                  quiet.days().isEmpty()
+                      ? null
+                      : quiet.days().stream().sorted().map(DayOfWeek::getValue).toList()));
+    }
+  }
+
+  record QuietHoursFields(
+      @Nullable String from,
+      @Nullable String to,
+      @Nullable String timeZone,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<@Nullable Integer> days) {
+
+    QuietHours toQuietHours() {
+      QuietHours hours =
+          new QuietHours(
+              parseTime(from, "quiet_hours.from"),
+              parseTime(to, "quiet_hours.to"),
+              parseTimeZone(timeZone),
+              days == null
+                  ? Set.of()
+                  : days.stream()
+                      .map(NotificationSettingsRoutes::parseDay)
+                      .collect(Collectors.toSet()));
+      if (hours.from().equals(hours.to())) {
+        throw ApiException.invalid("quiet_hours must begin and end at different times");
+      }
+      return hours;
+    }
+  }
+
+  public record RoomSettingsRequest(@Nullable String level, @Nullable String mutedUntil) {}
+
+  private ApiResponse getGlobalSettings(ApiRequest call) {
+    return ApiResponse.ok(GlobalSettings.of(devices.getPreferences(call.userId())));
+  }
+
+  private ApiResponse putGlobalSettings(ApiRequest call) {
+    GlobalSettings body = call.body(GlobalSettings.class);
+    QuietHoursFields quiet = body.quietHours();
+    devices.setPreferences(
+        call.userId(),
+        new NotificationPreferences(
+            parseLevel(RequestFields.required(body.level(), "level")),
+            quiet == null ? null : quiet.toQuietHours()));
+    publisher.publishStateChange(call.userId(), Topic.SETTINGS, null);
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse getRoomSettings(ApiRequest call) {
+    RoomNotificationSettings settings =
+        devices
+            .findRoomPreferences(call.roomInPath(), call.userId())
+            .orElseThrow(RoomAccess::notFound);
+    return ApiResponse.ok(RoomNotificationsView.of(settings));
+  }
+
+  private ApiResponse putRoomSettings(ApiRequest call) {
+    RoomSettingsRequest body = call.body(RoomSettingsRequest.class);
+    RoomNotificationSettings settings =
+        new RoomNotificationSettings(
+            body.level() == null ? null : parseLevel(body.level()),
+            body.mutedUntil() == null ? null : parseInstant(body.mutedUntil()));
+    if (!devices.setRoomPreferences(call.roomInPath(), call.userId(), settings)) {
+      throw RoomAccess.notFound();
+    }
+    publisher.publishStateChange(call.userId(), Topic.ROOM_SETTINGS, call.roomInPath());
+    return ApiResponse.noContent();
+  }
+
+  private static String wireName(NotificationLevel level) {
+    return level.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static NotificationLevel parseLevel(String name) {
+    return switch (name) {
+      case "all" -> NotificationLevel.ALL;
+      case "mentions" -> NotificationLevel.MENTIONS;
+      case "none" -> NotificationLevel.NONE;
+      default -> throw ApiException.invalid("level must be all, mentions or none");
+    };
+  }
+
+  private static LocalTime parseTime(@Nullable String text, String name) {
+    if (!TIME.matcher(RequestFields.required(text, name)).matches()) {
+      throw ApiException.invalid(name + " must be a time such as 22:30");
+    }
+    return LocalTime.parse(text);
+  }
+
+  private static DayOfWeek parseDay(@Nullable Integer number) {
+    if (number == null || number < 1 || number > 7) {
+      throw ApiException.invalid("quiet_hours.days are numbers from 1, Monday, to 7, Sunday");
+    }
+    return DayOfWeek.of(number);
+  }
+
+  private static ZoneId parseTimeZone(@Nullable String text) {
+    try {
+      return ZoneId.of(RequestFields.required(text, "quiet_hours.time_zone"));
+    } catch (DateTimeException e) {
+      throw ApiException.invalid("quiet_hours.time_zone must be a time zone such as Asia/Tokyo");
+    }
+  }
+
+  /** Parses a time, restricted to years that every store and client can represent. */
+  private static Instant parseInstant(String text) {
+    try {
+      Instant instant = Instant.parse(text);
+      if (instant.isAfter(Instant.EPOCH)
+          && instant.isBefore(Instant.parse("9999-01-01T00:00:00Z"))) {
+        return instant;
+      }
+    } catch (DateTimeParseException e) {
+      throw ApiException.invalid("muted_until must be a time such as 2026-05-01T12:00:00Z");
+    }
+    throw ApiException.invalid("muted_until is out of range");
+  }
+}

@@ -1,0 +1,75 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.model.MessageText;
+import org.jspecify.annotations.Nullable;
+
+/** The notification texts of each language. */
+enum NotificationTexts {
+  EN(
+      "New message",
+      "%d new messages",
+      "%s wrote a message",
+      "%s: %s",
+      "%d new messages, %s",
+      "%d new messages in %d rooms"),
+  JA("新着メッセージ", "新着メッセージ %d件", "%sさんからのメッセージ", "%s: %s", "新着%d件 %s", "%2$d件の会話に新着メッセージ計%1$d件");
+
+  /**
+   * The maximum length of quoted content, in code points. A notification shows only a few lines.
+   */
+  private static final int MAX_QUOTE_LENGTH = 200;
+
+  private final String one;
+  private final String many;
+  private final String from;
+  private final String quoted;
+  private final String manyWithNewest;
+  private final String total;
+
+  NotificationTexts(
+      String one, String many, String from, String quoted, String manyWithNewest, String total) {
+    this.one = one;
+    this.many = many;
+    this.from = from;
+    this.quoted = quoted;
+    this.manyWithNewest = manyWithNewest;
+    this.total = total;
+  }
+
+  static NotificationTexts of(String language) {
+    return language.equals("ja") ? JA : EN;
+  }
+
+  /**
+   * @param sender the author of the newest message; null in a direct room, where the title shows it
+   * @param content the message text; null if it may not be included
+   */
+  String body(int count, @Nullable String sender, @Nullable String content) {
+    String newest;
+    if (content != null) {
+      newest = sender == null ? quote(content) : quoted.formatted(sender, quote(content));
+    } else if (sender != null) {
+      newest = from.formatted(sender);
+    } else {
+      return count == 1 ? one : many.formatted(count);
+    }
+    return count == 1 ? newest : manyWithNewest.formatted(count, newest);
+  }
+
+  /** Returns the summary of new messages in several rooms. */
+  String total(int messages, int rooms) {
+    return total.formatted(messages, rooms);
+  }
+
+  /** Returns the content that may be quoted. Only text messages are human-readable. */
+  static @Nullable String quotableContent(String messageType, String content) {
+    return messageType.equals(MessageText.DEFAULT_TYPE) ? content : null;
+  }
+
+  private static String quote(String content) {
+    String line = content.strip().replaceAll("\\s+", " ");
+    return line.codePointCount(0, line.length()) <= MAX_QUOTE_LENGTH
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, MAX_QUOTE_LENGTH)) + "…";
+  }
+}

@@ -1,0 +1,81 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A notification that is about to be sent.
+ *
+ * @param mentioned whether the newest message mentions the recipient
+ */
+record OutgoingNotification(
+    NotificationDetails notice, NotificationDigest digest, boolean mentioned) {
+
+  /**
+   * Renders the notification.
+   *
+   * @param names the display names of the newest message's sender and of the users it mentions
+   * @param unread the user's unread counts by room; empty to omit other rooms
+   * @param rules the rules of the push service
+   */
+  PushNotification render(
+      Map<UserId, String> names,
+      Map<RoomId, Integer> unread,
+      NotificationSender.Rules rules,
+      Instant now) {
+    NotificationTexts texts = NotificationTexts.of(notice.subscription().language());
+    Message newest = digest.newest();
+    String senderName = names.getOrDefault(newest.userId(), "?");
+    String roomName = notice.direct() ? null : notice.roomName();
+    String content =
+        rules.includesContent()
+            ? NotificationTexts.quotableContent(newest.messageType(), withNames(newest, names))
+            : null;
+    Duration age = Duration.between(newest.timestamp(), now);
+    Duration timeToLive = rules.expiry().minus(age);
+    return new PushNotification(
+        notice.lease().userId(),
+        notice.lease().deviceId(),
+        notice.lease().roomId(),
+        newest.seq(),
+        digest.count(),
+        roomName == null ? senderName : roomName,
+        texts.body(digest.count(), roomName == null ? null : senderName, content),
+        notice.direct() || mentioned,
+        timeToLive.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : timeToLive,
+        total(unread, texts),
+        newest.placement().isShownInRoom() ? null : newest.placement().threadSeq());
+  }
+
+  /** Returns the content with mentions as the room shows them. */
+  private static String withNames(Message message, Map<UserId, String> names) {
+    String content = message.content();
+    int length = content.codePointCount(0, content.length());
+    StringBuilder shown = new StringBuilder(content);
+    for (Mention mention : message.mentions().reversed()) {
+      String name = mention.userId() == null ? null : names.get(mention.userId());
+      if (name != null && mention.to() <= length) {
+        int from = content.offsetByCodePoints(0, mention.from());
+        shown.replace(from, content.offsetByCodePoints(0, mention.to()), "@" + name);
+      }
+    }
+    return shown.toString();
+  }
+
+  private @Nullable String total(Map<RoomId, Integer> unread, NotificationTexts texts) {
+    Map<RoomId, Integer> all = new HashMap<>(unread);
+    all.put(notice.lease().roomId(), digest.count());
+    return all.size() == 1
+        ? null
+        : texts.total(all.values().stream().mapToInt(count -> count).sum(), all.size());
+  }
+}

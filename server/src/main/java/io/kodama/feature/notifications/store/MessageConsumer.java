@@ -1,0 +1,118 @@
+package io.kodama.feature.notifications.store;
+
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A consumer of committed messages, with a checkpoint and a lease per room. Its work is derived
+ * only from committed messages and their changes, so producers need not notify it and no
+ * notification can be missed.
+ *
+ * <p>Several servers may call concurrently. If a server crashes, its leases expire and another
+ * server repeats the work after the last checkpoint.
+ */
+public final class MessageConsumer {
+
+  // A message consumer with its checkpoints in PostgreSQL. Only relevant rooms have a row, and each
+  // purpose determines when the row is created. For {@link Purpose#PUSH}, a room gets one as soon
+  // as it has a member to notify.
+
+  private static final Sql LIST_BACKLOGS = Sql.of("followers", "rooms_behind");
+  private static final Sql LEASE_ROOMS = Sql.of("followers", "take_rooms");
+  private static final Sql ADVANCE_CHECKPOINTS = Sql.of("followers", "advance_follower");
+
+  private final ChatDatabase database;
+  private final String name;
+
+  public MessageConsumer(ChatDatabase database, Purpose purpose) {
+    this.database = database;
+    this.name = SqlValues.toColumnValue(purpose);
+  }
+
+  /** Returns up to 10,000 rooms with unprocessed messages or changes. */
+  public List<Backlog> listBacklogs() {
+    return database.autocommit(
+        "look for rooms that wait for " + name,
+        connection -> {
+          try (Query statement = LIST_BACKLOGS.on(connection)) {
+            statement.set("name", name);
+            return statement.all(
+                row ->
+                    new Backlog(
+                        new RoomId(row.getLong(1)),
+                        new RoomHead(row.getLong(2), row.getLong(3)),
+                        new RoomHead(row.getLong(4), row.getLong(5))));
+          }
+        });
+  }
+
+  /**
+   * Acquires exclusive leases on rooms. Skips rooms that are already leased or whose checkpoint has
+   * advanced since they were listed.
+   */
+  public Set<RoomId> acquire(Collection<Backlog> rooms, Instant now, Instant until) {
+    return database.autocommit(
+        "take rooms for " + name,
+        connection -> {
+          try (Query statement = LEASE_ROOMS.on(connection)) {
+            statement.set("name", name);
+            statement.set("until", until);
+            statement.setLongs("room_ids", rooms, room -> room.roomId().value());
+            statement.setLongs("seqs", rooms, room -> room.checkpoint().seq());
+            statement.setLongs("revs", rooms, room -> room.checkpoint().rev());
+            statement.set("now", now);
+            return new HashSet<>(statement.all(row -> new RoomId(row.getLong(1))));
+          }
+        });
+  }
+
+  /** Advances the checkpoints of rooms, never backward, and releases their leases. */
+  public void advance(Map<RoomId, RoomHead> checkpoints) {
+    if (checkpoints.isEmpty()) {
+      return;
+    }
+    Map<RoomId, RoomHead> sorted = new TreeMap<>(checkpoints);
+    database.autocommit(
+        "advance " + name + " in " + checkpoints.size() + " rooms",
+        connection -> {
+          try (Query statement = ADVANCE_CHECKPOINTS.on(connection)) {
+            statement.set("name", name);
+            statement.setLongs("room_ids", sorted.keySet(), RoomId::value);
+            statement.setLongs("seqs", sorted.values(), RoomHead::seq);
+            statement.setLongs("revs", sorted.values(), RoomHead::rev);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Identifies a consumer. */
+  public enum Purpose {
+    /** Sends push notifications for undelivered messages. */
+    PUSH
+  }
+
+  /**
+   * The unprocessed part of a room.
+   *
+   * @param checkpoint the position up to which everything is processed
+   * @param head the room's latest position
+   */
+  public record Backlog(RoomId roomId, RoomHead checkpoint, RoomHead head) {
+
+    /** Returns the number of unprocessed messages and changes. */
+    public long remaining() {
+      return head.seq() - checkpoint.seq() + head.rev() - checkpoint.rev();
+    }
+  }
+}

@@ -1,0 +1,433 @@
+package io.kodama.feature.notifications.store;
+
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.RemoteTier;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.notifications.store.DeviceStore.Payload;
+import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.DeviceId;
+import io.kodama.model.Mentions;
+import io.kodama.model.Message;
+import io.kodama.model.NotificationLevel;
+import io.kodama.model.PushKind;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pending push notifications and their due times. They are derived only from committed messages, so
+ * producers need not request a notification and none can be missed.
+ *
+ * <p>Several servers may call concurrently. Work is leased: if a server crashes, another server
+ * takes over and may repeat the work.
+ */
+public final class PendingNotificationStore {
+
+  private static final Sql LIST_PUSH_CANDIDATES = Sql.of("notices", "push_candidates");
+  private static final Sql LIST_NEWEST_MESSAGES = Sql.of("notices", "newest_messages");
+  private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
+  private static final Sql LIST_THREAD_FOLLOWERS = Sql.of("notices", "followers_of_threads");
+  private static final Sql FIND_KNOWN_NAMES = Sql.of("notices", "known_names");
+  private static final Sql UPSERT_NOTIFICATIONS = Sql.of("notices", "put_notices");
+  private static final Sql UPSERT_MENTION_NOTIFICATIONS = Sql.of("notices", "put_namings");
+  private static final Sql DELETE_SENT_NOTIFICATIONS = Sql.of("notices", "delete_told_notices");
+  private static final Sql LEASE_DUE_NOTIFICATIONS = Sql.of("notices", "take_due_notices");
+  private static final Sql FIND_NOTIFICATION_DETAILS = Sql.of("notices", "find_notices");
+  private static final Sql COUNT_UNREAD = Sql.of("notices", "unread_of_users");
+  private static final Sql RELEASE_NOTIFICATIONS = Sql.of("notices", "settle_notices");
+
+  /** All batch writers use this order, which prevents deadlocks. */
+  private static final Comparator<PendingNotification> LOCK_ORDER =
+      Comparator.comparing(PendingNotification::roomId)
+          .thenComparing(PendingNotification::userId)
+          .thenComparing(notification -> notification.deviceId().value());
+
+  private final ChatDatabase database;
+
+  public PendingNotificationStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Lists the devices of members who have notifications enabled for these rooms, using keyset
+   * pagination.
+   *
+   * @param after the last entry of the previous page; null for the first page
+   */
+  public List<Candidate> listCandidates(
+      Collection<RoomId> rooms, @Nullable Candidate after, Instant now, int limit) {
+    return database.autocommit(
+        "read who may be notified",
+        connection -> {
+          try (Query statement = LIST_PUSH_CANDIDATES.on(connection)) {
+            long room = after == null ? 0 : after.roomId().value();
+            long user = after == null ? 0 : after.userId().value();
+            statement.set("now", now);
+            statement.setLongs("room_ids", rooms, RoomId::value);
+            statement.set("after_room", room);
+            statement.set("after_user", user);
+            statement.set("after_device", after == null ? "" : after.deviceId().value());
+            statement.set("limit", limit);
+            return statement.all(
+                row ->
+                    new Candidate(
+                        new RoomId(row.getLong(1)),
+                        new UserId(row.getLong(2)),
+                        new DeviceId(row.getString(3)),
+                        DeviceStore.parsePushKind(row.getString(4)),
+                        readMember(row, 5)));
+          }
+        });
+  }
+
+  private static Member readMember(ResultSet row, int column) throws SQLException {
+    return new Member(
+        row.getString(column),
+        DeviceStore.parseLevel(row.getString(column + 1)),
+        row.getLong(column + 2),
+        SqlValues.instant(row, column + 3));
+  }
+
+  /**
+   * Returns the newest messages of each range, newest first, excluding deleted and silent messages.
+   * Omits empty ranges.
+   */
+  public Map<Range, List<Message>> findNewestMessages(List<Range> ranges, int limitEach) {
+    RemoteTier remote = database.remote();
+    if (remote != null) {
+      return new RemoteNotificationReader(database, remote.reader())
+          .findNewestMessages(ranges, limitEach);
+    }
+    return database.autocommit(
+        "read the newest messages of " + ranges.size() + " ranges",
+        connection -> {
+          try (Query statement = LIST_NEWEST_MESSAGES.on(connection)) {
+            statement.setLongs("room_ids", ranges, r -> r.roomId().value());
+            statement.setLongs("after_seqs", ranges, Range::afterSeq);
+            statement.setLongs("to_seqs", ranges, Range::toSeq);
+            statement.set("limit_each", limitEach);
+            Map<Range, List<Message>> newest = new HashMap<>();
+            statement.all(
+                row ->
+                    newest
+                        .computeIfAbsent(
+                            ranges.get(row.getInt(RANGE_INDEX_COLUMN) - 1), _ -> new ArrayList<>())
+                        .add(Rows.messageWithDetails(row)));
+            return newest;
+          }
+        });
+  }
+
+  /** Returns the given names that resolve to a member of their room. */
+  public Set<MentionName> findKnownNames(Set<MentionName> names) {
+    List<MentionName> queried = List.copyOf(names);
+    return database.autocommit(
+        "look up " + names.size() + " names",
+        connection -> {
+          try (Query statement = FIND_KNOWN_NAMES.on(connection)) {
+            statement.setLongs("room_ids", queried, name -> name.roomId().value());
+            statement.setLongs("writer_ids", queried, name -> name.author().value());
+            statement.setTexts("names", queried, MentionName::name);
+            return new HashSet<>(statement.all(row -> queried.get(row.getInt(1) - 1)));
+          }
+        });
+  }
+
+  /** Returns the followers of each thread and the last reply that each has read. */
+  public Map<ThreadKey, Map<UserId, Long>> findThreadFollowers(Collection<ThreadKey> threads) {
+    return database.autocommit(
+        "read who follows " + threads.size() + " threads",
+        connection -> {
+          try (Query statement = LIST_THREAD_FOLLOWERS.on(connection)) {
+            statement.setLongs("room_ids", threads, thread -> thread.roomId().value());
+            statement.setLongs("thread_seqs", threads, ThreadKey::seq);
+            Map<ThreadKey, Map<UserId, Long>> followers = new HashMap<>();
+            statement.all(
+                row ->
+                    followers
+                        .computeIfAbsent(
+                            new ThreadKey(new RoomId(row.getLong(1)), row.getLong(2)),
+                            _ -> new HashMap<>())
+                        .put(new UserId(row.getLong(3)), row.getLong(4)));
+            return followers;
+          }
+        });
+  }
+
+  /**
+   * Atomically creates pending notifications, or extends existing ones to newer messages. Repeating
+   * a call has no effect until the {@link MessageConsumer} has advanced in the room.
+   */
+  public void upsert(List<PendingNotification> notifications) {
+    if (notifications.isEmpty()) {
+      return;
+    }
+    List<PendingNotification> ordered = new ArrayList<>(notifications);
+    ordered.sort(LOCK_ORDER);
+    database.autocommit(
+        "put " + notifications.size() + " notices",
+        connection -> {
+          try (Query statement = UPSERT_NOTIFICATIONS.on(connection)) {
+            statement.setLongs("room_ids", ordered, n -> n.roomId().value());
+            statement.setLongs("user_ids", ordered, n -> n.userId().value());
+            statement.setTexts("device_ids", ordered, n -> n.deviceId().value());
+            statement.setLongs("newest_seqs", ordered, PendingNotification::newestSeq);
+            statement.setTimes("since", ordered, PendingNotification::since);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * Atomically creates pending notifications for members who are newly mentioned by edits of
+   * already processed messages.
+   */
+  public void upsertForEditedMentions(Collection<Edits> edits, Instant now) {
+    if (edits.isEmpty()) {
+      return;
+    }
+    database.autocommit(
+        "look whom edits name in " + edits.size() + " rooms",
+        connection -> {
+          try (Query statement = UPSERT_MENTION_NOTIFICATIONS.on(connection)) {
+            statement.set("now", now);
+            statement.setLongs("room_ids", edits, e -> e.roomId().value());
+            statement.setLongs("decided_seqs", edits, Edits::processedSeq);
+            statement.setLongs("after_revs", edits, Edits::afterRev);
+            statement.setLongs("to_revs", edits, Edits::toRev);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Leases due notifications, longest waiting first. */
+  public List<Lease> leaseDue(Instant now, Instant until, int limit) {
+    return database.transact(
+        "take due notices",
+        connection -> {
+          try (Query statement = DELETE_SENT_NOTIFICATIONS.on(connection)) {
+            statement.set("now", now);
+            statement.update();
+          }
+          try (Query statement = LEASE_DUE_NOTIFICATIONS.on(connection)) {
+            statement.set("now", now);
+            statement.set("limit", limit);
+            statement.set("until", until);
+            return statement.all(
+                row ->
+                    new Lease(
+                        new RoomId(row.getLong(1)),
+                        new UserId(row.getLong(2)),
+                        new DeviceId(row.getString(3)),
+                        DeviceStore.parsePushKind(row.getString(4)),
+                        until));
+          }
+        });
+  }
+
+  /**
+   * Loads the details of the notifications that the caller still holds. Omits obsolete ones, whose
+   * device or member no longer exists or has disabled notifications.
+   */
+  public List<NotificationDetails> loadDetails(Collection<Lease> leases, Instant now) {
+    return database.autocommit(
+        "read " + leases.size() + " notices",
+        connection -> {
+          try (Query statement = FIND_NOTIFICATION_DETAILS.on(connection)) {
+            statement.set("now", now);
+            statement.setLongs("room_ids", leases, d -> d.roomId().value());
+            statement.setLongs("user_ids", leases, d -> d.userId().value());
+            statement.setTexts("device_ids", leases, d -> d.deviceId().value());
+            statement.setTimes("until", leases, Lease::until);
+            return statement.all(PendingNotificationStore::readDetails);
+          }
+        });
+  }
+
+  private static NotificationDetails readDetails(ResultSet row) throws SQLException {
+    Subscription subscription =
+        new Subscription(
+            DeviceStore.parsePushKind(row.getString(5)),
+            row.getString(6),
+            row.getString(7),
+            row.getString(8),
+            row.getString(9),
+            Payload.valueOf(row.getString(22).toUpperCase(Locale.ROOT)));
+    return new NotificationDetails(
+        new Lease(
+            new RoomId(row.getLong(1)),
+            new UserId(row.getLong(2)),
+            new DeviceId(row.getString(3)),
+            subscription.kind(),
+            SqlValues.instant(row, 4)),
+        subscription,
+        row.getBoolean(10),
+        row.getString(11),
+        readMember(row, 12),
+        DeviceStore.readQuietHours(row, 16, 24),
+        row.getLong(19),
+        SqlValues.instant(row, 20),
+        row.getInt(21),
+        SqlValues.longOrNull(row, 23));
+  }
+
+  /**
+   * Counts each user's unread messages from other users, by room, up to 100 per room. Covers the
+   * most recently active rooms in which the user is notified of all messages.
+   *
+   * @param notBefore older messages are not counted
+   */
+  public Map<UserId, Map<RoomId, Integer>> countUnread(
+      Collection<UserId> users, Instant now, Instant notBefore) {
+    RemoteTier remote = database.remote();
+    if (remote != null) {
+      return new RemoteNotificationReader(database, remote.reader())
+          .countUnread(users, now, notBefore);
+    }
+    return database.autocommit(
+        "count what " + users.size() + " users have not read",
+        connection -> {
+          try (Query statement = COUNT_UNREAD.on(connection)) {
+            statement.setLongs("user_ids", users, UserId::value);
+            statement.set("now", now);
+            statement.set("not_before", notBefore);
+            Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
+            statement.all(
+                row ->
+                    unread
+                        .computeIfAbsent(new UserId(row.getLong(1)), _ -> new HashMap<>())
+                        .put(new RoomId(row.getLong(2)), row.getInt(3)));
+            return unread;
+          }
+        });
+  }
+
+  /** Releases the leases that the caller still holds and records the results. */
+  public void release(Collection<LeaseResult> notifications, Instant now) {
+    if (notifications.isEmpty()) {
+      return;
+    }
+    database.autocommit(
+        "settle " + notifications.size() + " notices",
+        connection -> {
+          try (Query statement = RELEASE_NOTIFICATIONS.on(connection)) {
+            statement.set("now", now);
+            statement.setLongs("room_ids", notifications, s -> s.lease().roomId().value());
+            statement.setLongs("user_ids", notifications, s -> s.lease().userId().value());
+            statement.setTexts("device_ids", notifications, s -> s.lease().deviceId().value());
+            statement.setTimes("until", notifications, s -> s.lease().until());
+            statement.setLongs("told_seqs", notifications, LeaseResult::notifiedSeq);
+            statement.setTimes("due_at", notifications, LeaseResult::dueAt);
+            statement.setLongs("attempts", notifications, s -> (long) s.attempts());
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * A name that a message may use to mention a member of its room.
+   *
+   * @param author the author; not every member may mention {@linkplain Mentions#ALL all} in a large
+   *     room
+   * @param name in lowercase
+   */
+  public record MentionName(RoomId roomId, UserId author, String name) {}
+
+  /**
+   * A thread.
+   *
+   * @param seq the sequence number of its first message
+   */
+  public record ThreadKey(RoomId roomId, long seq) {}
+
+  /**
+   * The changes of a room's messages after one {@code rev}, up to and including another.
+   *
+   * @param processedSeq the last message whose recipients have been determined
+   */
+  public record Edits(RoomId roomId, long processedSeq, long afterRev, long toRev) {}
+
+  /** The messages after one {@code seq}, up to and including another. */
+  public record Range(RoomId roomId, long afterSeq, long toSeq) {}
+
+  /** A member's device. */
+  public record Candidate(
+      RoomId roomId, UserId userId, DeviceId deviceId, PushKind kind, Member member) {}
+
+  /**
+   * The member's state that determines whether a message causes a notification.
+   *
+   * @param name the lowercase username, as used in mentions
+   * @param readSeq the user's read position; messages marked unread later cause no notification
+   * @param level never {@link NotificationLevel#MENTIONS} in a direct room, where every message
+   *     addresses the user
+   */
+  public record Member(String name, NotificationLevel level, long readSeq, Instant joinedAt) {}
+
+  /**
+   * A pending notification.
+   *
+   * @param newestSeq the newest message to notify of
+   * @param since when the oldest such message was accepted
+   */
+  public record PendingNotification(
+      RoomId roomId, UserId userId, DeviceId deviceId, long newestSeq, Instant since) {}
+
+  /**
+   * A leased notification.
+   *
+   * @param until when the lease expires; together with the other fields it identifies the lease
+   */
+  public record Lease(
+      RoomId roomId, UserId userId, DeviceId deviceId, PushKind kind, Instant until) {}
+
+  /**
+   * The data needed to send a notification.
+   *
+   * @param roomName null for a direct room or an unnamed group
+   * @param attempts the number of failed attempts at the push service
+   * @param mentionSeq a message in which an edit added a mention of the user; null for none
+   */
+  public record NotificationDetails(
+      Lease lease,
+      Subscription subscription,
+      boolean direct,
+      @Nullable String roomName,
+      Member member,
+      @Nullable QuietHours quiet,
+      long newestSeq,
+      Instant since,
+      int attempts,
+      @Nullable Long mentionSeq) {}
+
+  /**
+   * The result of processing a notification.
+   *
+   * @param notifiedSeq the last message that needs no further notification: 0 if nothing was sent,
+   *     {@link #ALL} for all messages
+   * @param dueAt when to process it again
+   * @param attempts the number of failed attempts at the push service; {@link #UNCHANGED} if no
+   *     attempt was made
+   */
+  public record LeaseResult(Lease lease, long notifiedSeq, Instant dueAt, int attempts) {
+
+    public static final long ALL = -1;
+    public static final int UNCHANGED = -1;
+  }
+}

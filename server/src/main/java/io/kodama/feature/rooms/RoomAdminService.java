@@ -1,0 +1,100 @@
+package io.kodama.feature.rooms;
+
+import io.kodama.core.api.MembershipNotifier;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomStore;
+import io.kodama.feature.rooms.RoomAdminStore.TransferResult;
+import io.kodama.model.EventPublishers;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Renames, archives, transfers and deletes rooms, and notifies their members. The caller must have
+ * checked permissions. Thread-safe and blocking.
+ */
+public final class RoomAdminService {
+
+  private final RoomAdminStore store;
+  private final RoomStore rooms;
+  private final RoomChangePublisher publisher;
+  private final MembershipNotifier membershipNotifier;
+  private final InstantSource clock;
+
+  public RoomAdminService(
+      RoomAdminStore store,
+      RoomStore rooms,
+      RoomChangePublisher publisher,
+      MembershipNotifier membershipNotifier,
+      InstantSource clock) {
+    this.store = store;
+    this.rooms = rooms;
+    this.publisher = publisher;
+    this.membershipNotifier = membershipNotifier;
+    this.clock = clock;
+  }
+
+  public void rename(RoomId room, String name, UserId actor) {
+    rooms.rename(room, name, actor, clock.instant());
+    publishUpdate(room);
+  }
+
+  /** Archives a room, which makes it read-only, or unarchives it. */
+  void setArchived(RoomId room, boolean archived, Actor actor) {
+    if (store.setArchived(room, archived, actor, clock.instant())) {
+      publishUpdate(room);
+    }
+  }
+
+  void setEventPublishers(RoomId room, EventPublishers from) {
+    if (rooms.setPublishers(room, from)) {
+      publishUpdate(room);
+    }
+  }
+
+  private void publishUpdate(RoomId room) {
+    rooms.find(room).ifPresent(found -> publisher.publish(new RoomChange.Updated(found)));
+  }
+
+  void transferOwnership(RoomId room, UserId newOwner, Actor actor) {
+    switch (store.transferOwnership(room, newOwner, actor, clock.instant())) {
+      case TransferResult.Done(Optional<UserId> previousOwner, boolean joined) -> {
+        List<RoomChange> changes = new ArrayList<>();
+        previousOwner.ifPresent(
+            owner -> changes.add(new RoomChange.RoleChanged(room, owner, Role.ADMIN)));
+        changes.add(new RoomChange.RoleChanged(room, newOwner, Role.OWNER));
+        if (joined) {
+          rooms
+              .find(room)
+              .ifPresent(
+                  found ->
+                      publisher.publish(
+                          RoomChangePublisher.membersAdded(found, List.of(newOwner))));
+          membershipNotifier.membersChanged(room);
+        }
+        publisher.publish(changes);
+      }
+      case TransferResult.Unchanged() -> {}
+      case TransferResult.NotMember() ->
+          throw ApiException.invalid(
+              "a room is given to somebody who is in it, while there is anybody");
+      case TransferResult.IsBot() ->
+          throw ApiException.notAllowed("a bot cannot own a room: choose a person");
+      case TransferResult.UnknownUser() -> throw ApiException.notFound("user");
+      case TransferResult.UnknownRoom() -> throw RoomAccess.notFound();
+    }
+  }
+
+  void delete(RoomId room, Actor actor) {
+    rooms.delete(room, actor, clock.instant());
+    publisher.publish(new RoomChange.Deleted(room));
+  }
+}

@@ -1,0 +1,306 @@
+package io.kodama.feature.rooms;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.room.MembershipChange;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.attachments.StorageUsageStore.Usage;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.db.UnknownCursorException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Administration of channels and groups: ownership and archiving, but never message content. Direct
+ * rooms are excluded from all results. Each write is one transaction.
+ */
+public final class RoomAdminStore {
+
+  private static final Sql LIST = Sql.of("room_care", "list_rooms");
+  private static final Sql LIST_LARGEST_ROOMS = Sql.of("room_care", "largest_rooms");
+  private static final Sql FIND = Sql.of("room_care", "find_room");
+  private static final Sql LIST_OWNER_CANDIDATES = Sql.of("room_care", "successors");
+  private static final Sql HAS_ELIGIBLE_MEMBERS = Sql.of("room_care", "is_left");
+  private static final Sql FIND_OWNER_CANDIDATE = Sql.of("room_care", "heir");
+  private static final Sql DEMOTE_OWNER = Sql.of("room_care", "end_ownership");
+  private static final Sql SET_OWNER = Sql.of("room_care", "own");
+  private static final Sql ARCHIVE = Sql.of("room_care", "archive_room");
+
+  private final ChatDatabase database;
+
+  public RoomAdminStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Lists rooms whose normalized name contains a text, or all rooms if the text is empty.
+   *
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
+   */
+  public Slice<RoomDetails> search(
+      String query, State state, Order order, @Nullable String cursor, int limit) {
+    return switch (order) {
+      case NEWEST -> listNewest(query, state, cursor, limit);
+      case LARGEST -> listLargest(query, state, cursor, limit);
+    };
+  }
+
+  private Slice<RoomDetails> listLargest(
+      String query, State state, @Nullable String cursor, int limit) {
+    String[] last = cursor == null ? new String[0] : cursor.split("-", -1);
+    if (cursor != null && last.length != 2) {
+      throw new UnknownCursorException();
+    }
+    long beforeBytes = KeysetPagination.upperBound(cursor == null ? null : last[0]) - 1;
+    long previousOwner = KeysetPagination.upperBound(cursor == null ? null : last[1]);
+    List<RoomDetails> rows =
+        database.read(
+            "list the largest rooms",
+            connection -> {
+              try (Query statement = LIST_LARGEST_ROOMS.on(connection)) {
+                statement.set("before_bytes", beforeBytes);
+                statement.set("before", previousOwner);
+                statement.set("part", NameSearchKey.normalizeQuery(query));
+                statement.set("state", SqlValues.toColumnValue(state));
+                statement.set("limit", limit + 1);
+                return statement.all(RoomAdminStore::readRoomDetails);
+              }
+            });
+    if (rows.size() <= limit) {
+      return new Slice<>(rows, null);
+    }
+    List<RoomDetails> page = List.copyOf(rows.subList(0, limit));
+    RoomDetails end = page.getLast();
+    return new Slice<>(page, (end.files().bytes() + 1) + "-" + end.room().roomId());
+  }
+
+  private Slice<RoomDetails> listNewest(
+      String query, State state, @Nullable String cursor, int limit) {
+    long previousOwner = KeysetPagination.upperBound(cursor);
+    return KeysetPagination.slice(
+        database.read(
+            "list rooms",
+            connection -> {
+              try (Query statement = LIST.on(connection)) {
+                statement.set("before", previousOwner);
+                statement.set("part", NameSearchKey.normalizeQuery(query));
+                statement.set("state", SqlValues.toColumnValue(state));
+                statement.set("limit", limit + 1);
+                return statement.all(RoomAdminStore::readRoomDetails);
+              }
+            }),
+        limit,
+        details -> details.room().roomId().value());
+  }
+
+  public Optional<RoomDetails> find(RoomId room) {
+    return database.autocommit("find room", connection -> find(connection, room));
+  }
+
+  private static Optional<RoomDetails> find(Connection connection, RoomId room)
+      throws SQLException {
+    try (Query statement = FIND.on(connection)) {
+      statement.set("room_id", room.value());
+      return statement.one(RoomAdminStore::readRoomDetails);
+    }
+  }
+
+  private static RoomDetails readRoomDetails(ResultSet row) throws SQLException {
+    Long owner = SqlValues.longOrNull(row, 11);
+    return new RoomDetails(
+        Rows.room(row),
+        SqlValues.instantOrNull(row, 9),
+        SqlValues.instantOrNull(row, 10),
+        owner == null ? null : new Owner(UserStore.readUser(row, 10), row.getBoolean(16)),
+        new Usage(row.getLong(17), row.getLong(18)));
+  }
+
+  /**
+   * Returns the candidates for a room's ownership: its members whose names contain a text, admins
+   * first.
+   *
+   * @return empty if the room has no members, in which case any user can become the owner
+   */
+  public Optional<List<User>> listOwnerCandidates(RoomId room, String query, int limit) {
+    return database.autocommit(
+        "list who can own room " + room,
+        connection -> {
+          if (!hasMembers(connection, room)) {
+            return Optional.empty();
+          }
+          try (Query statement = LIST_OWNER_CANDIDATES.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.set("part", NameSearchKey.normalizeQuery(query));
+            statement.set("limit", limit);
+            return Optional.of(statement.all(UserStore::readUser));
+          }
+        });
+  }
+
+  private static boolean hasMembers(Connection connection, RoomId room) throws SQLException {
+    try (Query statement = HAS_ELIGIBLE_MEMBERS.on(connection)) {
+      statement.set("room_id", room.value());
+      return statement.one(row -> row.getBoolean(1)).orElseThrow();
+    }
+  }
+
+  private record OwnerCandidate(boolean isMember, boolean isOwner, boolean isBot) {}
+
+  /** Transfers ownership of a room. The previous owner becomes a room admin. */
+  public TransferResult transferOwnership(RoomId room, UserId to, Actor by, Instant now) {
+    return database.transact(
+        "hand over room " + room,
+        connection -> {
+          MembershipChange membership = new MembershipChange(connection, room, to);
+          Optional<RoomDetails> found = find(connection, room);
+          Optional<OwnerCandidate> candidate = findOwnerCandidate(connection, room, to);
+          if (found.isEmpty()) {
+            return new TransferResult.UnknownRoom();
+          }
+          if (candidate.isEmpty()) {
+            return new TransferResult.UnknownUser();
+          }
+          if (candidate.get().isBot()) {
+            return new TransferResult.IsBot();
+          }
+          if (candidate.get().isOwner()) {
+            return new TransferResult.Unchanged();
+          }
+          boolean joins = !candidate.get().isMember();
+          if (joins && hasMembers(connection, room)) {
+            return new TransferResult.NotMember();
+          }
+          if (joins) {
+            membership.join(Objects.requireNonNullElse(by.userId(), to), now);
+          }
+          new AuditLogWriter(connection, by, now)
+              .add(
+                  Action.ROOM_HANDED_OVER,
+                  to.toString(),
+                  "%s (%s)".formatted(found.get().room().name(), room));
+          return new TransferResult.Done(replaceOwner(connection, room, to), joins);
+        });
+  }
+
+  private static Optional<OwnerCandidate> findOwnerCandidate(
+      Connection connection, RoomId room, UserId user) throws SQLException {
+    try (Query statement = FIND_OWNER_CANDIDATE.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      return statement.one(
+          row -> new OwnerCandidate(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3)));
+    }
+  }
+
+  /** Makes the user the owner and returns the previous owner. */
+  private static Optional<UserId> replaceOwner(Connection connection, RoomId room, UserId user)
+      throws SQLException {
+    Optional<UserId> previousOwner;
+    try (Query statement = DEMOTE_OWNER.on(connection)) {
+      statement.set("room_id", room.value());
+      previousOwner = statement.one(row -> new UserId(row.getLong(1)));
+    }
+    try (Query statement = SET_OWNER.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+    return previousOwner;
+  }
+
+  /** Archives or unarchives a room. Returns whether its state changed. */
+  public boolean setArchived(RoomId room, boolean archived, Actor by, Instant now) {
+    return database.transact(
+        "archive room " + room,
+        connection -> {
+          try (Query statement = ARCHIVE.on(connection)) {
+            statement.set("archived", archived);
+            statement.set("now", now);
+            statement.set("room_id", room.value());
+            Optional<String> name = statement.one(row -> row.getString(1));
+            if (name.isEmpty()) {
+              return false;
+            }
+            Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
+            new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
+            return true;
+          }
+        });
+  }
+
+  /** Filters rooms by state. */
+  public enum State {
+    ANY,
+    /** Not archived. */
+    LIVE,
+    ARCHIVED,
+    /** The room has no owner, or its owner is deactivated. */
+    OWNERLESS
+  }
+
+  /** The sort order of rooms. */
+  public enum Order {
+    NEWEST,
+    /** By storage usage, descending. */
+    LARGEST
+  }
+
+  /**
+   * A room as administrators see it.
+   *
+   * @param lastMessageAt null if there are no messages
+   * @param archivedAt null if it is not archived
+   * @param files its storage usage, which may be a few seconds old
+   */
+  public record RoomDetails(
+      Room room,
+      @Nullable Instant lastMessageAt,
+      @Nullable Instant archivedAt,
+      @Nullable Owner owner,
+      Usage files) {}
+
+  public record Owner(User user, boolean deactivated) {}
+
+  /** The result of {@link #transferOwnership}. */
+  public sealed interface TransferResult {
+
+    /**
+     * Ownership was transferred.
+     *
+     * @param previousOwner the previous owner, if any
+     * @param joined whether the new owner had to be added as a member
+     */
+    record Done(Optional<UserId> previousOwner, boolean joined) implements TransferResult {}
+
+    record Unchanged() implements TransferResult {}
+
+    /** The new owner must be a member, as long as the room has any. */
+    record NotMember() implements TransferResult {}
+
+    /** Bots and the accounts of webhooks cannot own a room. */
+    record IsBot() implements TransferResult {}
+
+    /** The user does not exist or is deactivated. */
+    record UnknownUser() implements TransferResult {}
+
+    record UnknownRoom() implements TransferResult {}
+  }
+}

@@ -1,0 +1,72 @@
+package io.kodama.feature.rooms;
+
+import static io.kodama.core.rest.Permission.READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.RoomEvent;
+import io.kodama.core.store.RoomStore;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists a room's events: joins, leaves and renames. */
+public final class RoomEventRoutes implements Routes {
+
+  private final RoomStore rooms;
+  private final RoomAccess access;
+
+  public RoomEventRoutes(RoomStore rooms, RoomAccess access) {
+    this.rooms = rooms;
+    this.access = access;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(Endpoint.of("GET", "/rooms/:room_id/events", READ, this::list));
+  }
+
+  /** Events are ordered oldest first, like messages. */
+  record Page(List<EventView> events, boolean hasMore) {}
+
+  record EventView(
+      long number,
+      long afterSeq,
+      RoomEvent.Kind kind,
+      UserId userId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserId byUserId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name,
+      Instant timestamp) {
+
+    static EventView of(RoomEvent event) {
+      return new EventView(
+          event.number(),
+          event.afterSeq(),
+          event.kind(),
+          event.userId(),
+          event.byUserId(),
+          event.name(),
+          event.timestamp());
+    }
+  }
+
+  private ApiResponse list(ApiRequest call) {
+    RoomId room = call.roomInPath();
+    Long from = call.queryNumber("from_seq");
+    Long to = call.queryNumber("to_seq");
+    int limit = call.limit(RoomEvent.MAX_RETAINED, 100);
+    access.requireMember(room, call.userId());
+    List<RoomEvent> newest =
+        rooms.listEvents(
+            room, from == null ? 0 : from, to == null ? Long.MAX_VALUE : to, limit + 1);
+    boolean hasMore = newest.size() > limit;
+    List<EventView> events = newest.stream().limit(limit).map(EventView::of).toList().reversed();
+    return ApiResponse.ok(new Page(events, hasMore));
+  }
+}

@@ -1,0 +1,176 @@
+package io.kodama.feature.rooms;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomViews;
+import io.kodama.core.api.RoomViews.UserView;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.rooms.RoomAdminStore.Order;
+import io.kodama.feature.rooms.RoomAdminStore.Owner;
+import io.kodama.feature.rooms.RoomAdminStore.RoomDetails;
+import io.kodama.feature.rooms.RoomAdminStore.State;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets server administrators manage all channels and groups. Shows owners and activity, but not
+ * messages. Direct rooms are not listed.
+ */
+public final class RoomManagementRoutes implements Routes {
+
+  private final RoomAdminStore store;
+  private final UserStore users;
+  private final RoomViews views;
+  private final RoomAdminService roomAdmin;
+
+  public RoomManagementRoutes(
+      RoomAdminStore store, UserStore users, RoomViews views, RoomAdminService roomAdmin) {
+    this.store = store;
+    this.users = users;
+    this.views = views;
+    this.roomAdmin = roomAdmin;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),
+        Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::update),
+        Endpoint.of("DELETE", "/admin/rooms/:room_id", ADMIN_MANAGE, this::delete),
+        Endpoint.of("GET", "/admin/rooms/:room_id/successors", ADMIN_READ, this::listSuccessors));
+  }
+
+  public record UpdateRoomRequest(@Nullable String ownerId, @Nullable Boolean archived) {}
+
+  record OwnerView(
+      UserId userId,
+      String username,
+      String displayName,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deactivated) {
+
+    static OwnerView of(Owner owner) {
+      User user = owner.user();
+      return new OwnerView(user.userId(), user.username(), user.displayName(), owner.deactivated());
+    }
+  }
+
+  /**
+   * @param owner null if the room has no owner
+   * @param archivedAt null if the room is not archived
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record AdminRoomView(
+      RoomId roomId,
+      RoomType roomType,
+      @Nullable String name,
+      int membersCount,
+      @Nullable OwnerView owner,
+      @Nullable Instant lastMessageAt,
+      @Nullable Instant archivedAt,
+      Instant createdAt,
+      long filesCount,
+      long filesBytes) {
+
+    static AdminRoomView of(RoomDetails details) {
+      return new AdminRoomView(
+          details.room().roomId(),
+          details.room().type(),
+          details.room().name(),
+          details.room().membersCount(),
+          details.owner() == null ? null : OwnerView.of(details.owner()),
+          details.lastMessageAt(),
+          details.archivedAt(),
+          details.room().createdAt(),
+          details.files().files(),
+          details.files().bytes());
+    }
+  }
+
+  record Page(
+      List<AdminRoomView> rooms,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
+
+  record SuccessorList(List<UserView> users) {}
+
+  private ApiResponse list(ApiRequest call) {
+    String query = call.queryText("query");
+    Slice<RoomDetails> slice =
+        store.search(
+            query == null ? "" : query,
+            parseState(call.queryText("state")),
+            parseOrder(call.queryText("sort")),
+            call.queryText("cursor"),
+            call.limit(200, 50));
+    return ApiResponse.ok(
+        new Page(slice.items().stream().map(AdminRoomView::of).toList(), slice.nextCursor()));
+  }
+
+  private static State parseState(@Nullable String text) {
+    return switch (text) {
+      case null -> State.ANY;
+      case "live" -> State.LIVE;
+      case "archived" -> State.ARCHIVED;
+      case "ownerless" -> State.OWNERLESS;
+      default -> throw ApiException.invalid("state must be live, archived or ownerless");
+    };
+  }
+
+  private static Order parseOrder(@Nullable String text) {
+    return switch (text) {
+      case null -> Order.NEWEST;
+      case "newest" -> Order.NEWEST;
+      case "largest" -> Order.LARGEST;
+      default -> throw ApiException.invalid("sort must be newest or largest");
+    };
+  }
+
+  private ApiResponse update(ApiRequest call) {
+    UpdateRoomRequest body = call.body(UpdateRoomRequest.class);
+    UserId owner = body.ownerId() == null ? null : RequestFields.user(body.ownerId(), "owner_id");
+    RoomId id = requireRoom(call).room().roomId();
+    if (owner != null) {
+      roomAdmin.transferOwnership(id, owner, call.actor());
+    }
+    if (body.archived() != null) {
+      roomAdmin.setArchived(id, body.archived(), call.actor());
+    }
+    return ApiResponse.ok(AdminRoomView.of(requireRoom(call)));
+  }
+
+  private ApiResponse delete(ApiRequest call) {
+    roomAdmin.delete(requireRoom(call).room().roomId(), call.actor());
+    return ApiResponse.noContent();
+  }
+
+  /** Lists candidates for ownership: the room's members, or any user if it has none. */
+  private ApiResponse listSuccessors(ApiRequest call) {
+    RoomId id = requireRoom(call).room().roomId();
+    String text = call.queryText("query");
+    String query = text == null ? "" : text;
+    int limit = call.limit(100, 20);
+    List<User> found =
+        store.listOwnerCandidates(id, query, limit).orElseGet(() -> users.search(query, limit));
+    return ApiResponse.ok(
+        new SuccessorList(
+            views.users(found).stream().filter(user -> !user.profile().bot()).toList()));
+  }
+
+  private RoomDetails requireRoom(ApiRequest call) {
+    return store.find(call.roomInPath()).orElseThrow(RoomAccess::notFound);
+  }
+}

@@ -1,0 +1,89 @@
+package io.kodama.feature.rooms;
+
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomViews;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.model.EventPublishers;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the owner and room admins rename, archive and delete a room. */
+public final class RoomSettingsRoutes implements Routes {
+
+  private final RoomStore rooms;
+  private final RoomAccess access;
+  private final RoomViews views;
+  private final RoomAdminService roomAdmin;
+
+  public RoomSettingsRoutes(
+      RoomStore rooms, RoomAccess access, RoomViews views, RoomAdminService roomAdmin) {
+    this.rooms = rooms;
+    this.access = access;
+    this.views = views;
+    this.roomAdmin = roomAdmin;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("PATCH", "/rooms/:room_id", USER_WRITE, this::update),
+        Endpoint.of("DELETE", "/rooms/:room_id", USER_WRITE, this::delete));
+  }
+
+  public record UpdateRoomRequest(
+      @Nullable String name, @Nullable Boolean archived, @Nullable String eventsFrom) {}
+
+  private ApiResponse update(ApiRequest call) {
+    RoomId id = call.roomInPath();
+    Membership membership = access.requireAdmin(id, call.userId());
+    UpdateRoomRequest body = call.body(UpdateRoomRequest.class);
+    String name = body.name() == null ? null : RequestFields.roomName(body.name());
+    if (body.archived() != null && membership.role() != Role.OWNER) {
+      throw ApiException.notAllowed("only its owner archives a room or brings it back");
+    }
+    EventPublishers publishers =
+        body.eventsFrom() == null ? null : RequestFields.eventsFrom(body.eventsFrom());
+    if (name != null) {
+      roomAdmin.rename(id, name, call.userId());
+    }
+    if (body.archived() != null) {
+      roomAdmin.setArchived(id, body.archived(), call.actor());
+    }
+    if (publishers != null) {
+      roomAdmin.setEventPublishers(id, publishers);
+    }
+    return ApiResponse.ok(
+        views.afterChange(access.requireMember(id, call.userId()), call.requireUser()));
+  }
+
+  /**
+   * Deletes a room. Allowed for its owner and for server administrators, who can also delete
+   * ownerless rooms.
+   */
+  private ApiResponse delete(ApiRequest call) {
+    RoomId id = call.roomInPath();
+    if (call.requireUser().admin()) {
+      Room room = rooms.find(id).orElseThrow(RoomAccess::notFound);
+      if (room.type() == RoomType.DIRECT) {
+        access.requireNonDirectMember(id, call.userId());
+      }
+    } else if (access.requireAdmin(id, call.userId()).role() != Role.OWNER) {
+      throw ApiException.notAllowed("only its owner may delete a room");
+    }
+    roomAdmin.delete(id, call.actor());
+    return ApiResponse.noContent();
+  }
+}

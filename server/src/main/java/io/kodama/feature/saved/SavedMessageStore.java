@@ -1,0 +1,122 @@
+package io.kodama.feature.saved;
+
+import io.kodama.core.store.ListedMessage;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageRowKey;
+import io.kodama.core.store.postgres.RemoteMessageLocator;
+import io.kodama.core.store.postgres.RemoteTier;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.MessageId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database.Work;
+import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Each user's private list of saved messages. Saved messages of a room that the user has left are
+ * hidden until the user rejoins.
+ */
+public final class SavedMessageStore {
+
+  private static final Sql SAVE = Sql.of("saved", "save_message");
+  private static final Sql DELETE_SAVED_MESSAGE = Sql.of("saved", "unsave_message");
+  private static final Sql LIST_SAVED_MESSAGES = Sql.of("saved", "saved_messages");
+
+  private final ChatDatabase database;
+
+  public SavedMessageStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  public SaveResult save(UserId user, MessageId message) {
+    Work<SaveResult> save =
+        connection -> {
+          try (Query statement = SAVE.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("message_id", message.value());
+            return statement
+                .one(row -> row.getBoolean(1) ? SaveResult.DELETED : SaveResult.DONE)
+                .orElse(SaveResult.NO_MESSAGE);
+          }
+        };
+    Optional<MessagePosition> position = findRemotePosition(user, message);
+    RemoteTier remote = database.remoteInTransaction();
+    if (remote == null || position.isEmpty()) {
+      return database.autocommit("save message " + message, save);
+    }
+    return database.transact(
+        "save message " + message,
+        connection -> {
+          remote.loader().ensureLocal(connection, List.of(MessageRowKey.of(position.get())));
+          return save.run(connection);
+        });
+  }
+
+  /**
+   * Finds the position of a message that may be in the external store. Returns empty if there is no
+   * such store.
+   */
+  private Optional<MessagePosition> findRemotePosition(UserId user, MessageId message) {
+    RemoteTier remote = database.remote();
+    return remote == null
+        ? Optional.empty()
+        : new RemoteMessageLocator(database, remote.reader()).find(user, message);
+  }
+
+  /**
+   * Removes a saved message. Returns false if the message does not exist or is not visible to the
+   * user.
+   */
+  public boolean remove(UserId user, MessageId message) {
+    boolean isLocal =
+        database.autocommit(
+            "save message " + message + " no more",
+            connection -> {
+              try (Query statement = DELETE_SAVED_MESSAGE.on(connection)) {
+                statement.set("user_id", user.value());
+                statement.set("message_id", message.value());
+                return statement.one(row -> row.getLong(1)).isPresent();
+              }
+            });
+    return isLocal || findRemotePosition(user, message).isPresent();
+  }
+
+  /**
+   * Lists the saved messages that the user may see, most recently saved first, excluding deleted
+   * ones.
+   *
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
+   */
+  public Slice<ListedMessage> list(UserId user, @Nullable String cursor, int limit) {
+    long before = KeysetPagination.upperBound(cursor);
+    return KeysetPagination.slice(
+        database.autocommit(
+            "read saved messages of user " + user,
+            connection -> {
+              try (Query statement = LIST_SAVED_MESSAGES.on(connection)) {
+                statement.set("user_id", user.value());
+                statement.set("before", before);
+                statement.set("limit", limit + 1);
+                return statement.all(Rows::listedMessage);
+              }
+            }),
+        limit,
+        ListedMessage::position);
+  }
+
+  /** The result of saving a message. */
+  public enum SaveResult {
+    /** The message is saved, possibly from before. */
+    DONE,
+    /** The message has been deleted. */
+    DELETED,
+    /** The message does not exist or is not visible to the user. */
+    NO_MESSAGE
+  }
+}

@@ -1,0 +1,309 @@
+package io.kodama.feature.search;
+
+import io.kodama.core.store.RoomHead;
+import io.kodama.feature.search.IndexBatchReader.Batch;
+import io.kodama.feature.search.IndexBatchReader.PendingRange;
+import io.kodama.feature.search.SearchStore.ActiveRooms;
+import io.kodama.feature.search.index.IndexCheckpoints;
+import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
+import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this server's search index in sync with the store, on a dedicated virtual thread. The index
+ * can always be rebuilt from the store, so no write waits for it. It falls behind while the machine
+ * is busy and catches up afterwards.
+ */
+public final class SearchIndexer implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SearchIndexer.class);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /**
+   * Polling takes at most one part in this many of the time, but the delay between polls is capped.
+   */
+  private static final int POLL_DELAY_FACTOR = 50;
+
+  private static final Duration MAX_POLL_DELAY = Duration.ofSeconds(1);
+
+  /** A backlog above this size is logged. */
+  private static final int BACKLOG_LOG_THRESHOLD = 50_000;
+
+  /**
+   * Indexing is prioritized for this long after a search, because the user may search for newer
+   * messages next.
+   */
+  private static final Duration PRIORITY_DURATION = Duration.ofMinutes(1);
+
+  private static final Duration DEFAULT_SEARCH_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration CATCH_UP_CHECK_INTERVAL = Duration.ofMillis(10);
+
+  private static final Duration COMMIT_INTERVAL = Duration.ofMinutes(1);
+
+  /** All rooms are rescanned periodically to repair any inconsistency. */
+  private static final Duration FULL_SCAN_INTERVAL = Duration.ofHours(1);
+
+  private final SearchStore store;
+  private final SearchIndex index;
+  private final IndexCheckpoints positions;
+  private final IndexThrottle throttle;
+  private final Duration searchTimeout;
+  private final PeriodicTask task = new PeriodicTask("search index", POLL_INTERVAL, this::runOnce);
+  private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
+  private @Nullable String pollCursor;
+  private long nextPollNanos = System.nanoTime();
+  private long nextFullScanNanos = nextPollNanos;
+  private long lastCommitNanos = System.nanoTime();
+  private boolean dirty;
+  private volatile long lastSearch = System.nanoTime() - PRIORITY_DURATION.toNanos();
+
+  /** Counts the passes of {@link #runOnce}, and the pass that must finish before a search runs. */
+  private volatile long passesStarted;
+
+  private volatile long ended;
+  private volatile long awaitedPass;
+  private volatile boolean closing;
+  private volatile long backlog;
+  private volatile boolean caughtUp;
+
+  /**
+   * @throws IOException if the index cannot be read
+   */
+  SearchIndexer(SearchStore store, SearchIndex index) throws IOException {
+    this(store, index, IndexThrottle.forSystemLoad(), DEFAULT_SEARCH_TIMEOUT);
+  }
+
+  /**
+   * @param searchTimeout how long a search waits for the index to catch up
+   */
+  SearchIndexer(
+      SearchStore store, SearchIndex index, IndexThrottle throttle, Duration searchTimeout)
+      throws IOException {
+    this.searchTimeout = searchTimeout;
+    this.store = store;
+    this.index = index;
+    this.positions = index.checkpoints();
+    this.throttle = throttle;
+  }
+
+  void start() {
+    task.start();
+  }
+
+  /**
+   * Prioritizes indexing for a while because of a search. If indexing was throttled, waits up to a
+   * timeout for it to catch up with earlier messages. Thread-safe and blocking.
+   */
+  void onSearch() {
+    if (!isPrioritized()) {
+      awaitedPass = passesStarted + 1;
+    }
+    long now = System.nanoTime();
+    lastSearch = now;
+    while (throttle.isBusy() && ended < awaitedPass && !closing) {
+      if (System.nanoTime() - now > searchTimeout.toNanos()) {
+        awaitedPass = 0; // later searches need not wait either
+      }
+      LockSupport.parkNanos(CATCH_UP_CHECK_INTERVAL.toNanos());
+    }
+  }
+
+  /** Keeps indexing for a while even if the machine is busy. Thread-safe and non-blocking. */
+  void prioritize() {
+    lastSearch = System.nanoTime();
+  }
+
+  private boolean isPrioritized() {
+    return closing || System.nanoTime() - lastSearch < PRIORITY_DURATION.toNanos();
+  }
+
+  /** Returns the number of messages and changes that are not indexed yet. Thread-safe. */
+  long backlog() {
+    return backlog;
+  }
+
+  /** Returns whether the index has caught up at least once. Thread-safe. */
+  boolean hasCaughtUp() {
+    return caughtUp;
+  }
+
+  /** Indexes everything that was in the store when the pass started. */
+  synchronized void runOnce() {
+    if (closing || System.nanoTime() - nextPollNanos < 0) {
+      return;
+    }
+    long pass = passesStarted + 1;
+    passesStarted = pass;
+    try {
+      pollHeads();
+      IndexBatchReader batches = new IndexBatchReader(store, pendingRanges());
+      while (!closing) {
+        Optional<Batch> batch = batches.next();
+        if (batch.isEmpty()) {
+          break;
+        }
+        long startNanos = System.nanoTime();
+        indexBatch(batch.get());
+        backlog = countBacklog();
+        commitIfDue();
+        throttle.pauseAfterWork(System.nanoTime() - startNanos, this::isPrioritized);
+      }
+      ended = pass;
+      caughtUp |= !closing;
+      commitIfDue();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the search index cannot be written", e);
+    }
+  }
+
+  private void pollHeads() throws IOException {
+    long startNanos = System.nanoTime();
+    boolean isFullScan = startNanos - nextFullScanNanos >= 0;
+    ActiveRooms moved = store.findActiveRooms(isFullScan ? null : pollCursor);
+    long ended = System.nanoTime();
+    nextPollNanos =
+        ended + Math.min(POLL_DELAY_FACTOR * (ended - startNanos), MAX_POLL_DELAY.toNanos());
+    if (isFullScan) {
+      nextFullScanNanos = ended + FULL_SCAN_INTERVAL.toNanos();
+      for (RoomId room : positions.rooms()) {
+        if (!moved.rooms().containsKey(room)) {
+          removeRoom(room);
+        }
+      }
+    }
+    for (Map.Entry<RoomId, RoomHead> entry : moved.rooms().entrySet()) {
+      onRoomHead(entry.getKey(), entry.getValue());
+    }
+    pollCursor = moved.watermark();
+    backlog = countBacklog();
+    if (backlog > BACKLOG_LOG_THRESHOLD) {
+      LOG.info("the search index takes in {} messages", backlog);
+    }
+  }
+
+  private void onRoomHead(RoomId room, RoomHead head) throws IOException {
+    Checkpoint position = positions.get(room);
+    if (position != null && (head.seq() < position.seq() || head.rev() < position.rev())) {
+      removeRoom(room); // the store was restored from an older backup
+      position = null;
+    }
+    if (position == null) {
+      // Its messages will be read in their current state, which includes all earlier changes.
+      position = new Checkpoint(0, head.rev());
+      positions.put(room, position);
+    }
+    if (head.seq() > position.seq() || head.rev() > position.rev()) {
+      pendingRooms.put(room, head);
+    }
+  }
+
+  private void removeRoom(RoomId room) throws IOException {
+    index.deleteRoom(room);
+    positions.remove(room);
+    pendingRooms.remove(room);
+    dirty = true;
+  }
+
+  private Checkpoint positionOf(RoomId room) {
+    return Objects.requireNonNull(positions.get(room));
+  }
+
+  private long countBacklog() {
+    return pendingRooms.entrySet().stream()
+        .mapToLong(
+            entry ->
+                entry.getValue().seq()
+                    - positionOf(entry.getKey()).seq()
+                    + entry.getValue().rev()
+                    - positionOf(entry.getKey()).rev())
+        .sum();
+  }
+
+  private Map<RoomId, PendingRange> pendingRanges() {
+    Map<RoomId, PendingRange> ranges = new LinkedHashMap<>();
+    pendingRooms.forEach(
+        (room, head) -> ranges.put(room, new PendingRange(positionOf(room), head)));
+    return ranges;
+  }
+
+  private void indexBatch(Batch batch) throws IOException {
+    index.add(batch.messages());
+    batch
+        .messageRanges()
+        .forEach(
+            range ->
+                positions.put(
+                    range.roomId(),
+                    new Checkpoint(range.upTo(), positionOf(range.roomId()).rev())));
+    // Messages that are not indexed yet will be read in their current state.
+    index.replace(
+        batch.changed().stream()
+            .filter(
+                message ->
+                    message.seq() <= positionOf(message.roomId()).seq() && hasChangedText(message))
+            .toList());
+    batch
+        .changeRanges()
+        .forEach(
+            range ->
+                positions.put(
+                    range.roomId(),
+                    new Checkpoint(positionOf(range.roomId()).seq(), range.upTo())));
+    dirty = true;
+    pendingRooms
+        .entrySet()
+        .removeIf(
+            entry ->
+                positionOf(entry.getKey()).seq() >= entry.getValue().seq()
+                    && positionOf(entry.getKey()).rev() >= entry.getValue().rev());
+  }
+
+  /** Reactions and pins do not change the indexed text. */
+  private static boolean hasChangedText(Message message) {
+    return message.isDeleted() || message.revision().editedAt() != null;
+  }
+
+  private void commitIfDue() throws IOException {
+    if (dirty && System.nanoTime() - lastCommitNanos > COMMIT_INTERVAL.toNanos()) {
+      commit();
+    }
+  }
+
+  private void commit() throws IOException {
+    index.commit(positions);
+    lastCommitNanos = System.nanoTime();
+    dirty = false;
+  }
+
+  /** Stops after the current step and commits the index. */
+  @Override
+  public void close() {
+    closing = true;
+    task.close();
+    commitOnClose();
+  }
+
+  private synchronized void commitOnClose() {
+    try {
+      if (dirty && index.isOpen()) {
+        commit();
+      }
+    } catch (IOException e) {
+      LOG.warn("the search index will read the last minute again: {}", e.toString());
+    }
+  }
+}

@@ -1,0 +1,285 @@
+package io.kodama.feature.search;
+
+import io.kodama.core.store.MessagePosition;
+import io.kodama.feature.search.SearchFilterResolver.Interpretation;
+import io.kodama.feature.search.SearchIndexManager.ActiveIndex;
+import io.kodama.feature.search.index.Phrase;
+import io.kodama.feature.search.index.Phrase.SearchableText;
+import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.feature.search.index.SearchIndex.Criteria;
+import io.kodama.feature.search.index.SearchIndex.Hit;
+import io.kodama.feature.search.index.SearchQuery;
+import io.kodama.model.Attachment;
+import io.kodama.model.FoldedText.Span;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.UnknownCursorException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches messages for a user. The index only supplies candidates. Results are read from the store
+ * and filtered by the user's current room memberships. Thread-safe and blocking.
+ */
+public final class SearchService {
+
+  /** Extra candidates per round, because some have changed since they were indexed. */
+  private static final int EXTRA_CANDIDATES = 5;
+
+  /** After this many rounds a short page is returned, and the next page continues from there. */
+  private static final int MAX_ROUNDS = 10;
+
+  private final SearchStore store;
+  private final Supplier<ActiveIndex> indexes;
+
+  /**
+   * @param indexes supplies the index to query
+   */
+  public SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
+    this.store = store;
+    this.indexes = indexes;
+  }
+
+  /** The sort order. */
+  public enum Order {
+    NEWEST,
+    BEST
+  }
+
+  /**
+   * @param cursor continues after this result
+   * @param matches the matching ranges of the text in ascending order; empty if only a file name
+   *     matches
+   */
+  public record SearchResult(Message message, String cursor, List<Span> matches) {}
+
+  /**
+   * @param nextCursor null if there are no more results
+   * @param isComplete false while the index is being built and messages may be missing
+   */
+  public record Page(List<SearchResult> found, @Nullable String nextCursor, boolean isComplete) {}
+
+  /**
+   * Returns one page of results.
+   *
+   * @param cursor from the previous page, or null for the first
+   * @throws IOException if the index cannot be read
+   */
+  public Page search(
+      UserId reader, SearchQuery query, Order order, @Nullable String cursor, int limit)
+      throws IOException {
+    List<Interpretation> interpretations = SearchFilterResolver.resolve(store, reader, query);
+    if (interpretations.isEmpty()) {
+      return new Page(List.of(), null, true);
+    }
+    List<Criteria> selections = interpretations.stream().map(Interpretation::selection).toList();
+    ActiveIndex active = indexes.get();
+    HitPager pager =
+        order == Order.NEWEST
+            ? new NewestFirstPager(active.index(), selections, cursor)
+            : new RelevancePager(active.index(), selections, cursor);
+    Map<MessageId, SearchResult> results = new LinkedHashMap<>();
+    String last = null;
+    for (int round = 0; round < MAX_ROUNDS && results.size() <= limit; round++) {
+      List<Hit> hits = pager.next(limit + EXTRA_CANDIDATES);
+      if (hits.isEmpty()) {
+        return new Page(List.copyOf(results.values()), null, active.isComplete());
+      }
+      Map<MessageId, String> cursors = new HashMap<>();
+      for (Hit hit : hits) {
+        last = pager.cursorAfter(hit);
+        cursors.put(hit.messageId(), last);
+      }
+      for (SearchResult each : verifyHits(reader, interpretations, hits, cursors)) {
+        results.putIfAbsent(each.message().messageId(), each);
+      }
+    }
+    List<SearchResult> page = new ArrayList<>(results.values());
+    if (page.size() <= limit) {
+      return new Page(page, last, active.isComplete());
+    }
+    List<SearchResult> full = page.subList(0, limit);
+    return new Page(List.copyOf(full), full.getLast().cursor(), active.isComplete());
+  }
+
+  private List<SearchResult> verifyHits(
+      UserId reader,
+      List<Interpretation> interpretations,
+      List<Hit> hits,
+      Map<MessageId, String> cursors) {
+    List<MessagePosition> positions =
+        hits.stream().map(hit -> new MessagePosition(hit.roomId(), hit.seq())).toList();
+    List<SearchResult> results = new ArrayList<>();
+    for (Message message : store.findVisible(reader, positions)) {
+      String cursor = cursors.get(message.messageId());
+      if (cursor
+          != null) { // otherwise another message has this position, because the store was restored
+        // from a backup
+        matches(message, interpretations)
+            .ifPresent(spans -> results.add(new SearchResult(message, cursor, spans)));
+      }
+    }
+    return results;
+  }
+
+  /**
+   * Returns the matches of the first interpretation of the query that a message satisfies, or empty
+   * if there is none.
+   */
+  private static Optional<List<Span>> matches(
+      Message message, List<Interpretation> interpretations) {
+    if (message.isDeleted()) {
+      return Optional.empty();
+    }
+    SearchableText content = new SearchableText(message.content());
+    List<SearchableText> files =
+        message.files().stream().map(Attachment::name).map(SearchableText::new).toList();
+    return interpretations.stream()
+        .filter(interpretation -> interpretation.selection().matchesFilters(message))
+        .flatMap(interpretation -> matches(content, files, interpretation.query()).stream())
+        .findFirst();
+  }
+
+  private static Optional<List<Span>> matches(
+      SearchableText content, List<SearchableText> files, SearchQuery query) {
+    for (Phrase phrase : query.without()) {
+      if (!phrase.findIn(content).isEmpty() || occursIn(phrase, files)) {
+        return Optional.empty();
+      }
+    }
+    List<Span> spans = new ArrayList<>();
+    for (Phrase phrase : query.phrases()) {
+      List<Span> occurrences = phrase.findIn(content);
+      if (occurrences.isEmpty() && !occursIn(phrase, files)) {
+        return Optional.empty();
+      }
+      spans.addAll(occurrences);
+    }
+    return Optional.of(mergeSpans(spans));
+  }
+
+  private static boolean occursIn(Phrase phrase, List<SearchableText> files) {
+    return files.stream().anyMatch(name -> !phrase.findIn(name).isEmpty());
+  }
+
+  /** Sorts spans and merges overlapping ones. */
+  private static List<Span> mergeSpans(List<Span> spans) {
+    List<Span> merged = new ArrayList<>();
+    spans.stream()
+        .sorted((a, b) -> Integer.compare(a.from(), b.from()))
+        .forEach(
+            span -> {
+              Span last = merged.isEmpty() ? null : merged.getLast();
+              if (last != null && span.from() < last.to()) {
+                merged.set(
+                    merged.size() - 1, new Span(last.from(), Math.max(last.to(), span.to())));
+              } else {
+                merged.add(span);
+              }
+            });
+    return List.copyOf(merged);
+  }
+
+  /** Iterates over the index's hits in batches. */
+  private interface HitPager {
+    List<Hit> next(int count) throws IOException;
+
+    /** Returns the cursor that continues after a hit of the latest batch. */
+    String cursorAfter(Hit hit);
+  }
+
+  private static final class NewestFirstPager implements HitPager {
+    private final SearchIndex index;
+    private final List<Criteria> selections;
+    private MessageId before;
+
+    NewestFirstPager(SearchIndex index, List<Criteria> selections, @Nullable String cursor) {
+      this.index = index;
+      this.selections = selections;
+      this.before = cursor == null ? new MessageId(Long.MAX_VALUE) : parseMessageId(cursor);
+    }
+
+    @Override
+    public List<Hit> next(int count) throws IOException {
+      List<Hit> hits = index.searchNewest(selections, before, count);
+      if (!hits.isEmpty()) {
+        before = hits.getLast().messageId();
+      }
+      return hits;
+    }
+
+    @Override
+    public String cursorAfter(Hit hit) {
+      return hit.messageId().toString();
+    }
+  }
+
+  /**
+   * Its cursor consists of the newest message of the first page and the number of hits examined.
+   */
+  private static final class RelevancePager implements HitPager {
+    private static final char SEPARATOR = '-';
+
+    private final SearchIndex index;
+    private final List<Criteria> selections;
+    private @Nullable MessageId upTo;
+    private int skip;
+    private int examined;
+
+    RelevancePager(SearchIndex index, List<Criteria> selections, @Nullable String cursor) {
+      this.index = index;
+      this.selections = selections;
+      if (cursor != null) {
+        int separator = cursor.indexOf(SEPARATOR);
+        if (separator < 0) {
+          throw new UnknownCursorException();
+        }
+        upTo = parseMessageId(cursor.substring(0, separator));
+        skip = parseOffset(cursor.substring(separator + 1));
+        examined = skip;
+      }
+    }
+
+    @Override
+    public List<Hit> next(int count) throws IOException {
+      MessageId end = upTo;
+      if (end == null) {
+        List<Hit> newest = index.searchNewest(selections, new MessageId(Long.MAX_VALUE), 1);
+        if (newest.isEmpty()) {
+          return List.of();
+        }
+        end = newest.getFirst().messageId();
+        upTo = end;
+      }
+      List<Hit> hits = index.searchByRelevance(selections, end, skip, count);
+      skip += hits.size();
+      return hits;
+    }
+
+    @Override
+    public String cursorAfter(Hit hit) {
+      examined++;
+      return String.valueOf(upTo) + SEPARATOR + examined;
+    }
+  }
+
+  private static MessageId parseMessageId(String cursor) {
+    return MessageId.parse(cursor).orElseThrow(UnknownCursorException::new);
+  }
+
+  private static int parseOffset(String text) {
+    try {
+      return Math.clamp(Integer.parseInt(text), 0, Integer.MAX_VALUE);
+    } catch (NumberFormatException e) {
+      throw new UnknownCursorException();
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.kodama.feature.search.index;
+
+import io.kodama.model.RoomId;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The indexing progress of each room: the last indexed message and the last indexed change. Not
+ * thread-safe.
+ */
+public final class IndexCheckpoints {
+
+  private static final int ENTRY_BYTES = 3 * Long.BYTES;
+
+  /** The position up to which a room is fully indexed. */
+  public record Checkpoint(long seq, long rev) {}
+
+  private final Map<RoomId, Checkpoint> rooms = new HashMap<>();
+
+  public @Nullable Checkpoint get(RoomId room) {
+    return rooms.get(room);
+  }
+
+  public void put(RoomId room, Checkpoint checkpoint) {
+    rooms.put(room, checkpoint);
+  }
+
+  public void remove(RoomId room) {
+    rooms.remove(room);
+  }
+
+  public Set<RoomId> rooms() {
+    return new HashSet<>(rooms.keySet());
+  }
+
+  /** Encodes the checkpoints as text for storage. */
+  public String encode() {
+    ByteBuffer bytes = ByteBuffer.allocate(rooms.size() * ENTRY_BYTES);
+    rooms.forEach(
+        (room, checkpoint) ->
+            bytes.putLong(room.value()).putLong(checkpoint.seq()).putLong(checkpoint.rev()));
+    return Base64.getEncoder().encodeToString(bytes.array());
+  }
+
+  /**
+   * Decodes checkpoints.
+   *
+   * @param text the result of {@link #encode}; empty for no rooms
+   */
+  public static IndexCheckpoints decode(String text) {
+    IndexCheckpoints checkpoints = new IndexCheckpoints();
+    ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
+    while (bytes.remaining() >= ENTRY_BYTES) {
+      checkpoints.put(
+          new RoomId(bytes.getLong()), new Checkpoint(bytes.getLong(), bytes.getLong()));
+    }
+    return checkpoints;
+  }
+}

@@ -1,0 +1,169 @@
+package io.kodama.feature.search.index.lucene;
+
+import io.kodama.feature.search.index.Phrase;
+import io.kodama.feature.search.index.Phrase.Mode;
+import io.kodama.feature.search.index.SearchIndex.Criteria;
+import io.kodama.feature.search.index.SearchQuery.Kind;
+import io.kodama.feature.search.index.TextSegmenter;
+import io.kodama.feature.search.index.TextSegmenter.Segment;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.lucene.document.LongField;
+import org.apache.lucene.document.NumericDocValuesField;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.IndexOrDocValuesQuery;
+import org.apache.lucene.search.MatchAllDocsQuery;
+import org.apache.lucene.search.PhraseQuery;
+import org.apache.lucene.search.PrefixQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermInSetQuery;
+import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.BytesRef;
+
+/** Translates search criteria into Lucene queries. */
+final class LuceneQueries {
+
+  /** Above this number of rooms, checking each message's doc value is faster than a term query. */
+  private static final int MAX_ROOMS_FOR_TERM_QUERY = 50;
+
+  /** Only this many segments of a phrase narrow the search; the caller checks the whole phrase. */
+  private static final int MAX_SEGMENTS = 32;
+
+  private LuceneQueries() {}
+
+  /** Matches the candidates for any of the selections. */
+  static Query of(List<Criteria> selections) {
+    return union(selections.stream().map(LuceneQueries::toQuery).toList());
+  }
+
+  private static Query union(List<Query> queries) {
+    BooleanQuery.Builder any = new BooleanQuery.Builder();
+    queries.forEach(query -> any.add(query, Occur.SHOULD));
+    return queries.size() == 1 ? queries.getFirst() : any.build();
+  }
+
+  private static Query toQuery(Criteria selection) {
+    BooleanQuery.Builder all = new BooleanQuery.Builder();
+    all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
+    for (Phrase phrase : selection.phrases()) {
+      phraseQueries(phrase).forEach(query -> all.add(query, Occur.FILTER));
+    }
+    for (Phrase phrase : selection.excluded()) {
+      // The index is exact only for single words. Other exclusions are checked against the text.
+      if (phrase.mode() == Mode.WORD && TextSegmenter.split(phrase.text()).size() == 1) {
+        phraseQueries(phrase).forEach(query -> all.add(query, Occur.MUST_NOT));
+      }
+    }
+    if (selection.from() != null) {
+      all.add(anyOf(MessageDocuments.USER, selection.from(), UserId::toString), Occur.FILTER);
+    }
+    if (!selection.notFrom().isEmpty()) {
+      all.add(anyOf(MessageDocuments.USER, selection.notFrom(), UserId::toString), Occur.MUST_NOT);
+    }
+    for (Kind kind : selection.has()) {
+      all.add(new TermQuery(new Term(MessageDocuments.HAS, kind.name())), Occur.FILTER);
+    }
+    for (Kind kind : selection.hasNot()) {
+      all.add(new TermQuery(new Term(MessageDocuments.HAS, kind.name())), Occur.MUST_NOT);
+    }
+    if (selection.start() != null || selection.end() != null) {
+      all.add(
+          LongField.newRangeQuery(
+              MessageDocuments.TIME,
+              selection.start() == null ? Long.MIN_VALUE : selection.start().toEpochMilli(),
+              selection.end() == null ? Long.MAX_VALUE : selection.end().toEpochMilli() - 1),
+          Occur.FILTER);
+    }
+    all.add(roomFilter(selection.rooms()), Occur.FILTER);
+    return all.build();
+  }
+
+  private static Query roomFilter(Collection<RoomId> rooms) {
+    Query byValue =
+        NumericDocValuesField.newSlowSetQuery(
+            MessageDocuments.ROOM_VALUE, rooms.stream().mapToLong(RoomId::value).toArray());
+    return rooms.size() > MAX_ROOMS_FOR_TERM_QUERY
+        ? byValue
+        : new IndexOrDocValuesQuery(anyOf(MessageDocuments.ROOM, rooms, RoomId::toString), byValue);
+  }
+
+  private static <T> Query anyOf(String field, Collection<T> values, Function<T, String> text) {
+    return new TermInSetQuery(field, values.stream().map(text).map(BytesRef::new).toList());
+  }
+
+  /** Returns the queries for a phrase, all of which must match. */
+  static List<Query> phraseQueries(Phrase phrase) {
+    List<Segment> segments =
+        TextSegmenter.split(phrase.text()).stream().limit(MAX_SEGMENTS).toList();
+    if (segments.isEmpty()) {
+      return List.of();
+    }
+    Segment last = segments.getLast();
+    boolean isQuoted = phrase.mode() == Mode.QUOTED;
+    boolean endsInPrefix = !last.isUnsegmented() && !isQuoted;
+    boolean isLongPrefix = endsInPrefix && !prefixOf(last.text()).equals(last.text());
+    List<Query> queries = new ArrayList<>();
+    if (segments.size() > 1 || !isLongPrefix || phrase.mode() == Mode.VERBATIM) {
+      Query fromWord = inOrder(segments, phrase.mode(), false);
+      queries.add(
+          isQuoted || segments.getFirst().isUnsegmented()
+              ? fromWord
+              : union(List.of(fromWord, inOrder(segments, phrase.mode(), true))));
+    }
+    if (isLongPrefix) {
+      Term prefix = new Term(MessageDocuments.TEXT, IndexTokens.wordToken(last.text()));
+      queries.add(new ConstantScoreQuery(new PrefixQuery(prefix)));
+    }
+    return queries;
+  }
+
+  private static String prefixOf(String word) {
+    int letters = Math.min(IndexTokens.MAX_PREFIX_LENGTH, word.codePointCount(0, word.length()));
+    return word.substring(0, word.offsetByCodePoints(0, letters));
+  }
+
+  /**
+   * Matches the segments at consecutive positions. Runs are matched by bigrams, which are rarer
+   * than single characters.
+   *
+   * @param startsInWord whether the first segment is matched from a later part of an identifier
+   */
+  private static Query inOrder(List<Segment> segments, Mode mode, boolean startsInWord) {
+    PhraseQuery.Builder phrase = new PhraseQuery.Builder();
+    int position = 0;
+    for (int index = 0; index < segments.size(); index++) {
+      Segment segment = segments.get(index);
+      if (mode == Mode.VERBATIM && segment.followsOperator()) {
+        phrase.add(new Term(MessageDocuments.TEXT, IndexTokens.OPERATOR), position);
+      }
+      if (!segment.isUnsegmented()) {
+        boolean isPrefix = index == segments.size() - 1 && mode != Mode.QUOTED;
+        String token =
+            isPrefix
+                ? IndexTokens.prefixToken(prefixOf(segment.text()))
+                : IndexTokens.wordToken(segment.text());
+        boolean isPart = index == 0 && startsInWord;
+        phrase.add(
+            new Term(MessageDocuments.TEXT, isPart ? IndexTokens.partToken(token) : token),
+            position++);
+        continue;
+      }
+      String run = segment.text();
+      int letters = run.codePointCount(0, run.length());
+      for (int i = 0; i < Math.max(1, letters - 1); i++) {
+        int from = run.offsetByCodePoints(0, i);
+        int to = run.offsetByCodePoints(from, Math.min(2, letters));
+        phrase.add(new Term(MessageDocuments.TEXT, run.substring(from, to)), position + i);
+      }
+      position += letters;
+    }
+    return phrase.build();
+  }
+}

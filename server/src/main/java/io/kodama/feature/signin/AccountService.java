@@ -1,0 +1,365 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccountName;
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.Credentials;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.RegistrationGrant.Outcome;
+import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
+import io.kodama.feature.signin.password.PasswordHasher;
+import io.kodama.feature.signin.password.PasswordResetStore;
+import io.kodama.feature.signin.password.PasswordService;
+import io.kodama.feature.signin.password.PasswordService.HashResult;
+import io.kodama.feature.signin.session.RefreshResult;
+import io.kodama.feature.signin.session.SessionService;
+import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.feature.signin.twofactor.TwoFactorService;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.AuthConfig;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles registration, sign-in, token refresh and sign-out. Names and passwords must already
+ * satisfy {@link AccountRules}. Thread-safe and blocking; call only on virtual threads.
+ */
+public final class AccountService {
+
+  private final UserStore users;
+  private final RegistrationStore registrations;
+  private final TokenStore tokens;
+  private final PasswordResetStore resets;
+  private final AccessTokens accessTokens;
+  private final PasswordService passwords;
+  private final SessionService sessions;
+  private final TwoFactorService twoFactor;
+  private final LongSupplier ids;
+  private final InstantSource clock;
+
+  /**
+   * @param ids generates system-wide unique ids for users and refresh token families
+   */
+  public AccountService(
+      ChatDatabase database,
+      AccessTokens accessTokens,
+      PasswordHasher hasher,
+      AuthConfig config,
+      LongSupplier ids,
+      InstantSource clock) {
+    this.users = new UserStore(database);
+    this.registrations = new RegistrationStore(database);
+    this.tokens = new TokenStore(database);
+    this.resets = new PasswordResetStore(database);
+    this.accessTokens = accessTokens;
+    this.passwords = new PasswordService(hasher, users);
+    this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
+    this.twoFactor = new TwoFactorService(database, accessTokens, config, ids, clock);
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  public boolean exists(String username) {
+    return users.findCredentials(username).isPresent();
+  }
+
+  /** Returns whether an account could be registered with this grant now. */
+  public boolean admits(RegistrationGrant registrationGrant) {
+    return registrations.isGrantValid(registrationGrant, clock.instant());
+  }
+
+  /** Creates a user and signs in, regardless of the registration policy. */
+  public RegistrationResult register(
+      String username, String displayName, String password, SignInOrigin origin) {
+    return register(
+        new AccountName(username, displayName), password, origin, new RegistrationGrant.Open());
+  }
+
+  /**
+   * Creates a user and signs in. The registration grant is checked before the password is hashed.
+   */
+  public RegistrationResult register(
+      AccountName profile,
+      String password,
+      SignInOrigin origin,
+      RegistrationGrant registrationGrant) {
+    if (!admits(registrationGrant)) {
+      return new RegistrationResult.NotAdmitted();
+    }
+    return switch (passwords.hashNewPassword(password, profile.username())) {
+      case HashResult.Hashed(String hash) -> create(profile, hash, origin, registrationGrant);
+      case HashResult.TooCommon() -> new RegistrationResult.CommonPassword();
+      case HashResult.Busy() -> new RegistrationResult.Busy();
+    };
+  }
+
+  /** Creates a user with a passkey instead of a password, and signs in. */
+  public RegistrationResult register(
+      UserId id,
+      AccountName profile,
+      NewPasskey passkey,
+      SignInOrigin origin,
+      RegistrationGrant registrationGrant) {
+    Instant now = clock.instant();
+    return create(
+        new NewUser(id, profile.username(), profile.displayName(), null, now),
+        passkey,
+        origin,
+        registrationGrant);
+  }
+
+  private RegistrationResult create(
+      AccountName profile, String hash, SignInOrigin origin, RegistrationGrant registrationGrant) {
+    UserId id = new UserId(ids.getAsLong());
+    return create(
+        new NewUser(id, profile.username(), profile.displayName(), hash, clock.instant()),
+        null,
+        origin,
+        registrationGrant);
+  }
+
+  private RegistrationResult create(
+      NewUser user,
+      @Nullable NewPasskey passkey,
+      SignInOrigin origin,
+      RegistrationGrant registrationGrant) {
+    UserId id = user.userId();
+    return switch (registrations.create(
+        user, null, passkey, registrationGrant, new Actor(id, null, origin.network()))) {
+      case Outcome.Created(User created, List<RoomId> rooms) ->
+          sessions
+              .start(created, origin)
+              .<RegistrationResult>map(grant -> new RegistrationResult.Granted(grant, rooms))
+              .orElseGet(RegistrationResult.NotAdmitted::new);
+      case Outcome.NameTaken() -> new RegistrationResult.UsernameTaken();
+      case Outcome.NotAllowed(), Outcome.IdentityTaken() -> new RegistrationResult.NotAdmitted();
+    };
+  }
+
+  public SignInResult login(String username, String password, SignInOrigin origin) {
+    Credentials credentials = users.findCredentials(username).orElse(null);
+    return switch (passwords.verify(password, credentials)) {
+      case MATCHES ->
+          completeSignIn(Objects.requireNonNull(credentials).user(), origin, credentials.epoch());
+      case DIFFERS -> new SignInResult.Rejected(credentials != null);
+      case BUSY -> new SignInResult.Busy();
+    };
+  }
+
+  private SignInResult completeSignIn(User user, SignInOrigin origin, long epoch) {
+    return twoFactor
+        .challenge(user, origin.device(), epoch)
+        .<SignInResult>map(SignInResult.TwoFactorRequired::new)
+        .orElseGet(
+            () ->
+                sessions
+                    .start(user, origin, epoch)
+                    .<SignInResult>map(SignInResult.Granted::new)
+                    .orElseGet(() -> new SignInResult.Rejected(true)));
+  }
+
+  /** Verifies the user's password. */
+  public PasswordHasher.Verdict verifyPassword(UserId id, String password) {
+    return passwords.verify(password, credentials(id).orElse(null));
+  }
+
+  /** Returns whether the user has a password. */
+  public boolean hasPassword(UserId id) {
+    return credentials(id).map(Credentials::passwordHash).isPresent();
+  }
+
+  /** Sets the first password of a user who has none, and revokes all other credentials. */
+  public PasswordChangeResult setPassword(
+      UserId id, String newPassword, Credential currentCredential) {
+    return credentials(id)
+        .filter(credentials -> credentials.passwordHash() == null)
+        .map(credentials -> setPassword(credentials.user(), newPassword, currentCredential))
+        .orElse(PasswordChangeResult.WRONG_PASSWORD);
+  }
+
+  private Optional<Credentials> credentials(UserId id) {
+    return users.find(id).flatMap(user -> users.findCredentials(user.username()));
+  }
+
+  /**
+   * Exchanges a refresh token. Reusing one revokes its whole family, unless the client is retrying
+   * after a lost response.
+   */
+  public RefreshResult refresh(String refreshToken) {
+    return sessions.refresh(refreshToken);
+  }
+
+  /** Revokes the family of a refresh token. Does nothing for an unknown token. */
+  public void logout(String refreshToken) {
+    tokens.revokeFamily(Secrets.hash(refreshToken), clock.instant());
+  }
+
+  /** Returns the user's active sessions, most recently used first. */
+  public List<TokenStore.Session> listSessions(UserId user) {
+    return tokens.listSessions(user, clock.instant());
+  }
+
+  /** Revokes one of the user's sessions. Returns false if it does not exist. */
+  public boolean revokeSession(UserId user, long sessionId) {
+    return tokens.revokeSession(user, sessionId, clock.instant());
+  }
+
+  /** Returns whether the user has ever signed in from this network. */
+  public boolean hasSignedInFrom(String username, String network) {
+    return tokens.hasSignedInFrom(username, network);
+  }
+
+  /** Returns whether the user has ever signed in on this device. */
+  public boolean hasSignedInFrom(String username, DeviceId device) {
+    return tokens.hasSignedInOn(username, device);
+  }
+
+  /** Changes a password and revokes all of the user's credentials except the caller's. */
+  public PasswordChangeResult changePassword(
+      UserId id, String current, String newPassword, Credential currentCredential) {
+    Credentials credentials = credentials(id).orElse(null);
+    return switch (passwords.verify(current, credentials)) {
+      case MATCHES ->
+          setPassword(Objects.requireNonNull(credentials).user(), newPassword, currentCredential);
+      case DIFFERS -> PasswordChangeResult.WRONG_PASSWORD;
+      case BUSY -> PasswordChangeResult.BUSY;
+    };
+  }
+
+  /**
+   * Sets a new password with a reset code, revokes all of the user's credentials and signs in. A
+   * rejected password does not use up the code.
+   */
+  public PasswordResetResult resetPassword(String code, String newPassword, SignInOrigin origin) {
+    TokenHash hash = Secrets.hash(code);
+    Optional<User> user =
+        resets
+            .find(hash, clock.instant())
+            .filter(link -> !accessTokens.isRevoked(link.issuer()))
+            .map(PasswordResetStore.Link::user);
+    if (user.isEmpty()) {
+      return new PasswordResetResult.Rejected();
+    }
+    return switch (passwords.hashNewPassword(newPassword, user.get().username())) {
+      case HashResult.Hashed(String passwordHash) ->
+          resets
+              .redeem(hash, passwordHash, origin.network(), clock.instant())
+              .map(found -> signInAfterReset(found, origin))
+              .orElseGet(PasswordResetResult.Rejected::new);
+      case HashResult.TooCommon() -> new PasswordResetResult.CommonPassword();
+      case HashResult.Busy() -> new PasswordResetResult.Busy();
+    };
+  }
+
+  private PasswordResetResult signInAfterReset(User user, SignInOrigin origin) {
+    accessTokens.refreshRevocations();
+    return new PasswordResetResult.Done(
+        completeSignIn(user, origin, tokens.getEpoch(user.userId())));
+  }
+
+  private PasswordChangeResult setPassword(
+      User user, String newPassword, Credential currentCredential) {
+    return switch (passwords.hashNewPassword(newPassword, user.username())) {
+      case HashResult.Hashed(String hash) -> {
+        users.changePassword(user.userId(), hash, currentCredential, clock.instant());
+        accessTokens.refreshRevocations();
+        yield PasswordChangeResult.CHANGED;
+      }
+      case HashResult.TooCommon() -> PasswordChangeResult.COMMON_PASSWORD;
+      case HashResult.Busy() -> PasswordChangeResult.BUSY;
+    };
+  }
+
+  /** The result of {@link #register}. */
+  public sealed interface RegistrationResult {
+
+    /**
+     * @param rooms the rooms joined through the invitation
+     */
+    record Granted(SessionTokens grant, List<RoomId> rooms) implements RegistrationResult {}
+
+    /** The registration grant is invalid or has expired. */
+    record NotAdmitted() implements RegistrationResult {}
+
+    /** A rejection that is independent of the registration grant. */
+    sealed interface Rejected extends RegistrationResult {}
+
+    record UsernameTaken() implements Rejected {}
+
+    /** The password is too common. */
+    record CommonPassword() implements Rejected {}
+
+    /** Too many passwords are being hashed. */
+    record Busy() implements Rejected {}
+  }
+
+  /** The result of {@link #changePassword}. */
+  public enum PasswordChangeResult {
+    CHANGED,
+    /** The current password is wrong, or the user has none. */
+    WRONG_PASSWORD,
+    /** The new password is too common. */
+    COMMON_PASSWORD,
+    /** Too many passwords are being hashed. */
+    BUSY
+  }
+
+  /** The result of {@link #resetPassword}. */
+  public sealed interface PasswordResetResult {
+
+    /**
+     * @param signIn the result of signing in with the new password
+     */
+    record Done(SignInResult signIn) implements PasswordResetResult {}
+
+    /** The code is invalid or has expired. */
+    record Rejected() implements PasswordResetResult {}
+
+    /** The password is too common. */
+    record CommonPassword() implements PasswordResetResult {}
+
+    /** Too many passwords are being hashed. */
+    record Busy() implements PasswordResetResult {}
+  }
+
+  /** The result of {@link #login}. */
+  public sealed interface SignInResult {
+    record Granted(SessionTokens grant) implements SignInResult {}
+
+    /**
+     * The password is correct, but a two-factor code is also required.
+     *
+     * @param ticket for {@link TwoFactorService#findPendingSignIn}
+     */
+    record TwoFactorRequired(String ticket) implements SignInResult {
+
+      /** Omits the ticket. */
+      @Override
+      public String toString() {
+        return "SecondStep[]";
+      }
+    }
+
+    /** The username is unknown or the password is wrong. Only the operator may learn which. */
+    record Rejected(boolean userExists) implements SignInResult {}
+
+    /** Too many passwords are being hashed. */
+    record Busy() implements SignInResult {}
+  }
+}

@@ -1,0 +1,164 @@
+package io.kodama.feature.signin;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.PendingLink;
+import io.kodama.feature.signin.oidc.OpenIdProvider;
+import io.kodama.feature.signin.oidc.OpenIdProviders;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lets administrators list, link and unlink a user's external identities. */
+public final class AdminExternalIdentityRoutes implements Routes {
+
+  private static final int MAX_SUBJECT_LENGTH = 255;
+
+  private final ExternalIdentityService identities;
+  private final OpenIdProviders providers;
+  private final UserStore users;
+
+  public AdminExternalIdentityRoutes(
+      ExternalIdentityService identities, OpenIdProviders providers, UserStore users) {
+    this.identities = identities;
+    this.providers = providers;
+    this.users = users;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/users/:user_id/identities", ADMIN_READ, this::list),
+        Endpoint.of(
+            "POST", "/admin/users/:user_id/identities", ADMIN_MANAGE, this::createPendingLink),
+        Endpoint.of(
+            "DELETE", "/admin/users/:user_id/identities/:identity_id", ADMIN_MANAGE, this::unlink));
+  }
+
+  public record LinkIdentityRequest(
+      @Nullable String providerId, @Nullable String subject, @Nullable String email) {}
+
+  /**
+   * @param label the user's name at the identity provider; for a pending link, the subject or email
+   *     address
+   * @param expected whether the link is pending, that is, not yet used to sign in
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record IdentityView(
+      String identityId,
+      String providerId,
+      String provider,
+      String label,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expected,
+      Instant createdAt,
+      @Nullable Instant lastUsedAt) {}
+
+  record IdentityList(List<IdentityView> identities) {}
+
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(identitiesOf(requireUser(call)));
+  }
+
+  private IdentityList identitiesOf(UserId user) {
+    return new IdentityList(
+        Stream.concat(
+                identities.list(user).stream().map(this::view),
+                identities.listPendingLinks(user).stream().map(this::view))
+            .toList());
+  }
+
+  private IdentityView view(Identity identity) {
+    return new IdentityView(
+        Long.toString(identity.id()),
+        identity.provider(),
+        providerName(identity.provider()),
+        identity.label(),
+        false,
+        identity.createdAt(),
+        identity.lastUsedAt());
+  }
+
+  private IdentityView view(PendingLink expected) {
+    String label = expected.email() == null ? expected.subject() : expected.email();
+    return new IdentityView(
+        Long.toString(expected.id()),
+        expected.provider(),
+        providerName(expected.provider()),
+        Objects.requireNonNull(label),
+        true,
+        expected.createdAt(),
+        null);
+  }
+
+  private String providerName(String provider) {
+    return providers.find(provider).map(OpenIdProvider::name).orElse(provider);
+  }
+
+  private ApiResponse createPendingLink(ApiRequest call) {
+    LinkIdentityRequest body = call.body(LinkIdentityRequest.class);
+    String provider = RequestFields.required(body.providerId(), "provider_id");
+    if (providers.find(provider).isEmpty()) {
+      throw ApiException.invalid("provider_id is none that the settings of the server name");
+    }
+    if ((body.subject() == null) == (body.email() == null)) {
+      throw ApiException.invalid("either subject or email says who it is");
+    }
+    String subject = body.subject() == null ? null : parseSubject(body.subject());
+    String email = body.email() == null ? null : parseEmail(body.email());
+    UserId user = requireUser(call);
+    return switch (identities.createPendingLink(user, provider, subject, email, call.actor())) {
+      case DONE -> ApiResponse.created(identitiesOf(user));
+      case TAKEN ->
+          throw ApiException.of(Code.IDENTITY_TAKEN, "it is meant for somebody else already");
+      case TOO_MANY -> throw ApiException.invalid("more accounts elsewhere than anybody needs");
+    };
+  }
+
+  private static String parseSubject(String text) {
+    String subject = text.strip();
+    if (subject.isEmpty() || subject.length() > MAX_SUBJECT_LENGTH) {
+      throw ApiException.invalid("subject has 1 to " + MAX_SUBJECT_LENGTH + " characters");
+    }
+    return subject;
+  }
+
+  private static String parseEmail(String text) {
+    return AccountRules.email(text)
+        .orElseThrow(() -> ApiException.invalid("email must be an e-mail address"));
+  }
+
+  private ApiResponse unlink(ApiRequest call) {
+    return switch (identities.unlink(
+        call.userInPath(), call.idInPath("identity_id"), call.actor())) {
+      case DONE -> ApiResponse.noContent();
+      case UNKNOWN -> throw ApiException.notFound("identity");
+      case ONLY_WAY ->
+          throw ApiException.of(
+              Code.ONLY_WAY_IN, "they need a password first, or could not sign in any more");
+    };
+  }
+
+  private UserId requireUser(ApiRequest call) {
+    return users
+        .find(call.userInPath())
+        .filter(user -> !user.isDeleted())
+        .map(User::userId)
+        .orElseThrow(() -> ApiException.notFound("user"));
+  }
+}

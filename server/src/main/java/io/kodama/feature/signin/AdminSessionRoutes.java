@@ -1,0 +1,73 @@
+package io.kodama.feature.signin;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Credential;
+import io.kodama.feature.signin.SessionRoutes.SessionList;
+import io.kodama.feature.signin.SessionRoutes.SessionView;
+import io.kodama.feature.signin.session.CredentialRegistry;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Lets administrators list and revoke a user's sessions. */
+public final class AdminSessionRoutes implements Routes {
+
+  /** Matches no session, so none is marked as current. */
+  private static final long NO_SESSION = 0;
+
+  private final AccountService accounts;
+  private final CredentialRegistry credentials;
+  private final AuditStore audit;
+  private final InstantSource clock;
+
+  public AdminSessionRoutes(
+      AccountService accounts,
+      CredentialRegistry credentials,
+      AuditStore audit,
+      InstantSource clock) {
+    this.accounts = accounts;
+    this.credentials = credentials;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/users/:user_id/sign-ins", ADMIN_READ, this::list),
+        Endpoint.of("DELETE", "/admin/users/:user_id/sign-ins", ADMIN_MANAGE, this::revokeAll),
+        Endpoint.of(
+            "DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", ADMIN_MANAGE, this::revoke));
+  }
+
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
+        new SessionList(
+            accounts.listSessions(call.userInPath()).stream()
+                .map(session -> SessionView.of(session, NO_SESSION))
+                .toList()));
+  }
+
+  private ApiResponse revokeAll(ApiRequest call) {
+    credentials.revokeAll(call.userInPath(), Credential.NONE, call.actor());
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse revoke(ApiRequest call) {
+    UserId user = call.userInPath();
+    if (!accounts.revokeSession(user, call.idInPath("sign_in_id"))) {
+      throw ApiException.notFound("sign-in");
+    }
+    audit.add(call.actor(), Action.SIGN_IN_ENDED, user.toString(), clock.instant());
+    return ApiResponse.noContent();
+  }
+}

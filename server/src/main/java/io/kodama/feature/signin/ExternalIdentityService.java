@@ -1,0 +1,231 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccountName;
+import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.core.auth.SignInTickets.Purpose;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.signin.RegistrationGrant.Outcome;
+import io.kodama.feature.signin.oidc.ExternalIdentity;
+import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.GroupGrants;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.LinkResult;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.PendingLink;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.session.SessionService;
+import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.AuthConfig;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs users in with external identities. An identity is linked to an account only by a user who
+ * is signed in to both, by an administrator, or by registering a new account. A matching name or
+ * email address is never sufficient. Thread-safe and blocking; call only on virtual threads.
+ */
+public final class ExternalIdentityService {
+
+  private static final String PROVIDER = "provider";
+  private static final String ISSUER = "issuer";
+  private static final String SUBJECT = "subject";
+  private static final String LABEL = "label";
+  private static final String EMAIL = "email";
+  private static final String ROOMS = "rooms";
+  private static final String ADMIN = "admin";
+
+  private final ExternalIdentityStore store;
+  private final UserStore users;
+  private final RegistrationStore registrations;
+  private final SessionService sessions;
+  private final SignInTickets tickets;
+  private final LongSupplier ids;
+  private final InstantSource clock;
+
+  public ExternalIdentityService(
+      ChatDatabase database,
+      AccessTokens accessTokens,
+      AuthConfig config,
+      LongSupplier ids,
+      InstantSource clock) {
+    this.store = new ExternalIdentityStore(database);
+    this.registrations = new RegistrationStore(database);
+    TokenStore tokens = new TokenStore(database);
+    this.users = new UserStore(database);
+    this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
+    this.tickets = accessTokens.tickets(tokens);
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  /**
+   * Issues a ticket that proves an external identity for a few minutes.
+   *
+   * @param owner the user that the identity is linked to; null if there is none yet
+   */
+  public String issueTicket(ExternalIdentity external, @Nullable UserId owner) {
+    Map<String, Object> claims = new HashMap<>();
+    claims.put(PROVIDER, external.provider());
+    claims.put(ISSUER, external.issuer());
+    claims.put(SUBJECT, external.subject());
+    claims.put(LABEL, external.label());
+    claims.put(EMAIL, external.email());
+    Groups groups = external.groups();
+    if (groups != null) {
+      claims.put(ROOMS, groups.rooms().stream().map(RoomId::toString).toList());
+      claims.put(ADMIN, groups.admin());
+    }
+    return owner == null
+        ? tickets.issue(Purpose.IDENTITY, claims)
+        : tickets.issue(Purpose.IDENTITY, claims, owner);
+  }
+
+  /** Returns the identity in a ticket, or empty if the ticket is invalid. */
+  public Optional<ExternalIdentity> readTicket(String ticket) {
+    return tickets
+        .read(Purpose.IDENTITY, ticket)
+        .map(
+            claims ->
+                new ExternalIdentity(
+                    String.valueOf(claims.get(PROVIDER)),
+                    String.valueOf(claims.get(ISSUER)),
+                    String.valueOf(claims.get(SUBJECT)),
+                    String.valueOf(claims.get(LABEL)),
+                    "",
+                    "",
+                    claims.get(EMAIL) instanceof String email ? email : null,
+                    claims.get(ROOMS) instanceof List<?> rooms
+                        ? new Groups(
+                            rooms.stream()
+                                .flatMap(room -> RoomId.parse(String.valueOf(room)).stream())
+                                .toList(),
+                            Boolean.TRUE.equals(claims.get(ADMIN)))
+                        : null));
+  }
+
+  /** Consumes a ticket. Returns false if it was already used. */
+  public boolean consumeTicket(String ticket) {
+    return tickets.consume(ticket);
+  }
+
+  /**
+   * Finds the linked account. A pending link that an administrator created for the subject or email
+   * address is completed now. An address matches only if the identity provider has verified it.
+   */
+  public Optional<Link> find(ExternalIdentity external) {
+    return store
+        .find(external.issuer(), external.subject())
+        .or(
+            () ->
+                store.claimPendingLink(
+                    toNewIdentity(external),
+                    new Actor(null, external.provider(), ""),
+                    clock.instant()));
+  }
+
+  /**
+   * Creates a pending link, which the first sign-in with this subject or email address completes.
+   */
+  public LinkResult createPendingLink(
+      UserId user, String provider, @Nullable String subject, @Nullable String email, Actor actor) {
+    Instant now = clock.instant();
+    PendingLink pendingLink = new PendingLink(ids.getAsLong(), provider, subject, email, now);
+    return store.addPendingLink(user, pendingLink, actor, now);
+  }
+
+  public List<PendingLink> listPendingLinks(UserId user) {
+    return store.listPendingLinks(user);
+  }
+
+  /** Starts a session. Returns empty if the user is deactivated. */
+  public Optional<SessionTokens> signIn(UserId user, SignInOrigin origin) {
+    return users.find(user).flatMap(found -> sessions.start(found, origin));
+  }
+
+  /**
+   * Records a sign-in with the identity.
+   *
+   * @param granted the access granted through groups, including by this sign-in
+   */
+  public void recordSignIn(Link link, ExternalIdentity external, GroupGrants granted) {
+    store.recordUse(link.id(), external.label(), granted, clock.instant());
+  }
+
+  /** Creates an account that is linked to the identity. */
+  public RegistrationResult register(
+      AccountName profile,
+      ExternalIdentity external,
+      SignInOrigin origin,
+      RegistrationGrant registrationGrant) {
+    Instant now = clock.instant();
+    UserId id = new UserId(ids.getAsLong());
+    NewUser user = new NewUser(id, profile.username(), profile.displayName(), null, now);
+    return switch (registrations.create(
+        user,
+        toNewIdentity(external),
+        null,
+        registrationGrant,
+        new Actor(id, null, origin.network()))) {
+      case Outcome.Created(_, List<RoomId> rooms) -> new RegistrationResult.Created(id, rooms);
+      case Outcome.NameTaken() -> new RegistrationResult.UsernameTaken();
+      case Outcome.IdentityTaken() -> new RegistrationResult.IdentityTaken();
+      case Outcome.NotAllowed() -> new RegistrationResult.NotAdmitted();
+    };
+  }
+
+  /** Links the identity to a user. */
+  public LinkResult link(UserId user, ExternalIdentity external, Actor actor) {
+    return store.link(user, toNewIdentity(external), actor, clock.instant());
+  }
+
+  private NewIdentity toNewIdentity(ExternalIdentity external) {
+    return new NewIdentity(
+        ids.getAsLong(),
+        external.issuer(),
+        external.subject(),
+        external.provider(),
+        external.label(),
+        external.email());
+  }
+
+  public List<Identity> list(UserId user) {
+    return store.list(user);
+  }
+
+  public UnlinkResult unlink(UserId user, long id, Actor actor) {
+    return store.unlink(user, id, actor, clock.instant());
+  }
+
+  /** The result of {@link #register}. A created user can then sign in. */
+  public sealed interface RegistrationResult {
+
+    /**
+     * @param rooms the rooms joined through the invitation
+     */
+    record Created(UserId userId, List<RoomId> rooms) implements RegistrationResult {}
+
+    record UsernameTaken() implements RegistrationResult {}
+
+    /** The identity is linked to another account. */
+    record IdentityTaken() implements RegistrationResult {}
+
+    /** The registration grant is invalid or has expired. */
+    record NotAdmitted() implements RegistrationResult {}
+  }
+}

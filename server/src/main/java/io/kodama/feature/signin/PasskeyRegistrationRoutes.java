@@ -1,0 +1,119 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.auth.AccountName;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.signin.AccountService.RegistrationResult;
+import io.kodama.feature.signin.PasskeyRoutes.OptionsResponse;
+import io.kodama.feature.signin.passkey.PasskeyService;
+import io.kodama.feature.signin.passkey.PasskeyService.PendingAccount;
+import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Registers accounts with a passkey instead of a password. */
+public final class PasskeyRegistrationRoutes implements Routes {
+
+  private final PasskeyService passkeys;
+  private final AccountService accounts;
+
+  private final TeamSettingsService rules;
+  private final SignInRateLimits limits;
+  private final MembershipPublisher membershipPublisher;
+  private final PublicUrls links;
+
+  public PasskeyRegistrationRoutes(
+      PasskeyService passkeys,
+      AccountService accounts,
+      TeamSettingsService rules,
+      SignInRateLimits limits,
+      MembershipPublisher membershipPublisher,
+      PublicUrls links) {
+    this.passkeys = passkeys;
+    this.accounts = accounts;
+
+    this.rules = rules;
+    this.limits = limits;
+    this.membershipPublisher = membershipPublisher;
+    this.links = links;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.unauthenticated("POST", "/auth/passkeys/account/new", this::registrationOptions),
+        Endpoint.unauthenticated("POST", "/auth/passkeys/account", this::register));
+  }
+
+  public record RegistrationOptionsRequest(
+      @Nullable String username, @Nullable String displayName, @Nullable String invite) {}
+
+  public record RegisterRequest(
+      @Nullable String ticket,
+      @Nullable String credential,
+      @Nullable String deviceId,
+      @Nullable String invite) {}
+
+  /**
+   * Rejects early what registration would reject, so that the device does not store an unusable
+   * passkey.
+   */
+  private ApiResponse registrationOptions(ApiRequest call) {
+    RegistrationOptionsRequest body = call.body(RegistrationOptionsRequest.class);
+    String username = RequestFields.newUsername(body.username());
+    String displayName =
+        body.displayName() == null ? username : RequestFields.displayName(body.displayName());
+    limits.checkNetwork(call);
+    RegistrationGrant registrationGrant = RegistrationGrant.of(rules.current(), body.invite());
+    if (!accounts.admits(registrationGrant)) {
+      throw RegistrationRoutes.registrationDenied(registrationGrant);
+    }
+    if (accounts.exists(username)) {
+      throw RegistrationRoutes.usernameTaken();
+    }
+    return ApiResponse.ok(
+        OptionsResponse.of(
+            passkeys.registrationOptions(
+                new AccountName(username, displayName),
+                links.origin(call),
+                rules.current().name())));
+  }
+
+  private ApiResponse register(ApiRequest call) {
+    RegisterRequest body = call.body(RegisterRequest.class);
+    String ticket = RequestFields.required(body.ticket(), "ticket");
+    String credential = RequestFields.required(body.credential(), "credential");
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
+    limits.checkNetwork(call);
+    RegistrationGrant registrationGrant = RegistrationGrant.of(rules.current(), body.invite());
+    PendingAccount newUser =
+        passkeys
+            .verifyNewAccount(links.origin(call), ticket, credential, call.client())
+            .orElseThrow(PasskeyRoutes::passkeyRejected);
+    RegistrationResult signUp =
+        accounts.register(
+            newUser.userId(),
+            newUser.profile(),
+            newUser.passkey(),
+            AuthRoutes.origin(call, device),
+            registrationGrant);
+    return switch (signUp) {
+      case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
+        SecurityLog.newAccount(call, newUser.profile().username(), grant.user().admin());
+        membershipPublisher.publishJoined(grant.user().userId(), rooms);
+        yield ApiResponse.created(AuthRoutes.SessionResponse.of(grant));
+      }
+      case RegistrationResult.NotAdmitted() ->
+          throw RegistrationRoutes.registrationDenied(registrationGrant);
+      case RegistrationResult.Rejected refused -> throw RegistrationRoutes.toProblem(refused);
+    };
+  }
+}

@@ -1,0 +1,97 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.feature.signin.passkey.PasskeyService;
+import io.kodama.model.UserId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reauthenticates a signed-in user before a change of sign-in methods, so that a hijacked session
+ * cannot lock out the owner or gain permanent access. A user without a password reauthenticates
+ * with a passkey.
+ */
+public final class Reauthenticator {
+
+  private final AccountService accounts;
+  private final ExternalIdentityService identities;
+  private final PasskeyService passkeys;
+  private final ApiRateLimits limits;
+  private final PublicUrls links;
+
+  public Reauthenticator(
+      AccountService accounts,
+      ExternalIdentityService identities,
+      PasskeyService passkeys,
+      ApiRateLimits limits,
+      PublicUrls links) {
+    this.accounts = accounts;
+    this.identities = identities;
+    this.passkeys = passkeys;
+    this.limits = limits;
+    this.links = links;
+  }
+
+  /**
+   * @param password empty if the user has none
+   * @param ticket from {@code POST /auth/passkeys/options}
+   * @param credential the passkey assertion for that ticket, or null
+   */
+  public record ProofFields(
+      @Nullable String password, @Nullable String ticket, @Nullable String credential) {}
+
+  /**
+   * Returns whether the caller has no password and is verified by other means: a passkey, or a
+   * session of a user whose only sign-in method is an identity provider. Users provisioned by an
+   * application also have no password, but may not change how they sign in.
+   *
+   * @throws ApiException if a passkey is required and missing or invalid
+   */
+  boolean isVerifiedWithoutPassword(ApiRequest call) {
+    UserId user = call.userId();
+    if (accounts.hasPassword(user)) {
+      return false;
+    }
+    if (passkeys.list(user).isEmpty()) {
+      return call.requireUser().sessionId() != 0 && !identities.list(user).isEmpty();
+    }
+    ProofFields proof = call.body(ProofFields.class);
+    boolean verified =
+        proof.ticket() != null
+            && proof.credential() != null
+            && passkeys
+                .verify(links.origin(call), proof.ticket(), proof.credential())
+                .filter(user::equals)
+                .isPresent();
+    if (!verified) {
+      SecurityLog.failedPasswordChange(call);
+      throw PasskeyRoutes.passkeyRejected();
+    }
+    return true;
+  }
+
+  /**
+   * Requires the correct password, or an empty one from a verified user who has none.
+   *
+   * @throws ApiException otherwise
+   */
+  void require(ApiRequest call) {
+    String password = RequestFields.required(call.body(ProofFields.class).password(), "password");
+    if (password.isEmpty() && isVerifiedWithoutPassword(call)) {
+      return;
+    }
+    limits.checkPasswordAttempt(call.userId());
+    switch (accounts.verifyPassword(call.userId(), password)) {
+      case MATCHES -> {}
+      case DIFFERS -> {
+        SecurityLog.failedPasswordChange(call);
+        throw ApiException.of(Code.WRONG_PASSWORD, "password is not the current one");
+      }
+      case BUSY -> throw AuthRoutes.busy();
+    }
+  }
+}

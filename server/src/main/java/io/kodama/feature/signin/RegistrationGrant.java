@@ -1,0 +1,78 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamConfig.PermittedUsers;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The authorization under which an account is registered. */
+public sealed interface RegistrationGrant {
+
+  /** Registration is open to everyone. */
+  record Open() implements RegistrationGrant {}
+
+  /** The server has no administrator yet, so the first user becomes one. */
+  record FirstUser() implements RegistrationGrant {}
+
+  /**
+   * An invitation. Registering consumes one of its uses and joins its rooms.
+   *
+   * @param adminsOnly whether only invitations from administrators are accepted
+   */
+  record Invited(TokenHash code, boolean adminsOnly) implements RegistrationGrant {}
+
+  /** The result of a registration. */
+  sealed interface Outcome {
+
+    /**
+     * The account was created.
+     *
+     * @param rooms the rooms that the user has joined
+     */
+    record Created(User user, List<RoomId> rooms) implements Outcome {}
+
+    record NameTaken() implements Outcome {}
+
+    /** The external identity is already linked to another account. */
+    record IdentityTaken() implements Outcome {}
+
+    /** The grant is invalid or no longer valid. */
+    record NotAllowed() implements Outcome {}
+  }
+
+  /**
+   * Returns the grant under which a user may register now. Registration is always possible on a
+   * server without an administrator.
+   *
+   * @param invite an invitation code, or null; email verification also uses one
+   */
+  static RegistrationGrant of(TeamConfig settings, @Nullable String invite) {
+    return of(settings, invite, null);
+  }
+
+  /**
+   * Returns the grant for a user with an external identity.
+   *
+   * @param email the address verified by the identity provider, or null
+   */
+  static RegistrationGrant of(
+      TeamConfig settings, @Nullable String invite, @Nullable String email) {
+
+    if (settings.registration() == RegistrationPolicy.CLOSED) {
+      return new FirstUser();
+    }
+    if (invite != null) {
+      return new Invited(Secrets.hash(invite), settings.invites() == PermittedUsers.ADMINS);
+    }
+    boolean open =
+        settings.emailDomains().isEmpty() || (email != null && settings.allowsEmail(email));
+    return settings.registration() == RegistrationPolicy.OPEN && open
+        ? new Open()
+        : new FirstUser();
+  }
+}

@@ -1,0 +1,124 @@
+package io.kodama.feature.signin;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Credential;
+import io.kodama.core.user.TokenStore.Session;
+import io.kodama.feature.signin.session.CredentialRegistry;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and revokes the caller's sessions, and changes the password. */
+public final class SessionRoutes implements Routes {
+
+  private final AccountService accounts;
+  private final CredentialRegistry credentials;
+  private final Reauthenticator reauthenticator;
+  private final ApiRateLimits limits;
+
+  public SessionRoutes(
+      AccountService accounts,
+      CredentialRegistry credentials,
+      Reauthenticator reauthenticator,
+      ApiRateLimits limits) {
+    this.accounts = accounts;
+    this.credentials = credentials;
+    this.reauthenticator = reauthenticator;
+    this.limits = limits;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/auth/sign-ins", USER_READ, this::list),
+        Endpoint.of("DELETE", "/auth/sign-ins", USER_WRITE, this::revokeOthers),
+        Endpoint.of("DELETE", "/auth/sign-ins/:sign_in_id", USER_WRITE, this::revoke),
+        Endpoint.of("PUT", "/auth/password", USER_WRITE, this::changePassword));
+  }
+
+  public record SessionView(
+      String signInId,
+      DeviceId deviceId,
+      String client,
+      String address,
+      Instant createdAt,
+      Instant lastUsedAt,
+      boolean current) {
+
+    public static SessionView of(Session session, long current) {
+      return new SessionView(
+          Long.toString(session.id()),
+          session.deviceId(),
+          session.client(),
+          session.network(),
+          session.createdAt(),
+          session.lastUsedAt(),
+          session.id() == current);
+    }
+  }
+
+  record SessionList(List<SessionView> signIns) {}
+
+  /**
+   * Includes the fields of {@link Reauthenticator.ProofFields} for a user who has no password yet.
+   */
+  public record ChangePasswordRequest(
+      @Nullable String password,
+      @Nullable String newPassword,
+      @Nullable String ticket,
+      @Nullable String credential) {}
+
+  private ApiResponse list(ApiRequest call) {
+    long current = call.requireUser().sessionId();
+    return ApiResponse.ok(
+        new SessionList(
+            accounts.listSessions(call.userId()).stream()
+                .map(session -> SessionView.of(session, current))
+                .toList()));
+  }
+
+  private ApiResponse revokeOthers(ApiRequest call) {
+    credentials.revokeAll(call.userId(), call.caller().credential(), call.actor());
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse revoke(ApiRequest call) {
+    if (!accounts.revokeSession(call.userId(), call.idInPath("sign_in_id"))) {
+      throw ApiException.notFound("sign-in");
+    }
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse changePassword(ApiRequest call) {
+    ChangePasswordRequest body = call.body(ChangePasswordRequest.class);
+    String password = RequestFields.required(body.password(), "password");
+    String next = RequestFields.newPassword(body.newPassword(), "new_password");
+    limits.checkPasswordAttempt(call.userId());
+    UserId user = call.userId();
+    Credential currentCredential = call.caller().credential();
+    boolean isFirstPassword = password.isEmpty() && reauthenticator.isVerifiedWithoutPassword(call);
+    return switch (isFirstPassword
+        ? accounts.setPassword(user, next, currentCredential)
+        : accounts.changePassword(user, password, next, currentCredential)) {
+      case CHANGED -> ApiResponse.noContent();
+      case WRONG_PASSWORD -> {
+        SecurityLog.failedPasswordChange(call);
+        throw ApiException.of(Code.WRONG_PASSWORD, "password is not the current one");
+      }
+      case COMMON_PASSWORD -> throw AuthRoutes.commonPassword();
+      case BUSY -> throw AuthRoutes.busy();
+    };
+  }
+}

@@ -1,0 +1,316 @@
+package io.kodama.feature.signin;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.auth.AccountName;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Actor;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.ExternalIdentityService.RegistrationResult;
+import io.kodama.feature.signin.oidc.ExternalIdentity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.GroupGrants;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
+import io.kodama.feature.signin.oidc.OpenIdProvider;
+import io.kodama.feature.signin.oidc.OpenIdProvider.AuthorizationRedirect;
+import io.kodama.feature.signin.oidc.OpenIdProvider.Callback;
+import io.kodama.feature.signin.oidc.OpenIdProvider.CallbackResult;
+import io.kodama.feature.signin.oidc.OpenIdProviders;
+import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Single sign-on with OpenID Connect. A user who returns from the identity provider receives a
+ * ticket that proves the external identity. With it the user can sign in, register, or link the
+ * identity to the current account.
+ */
+public final class SingleSignOnRoutes implements Routes {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SingleSignOnRoutes.class);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
+  private final OpenIdProviders providers;
+  private final ExternalIdentityService identities;
+  private final TeamSettingsService rules;
+  private final Reauthenticator reauthenticator;
+  private final SignInRateLimits limits;
+  private final MembershipPublisher membershipPublisher;
+  private final GroupSynchronizer groups;
+  private final PublicUrls links;
+
+  public SingleSignOnRoutes(
+      OpenIdProviders providers,
+      ExternalIdentityService identities,
+      TeamSettingsService rules,
+      Reauthenticator reauthenticator,
+      SignInRateLimits limits,
+      MembershipPublisher membershipPublisher,
+      GroupSynchronizer groups,
+      PublicUrls links) {
+    this.providers = providers;
+    this.identities = identities;
+    this.rules = rules;
+    this.reauthenticator = reauthenticator;
+    this.limits = limits;
+    this.membershipPublisher = membershipPublisher;
+    this.groups = groups;
+    this.links = links;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.unauthenticated("GET", "/auth/providers", this::listProviders),
+        Endpoint.unauthenticated("POST", "/auth/providers/:provider_id", this::startAuthorization),
+        Endpoint.unauthenticated(
+            "POST", "/auth/providers/:provider_id/identity", this::handleCallback),
+        Endpoint.unauthenticated("POST", "/auth/identity", this::signIn),
+        Endpoint.unauthenticated("POST", "/auth/identity/account", this::register),
+        Endpoint.of("GET", "/auth/identities", USER_READ, this::list),
+        Endpoint.of("POST", "/auth/identities", USER_WRITE, this::link),
+        Endpoint.of("DELETE", "/auth/identities/:identity_id", USER_WRITE, this::unlink));
+  }
+
+  record ProviderView(String providerId, String name) {}
+
+  record ProviderList(List<ProviderView> providers) {}
+
+  record AuthorizationResponse(String url, String ticket) {}
+
+  public record CallbackRequest(
+      @Nullable String ticket,
+      @Nullable String state,
+      @Nullable String code,
+      @Nullable String issuer) {}
+
+  /**
+   * @param known whether the identity is linked to an account; if not, the names are suggestions
+   *     for a new one
+   */
+  record CallbackResponse(String identity, boolean known, String username, String displayName) {}
+
+  public record SignInRequest(@Nullable String identity, @Nullable String deviceId) {}
+
+  public record RegisterRequest(
+      @Nullable String identity,
+      @Nullable String username,
+      @Nullable String displayName,
+      @Nullable String deviceId,
+      @Nullable String invite) {}
+
+  /** Includes the fields of {@link Reauthenticator.ProofFields} to reauthenticate the caller. */
+  public record LinkIdentityRequest(
+      @Nullable String identity,
+      @Nullable String password,
+      @Nullable String ticket,
+      @Nullable String credential) {}
+
+  record IdentityView(
+      String identityId,
+      String providerId,
+      String provider,
+      String label,
+      Instant createdAt,
+      @Nullable Instant lastUsedAt) {}
+
+  record IdentityList(List<IdentityView> identities) {}
+
+  private ApiResponse listProviders(ApiRequest call) {
+    return ApiResponse.ok(
+        new ProviderList(
+            providers.all().stream()
+                .map(provider -> new ProviderView(provider.id(), provider.name()))
+                .toList()));
+  }
+
+  private OpenIdProvider providerInPath(ApiRequest call) {
+    return providers
+        .find(call.path().getOrDefault("provider_id", ""))
+        .orElseThrow(() -> ApiException.notFound("provider"));
+  }
+
+  private ApiResponse startAuthorization(ApiRequest call) {
+    OpenIdProvider provider = providerInPath(call);
+    try {
+      AuthorizationRedirect authorization =
+          provider.startAuthorization(links.redirectUri(call, provider.id()));
+      return ApiResponse.ok(new AuthorizationResponse(authorization.url(), authorization.ticket()));
+    } catch (IOException e) {
+      throw providerUnavailable(provider);
+    }
+  }
+
+  private static ApiException providerUnavailable(OpenIdProvider provider) {
+    return ApiException.busy(provider.name() + " does not answer", RETRY_AFTER);
+  }
+
+  private ApiResponse handleCallback(ApiRequest call) {
+    CallbackRequest body = call.body(CallbackRequest.class);
+    OpenIdProvider provider = providerInPath(call);
+    Callback callback =
+        new Callback(
+            RequestFields.required(body.ticket(), "ticket"),
+            RequestFields.required(body.state(), "state"),
+            RequestFields.required(body.code(), "code"),
+            body.issuer());
+    limits.checkNetwork(call);
+    return switch (provider.handleCallback(callback)) {
+      case CallbackResult.Authenticated(ExternalIdentity externalIdentity) ->
+          ApiResponse.ok(toCallbackResponse(externalIdentity));
+      case CallbackResult.DomainNotAllowed() ->
+          throw ApiException.of(
+              Code.IDENTITY_REFUSED, "this account does not belong to those that may come");
+      case CallbackResult.Rejected(String reason) -> {
+        LOG.info("sign-in with {} was refused: {}", provider.name(), reason);
+        throw invalidIdentity();
+      }
+      case CallbackResult.Unreachable(String reason) -> {
+        LOG.warn("sign-in with {} did not work: {}", provider.name(), reason);
+        throw providerUnavailable(provider);
+      }
+    };
+  }
+
+  private CallbackResponse toCallbackResponse(ExternalIdentity externalIdentity) {
+    Optional<User> linked = identities.find(externalIdentity).map(Link::user);
+    String identity =
+        identities.issueTicket(externalIdentity, linked.map(User::userId).orElse(null));
+    return linked
+        .map(user -> new CallbackResponse(identity, true, user.username(), user.displayName()))
+        .orElseGet(
+            () ->
+                new CallbackResponse(
+                    identity, false, externalIdentity.username(), externalIdentity.displayName()));
+  }
+
+  private static ApiException invalidIdentity() {
+    return ApiException.of(
+        Code.IDENTITY_INVALID, "the provider did not confirm it, or too long ago");
+  }
+
+  private ExternalIdentity readIdentityTicket(@Nullable String identity) {
+    return identities
+        .readTicket(RequestFields.required(identity, "identity"))
+        .orElseThrow(SingleSignOnRoutes::invalidIdentity);
+  }
+
+  private ApiResponse signIn(ApiRequest call) {
+    SignInRequest body = call.body(SignInRequest.class);
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
+    ExternalIdentity externalIdentity = readIdentityTicket(body.identity());
+    Link link =
+        identities.find(externalIdentity).orElseThrow(() -> ApiException.notFound("account"));
+    if (!identities.consumeTicket(RequestFields.required(body.identity(), "identity"))) {
+      throw invalidIdentity();
+    }
+    return ApiResponse.ok(
+        AuthRoutes.SessionResponse.of(startSession(call, link, externalIdentity, device)));
+  }
+
+  private SessionTokens startSession(
+      ApiRequest call, Link link, ExternalIdentity externalIdentity, @Nullable DeviceId device) {
+    UserId user = link.user().userId();
+    SessionTokens grant =
+        identities
+            .signIn(user, AuthRoutes.origin(call, device))
+            .orElseThrow(
+                () ->
+                    ApiException.of(Code.DEACTIVATED, "an administrator has closed this account"));
+    Actor actor = new Actor(null, externalIdentity.provider(), call.clientAddress());
+    GroupGrants granted = groups.apply(user, externalIdentity.groups(), link.given(), actor);
+    identities.recordSignIn(link, externalIdentity, granted);
+    return grant;
+  }
+
+  private ApiResponse register(ApiRequest call) {
+    RegisterRequest body = call.body(RegisterRequest.class);
+    String username = RequestFields.newUsername(body.username());
+    String displayName =
+        body.displayName() == null ? username : RequestFields.displayName(body.displayName());
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
+    ExternalIdentity externalIdentity = readIdentityTicket(body.identity());
+    limits.checkRegistration(username, call);
+    RegistrationGrant registrationGrant =
+        RegistrationGrant.of(rules.current(), body.invite(), externalIdentity.email());
+    return switch (identities.register(
+        new AccountName(username, displayName),
+        externalIdentity,
+        AuthRoutes.origin(call, device),
+        registrationGrant)) {
+      case RegistrationResult.Created(UserId user, List<RoomId> rooms) -> {
+        SessionTokens grant =
+            startSession(
+                call, identities.find(externalIdentity).orElseThrow(), externalIdentity, device);
+        SecurityLog.newAccount(call, username, grant.user().admin());
+        membershipPublisher.publishJoined(user, rooms);
+        yield ApiResponse.created(AuthRoutes.SessionResponse.of(grant));
+      }
+      case RegistrationResult.UsernameTaken() -> throw RegistrationRoutes.usernameTaken();
+      case RegistrationResult.IdentityTaken() -> throw identityTaken();
+      case RegistrationResult.NotAdmitted() ->
+          throw RegistrationRoutes.registrationDenied(registrationGrant);
+    };
+  }
+
+  private static ApiException identityTaken() {
+    return ApiException.of(Code.IDENTITY_TAKEN, "it opens another account here already");
+  }
+
+  private ApiResponse list(ApiRequest call) {
+    return ApiResponse.ok(
+        new IdentityList(identities.list(call.userId()).stream().map(this::view).toList()));
+  }
+
+  private IdentityView view(Identity identity) {
+    Optional<OpenIdProvider> provider = providers.find(identity.provider());
+    return new IdentityView(
+        Long.toString(identity.id()),
+        identity.provider(),
+        provider.map(OpenIdProvider::name).orElse(identity.provider()),
+        identity.label(),
+        identity.createdAt(),
+        identity.lastUsedAt());
+  }
+
+  private ApiResponse link(ApiRequest call) {
+    String identity =
+        RequestFields.required(call.body(LinkIdentityRequest.class).identity(), "identity");
+    ExternalIdentity externalIdentity = readIdentityTicket(identity);
+    reauthenticator.require(call);
+    return switch (identities.link(call.userId(), externalIdentity, call.actor())) {
+      case DONE -> ApiResponse.noContent();
+      case TAKEN -> throw identityTaken();
+      case TOO_MANY -> throw ApiException.invalid("more accounts elsewhere than anybody needs");
+    };
+  }
+
+  private ApiResponse unlink(ApiRequest call) {
+    return switch (identities.unlink(call.userId(), call.idInPath("identity_id"), call.actor())) {
+      case DONE -> ApiResponse.noContent();
+      case UNKNOWN -> throw ApiException.notFound("identity");
+      case ONLY_WAY ->
+          throw ApiException.of(
+              Code.ONLY_WAY_IN, "choose a password first, or nobody could sign in");
+    };
+  }
+}

@@ -1,0 +1,156 @@
+package io.kodama.feature.signin;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.feature.signin.twofactor.TwoFactorService;
+import io.kodama.feature.signin.twofactor.TwoFactorService.EnrollmentDetails;
+import io.kodama.feature.signin.twofactor.TwoFactorService.PendingSignIn;
+import io.kodama.feature.signin.twofactor.TwoFactorStore.Enrollment;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Two-factor authentication: enrollment, sign-in with a code, and disabling it. */
+public final class TwoFactorRoutes implements Routes {
+
+  private final TwoFactorService twoFactor;
+  private final AccountService accounts;
+  private final UserStore users;
+  private final TeamSettingsService rules;
+  private final Reauthenticator reauthenticator;
+  private final ApiRateLimits limits;
+  private final SignInRateLimits signInLimits;
+  private final AuditStore audit;
+  private final InstantSource clock;
+
+  public TwoFactorRoutes(
+      TwoFactorService twoFactor,
+      AccountService accounts,
+      UserStore users,
+      TeamSettingsService rules,
+      Reauthenticator reauthenticator,
+      ApiRateLimits limits,
+      SignInRateLimits signInLimits,
+      AuditStore audit,
+      InstantSource clock) {
+    this.twoFactor = twoFactor;
+    this.accounts = accounts;
+    this.users = users;
+    this.rules = rules;
+    this.reauthenticator = reauthenticator;
+    this.limits = limits;
+    this.signInLimits = signInLimits;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.unauthenticated("POST", "/auth/second-step/sign-in", this::signIn),
+        Endpoint.of("GET", "/auth/second-step", USER_READ, this::getStatus),
+        Endpoint.of("POST", "/auth/second-step", USER_WRITE, this::startEnrollment),
+        Endpoint.of("PUT", "/auth/second-step", USER_WRITE, this::enable),
+        Endpoint.of("POST", "/auth/second-step/end", USER_WRITE, this::disable),
+        Endpoint.of(
+            "DELETE", "/admin/users/:user_id/second-step", ADMIN_MANAGE, this::disableForUser));
+  }
+
+  public record CodeRequest(@Nullable String ticket, @Nullable String code) {}
+
+  /**
+   * @param password whether the user has a password, which two-factor authentication requires
+   */
+  record TwoFactorStatus(boolean on, int recoveryCodes, boolean password) {}
+
+  record SetupView(String secret, String url, String ticket) {}
+
+  record RecoveryCodesResponse(List<String> recoveryCodes) {}
+
+  private ApiResponse signIn(ApiRequest call) {
+    CodeRequest body = call.body(CodeRequest.class);
+    String ticket = RequestFields.required(body.ticket(), "ticket");
+    String code = RequestFields.required(body.code(), "code");
+    PendingSignIn pending =
+        twoFactor.findPendingSignIn(ticket).orElseThrow(TwoFactorRoutes::ticketExpired);
+    String username = pending.user().username();
+    signInLimits.checkTwoFactorCode(username, call);
+    Optional<SessionTokens> grant =
+        twoFactor.signIn(ticket, pending, code, AuthRoutes.origin(call, pending.device()));
+    if (grant.isEmpty()) {
+      SecurityLog.failedSignIn(call, username, true);
+      audit.add(call.actor(), Action.SIGN_IN_REFUSED, username, clock.instant());
+      throw wrongCode();
+    }
+    return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant.get()));
+  }
+
+  private static ApiException ticketExpired() {
+    return ApiException.of(
+        Code.IDENTITY_INVALID, "it took too long; begin with the password again");
+  }
+
+  private static ApiException wrongCode() {
+    return ApiException.of(Code.WRONG_CODE, "this is no code of now, or it was used before");
+  }
+
+  private ApiResponse getStatus(ApiRequest call) {
+    Optional<Enrollment> enrollment = twoFactor.findEnrollment(call.userId());
+    return ApiResponse.ok(
+        new TwoFactorStatus(
+            enrollment.isPresent(),
+            enrollment.map(Enrollment::recoveryCodes).orElse(0),
+            accounts.hasPassword(call.userId())));
+  }
+
+  private ApiResponse startEnrollment(ApiRequest call) {
+    reauthenticator.require(call);
+    User user = users.find(call.userId()).orElseThrow(() -> ApiException.notFound("user"));
+    EnrollmentDetails setup = twoFactor.startEnrollment(user, rules.current().name());
+    return ApiResponse.ok(new SetupView(setup.secret(), setup.url(), setup.ticket()));
+  }
+
+  private ApiResponse enable(ApiRequest call) {
+    CodeRequest body = call.body(CodeRequest.class);
+    String ticket = RequestFields.required(body.ticket(), "ticket");
+    String code = RequestFields.required(body.code(), "code");
+    limits.checkPasswordAttempt(call.userId());
+    return twoFactor
+        .enable(call.userId(), ticket, code, call.actor())
+        .map(codes -> ApiResponse.ok(new RecoveryCodesResponse(codes)))
+        .orElseThrow(TwoFactorRoutes::wrongCode);
+  }
+
+  private ApiResponse disable(ApiRequest call) {
+    reauthenticator.require(call);
+    twoFactor.disable(call.userId(), call.actor());
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse disableForUser(ApiRequest call) {
+    UserId user = call.userInPath();
+    if (users.find(user).filter(found -> !found.isDeleted()).isEmpty()) {
+      throw ApiException.notFound("user");
+    }
+    twoFactor.disable(user, call.actor());
+    return ApiResponse.noContent();
+  }
+}

@@ -1,0 +1,348 @@
+package io.kodama.feature.signin.oidc;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.session.SignInMethods;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The external identities that are linked to accounts for single sign-on. Issuer and subject
+ * identify an identity permanently; names and email addresses at the identity provider can be
+ * reassigned.
+ */
+public final class ExternalIdentityStore {
+
+  /** The maximum number of identities per user. */
+  public static final int MAX_IDENTITIES_PER_USER = 20;
+
+  private static final Sql FIND = Sql.of("identities", "find_identity");
+  private static final Sql INSERT = Sql.of("identities", "insert_identity");
+  private static final Sql LIST_IDENTITIES = Sql.of("identities", "identities_of_user");
+  private static final Sql RECORD_IDENTITY_USE = Sql.of("identities", "use_identity");
+  private static final Sql DELETE = Sql.of("identities", "delete_identity");
+  private static final Sql SET_EMAIL = Sql.of("identities", "set_email_if_none");
+
+  private static final Sql INSERT_PENDING_LINK = Sql.of("identities", "expect_identity");
+  private static final Sql LIST_PENDING_LINKS = Sql.of("identities", "expected_of_user");
+  private static final Sql FIND_PENDING_LINK_USER = Sql.of("identities", "who_expects");
+  private static final Sql CLAIM_PENDING_LINK = Sql.of("identities", "take_expected");
+  private static final Sql DELETE_PENDING_LINK = Sql.of("identities", "delete_expected");
+
+  private final ChatDatabase database;
+
+  public ExternalIdentityStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  public Optional<Link> find(String issuer, String subject) {
+    return database.autocommit("find an identity", connection -> find(connection, issuer, subject));
+  }
+
+  public static Optional<Link> find(Connection connection, String issuer, String subject)
+      throws SQLException {
+    try (Query statement = FIND.on(connection)) {
+      statement.set("issuer", issuer);
+      statement.set("subject", subject);
+      return statement.one(
+          row ->
+              new Link(
+                  row.getLong(6),
+                  UserStore.readUser(row),
+                  new GroupGrants(
+                      Arrays.stream((Long[]) row.getArray(7).getArray()).map(RoomId::new).toList(),
+                      row.getBoolean(8))));
+    }
+  }
+
+  /** Inserts an identity. Returns whether it was newly linked to the user. */
+  public static boolean insert(
+      Connection connection, UserId user, NewIdentity identity, Instant now) throws SQLException {
+    try (Query statement = INSERT.on(connection)) {
+      statement.set("identity_id", identity.id());
+      statement.set("issuer", identity.issuer());
+      statement.set("subject", identity.subject());
+      statement.set("user_id", user.value());
+      statement.set("provider", identity.provider());
+      statement.set("label", identity.label());
+      statement.set("now", now);
+      if (statement.update() == 0) {
+        return false;
+      }
+    }
+    if (identity.email() != null) {
+      try (Query statement = SET_EMAIL.on(connection)) {
+        statement.set("email", identity.email());
+        statement.set("user_id", user.value());
+        statement.update();
+      }
+    }
+    return true;
+  }
+
+  /** Links an external identity to a user's account. */
+  public LinkResult link(UserId user, NewIdentity identity, Actor by, Instant now) {
+    return database.transact(
+        "link an identity",
+        connection -> {
+          SignInMethods.lockAndCount(connection, user);
+          if (list(connection, user).size() >= MAX_IDENTITIES_PER_USER) {
+            return LinkResult.TOO_MANY;
+          }
+          if (insert(connection, user, identity, now)) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.IDENTITY_LINKED, user.toString(), identity.provider());
+            return LinkResult.DONE;
+          }
+          return find(connection, identity.issuer(), identity.subject())
+                  .filter(link -> link.user().userId().equals(user))
+                  .isPresent()
+              ? LinkResult.DONE
+              : LinkResult.TAKEN;
+        });
+  }
+
+  /**
+   * Links an identity to the account that an administrator has prepared for it, and deletes the
+   * account's pending links.
+   */
+  public Optional<Link> claimPendingLink(NewIdentity identity, Actor by, Instant now) {
+    return database.transact(
+        "meet who was expected",
+        connection -> {
+          Optional<UserId> pendingUser;
+          try (Query statement = CLAIM_PENDING_LINK.on(connection)) {
+            statement.set("provider", identity.provider());
+            statement.set("subject", identity.subject());
+            statement.set(
+                "email", identity.email() == null ? null : SqlValues.nameKey(identity.email()));
+            pendingUser = statement.one(row -> new UserId(row.getLong(1)));
+          }
+          if (pendingUser.isPresent() && insert(connection, pendingUser.get(), identity, now)) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.IDENTITY_LINKED, pendingUser.get().toString(), identity.provider());
+          }
+          return find(connection, identity.issuer(), identity.subject());
+        });
+  }
+
+  /**
+   * Adds a pending link: the first identity that signs in with this email address or subject is
+   * linked to the user.
+   */
+  public LinkResult addPendingLink(UserId user, PendingLink pendingLink, Actor by, Instant now) {
+    return database.transact(
+        "expect an identity",
+        connection -> {
+          SignInMethods.lockAndCount(connection, user);
+          if (list(connection, user).size() + listPendingLinks(connection, user).size()
+              >= MAX_IDENTITIES_PER_USER) {
+            return LinkResult.TOO_MANY;
+          }
+          String email =
+              pendingLink.email() == null ? null : SqlValues.nameKey(pendingLink.email());
+          try (Query statement = INSERT_PENDING_LINK.on(connection)) {
+            statement.set("identity_id", pendingLink.id());
+            statement.set("provider", pendingLink.provider());
+            statement.set("subject", pendingLink.subject());
+            statement.set("email", email);
+            statement.set("user_id", user.value());
+            statement.set("now", now);
+            if (statement.update() > 0) {
+              new AuditLogWriter(connection, by, now)
+                  .add(Action.IDENTITY_LINKED, user.toString(), pendingLink.provider());
+              return LinkResult.DONE;
+            }
+          }
+          try (Query statement = FIND_PENDING_LINK_USER.on(connection)) {
+            statement.set("provider", pendingLink.provider());
+            statement.set("subject", pendingLink.subject());
+            statement.set("email", email);
+            return statement
+                .one(row -> new UserId(row.getLong(1)))
+                .filter(user::equals)
+                .map(_ -> LinkResult.DONE)
+                .orElse(LinkResult.TAKEN);
+          }
+        });
+  }
+
+  /** Returns a user's pending links, oldest first. */
+  public List<PendingLink> listPendingLinks(UserId user) {
+    return database.autocommit(
+        "list expected identities", connection -> listPendingLinks(connection, user));
+  }
+
+  private static List<PendingLink> listPendingLinks(Connection connection, UserId user)
+      throws SQLException {
+    try (Query statement = LIST_PENDING_LINKS.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.all(
+          row ->
+              new PendingLink(
+                  row.getLong(1),
+                  row.getString(2),
+                  row.getString(3),
+                  row.getString(4),
+                  SqlValues.instant(row, 5)));
+    }
+  }
+
+  /** Returns a user's identities, oldest first. */
+  public List<Identity> list(UserId user) {
+    return database.autocommit("list identities", connection -> list(connection, user));
+  }
+
+  private static List<Identity> list(Connection connection, UserId user) throws SQLException {
+    try (Query statement = LIST_IDENTITIES.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.all(
+          row ->
+              new Identity(
+                  row.getLong(1),
+                  row.getString(2),
+                  row.getString(3),
+                  SqlValues.instant(row, 4),
+                  SqlValues.instantOrNull(row, 5)));
+    }
+  }
+
+  /** Unlinks an identity or deletes a pending link. */
+  public UnlinkResult unlink(UserId user, long id, Actor by, Instant now) {
+    return database.transact(
+        "unlink an identity",
+        connection -> {
+          int signInMethods = SignInMethods.lockAndCount(connection, user);
+          Optional<String> pendingLink;
+          try (Query statement = DELETE_PENDING_LINK.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("identity_id", id);
+            pendingLink = statement.one(row -> row.getString(1));
+          }
+          if (pendingLink.isPresent()) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.IDENTITY_REMOVED, user.toString(), pendingLink.get());
+            return UnlinkResult.DONE;
+          }
+          List<Identity> all = list(connection, user);
+          Optional<Identity> identity = all.stream().filter(one -> one.id() == id).findFirst();
+          if (identity.isEmpty()) {
+            return UnlinkResult.UNKNOWN;
+          }
+          if (signInMethods == 1) {
+            return UnlinkResult.ONLY_WAY;
+          }
+          try (Query statement = DELETE.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("identity_id", id);
+            statement.update();
+          }
+          new AuditLogWriter(connection, by, now)
+              .add(Action.IDENTITY_REMOVED, user.toString(), identity.get().provider());
+          return UnlinkResult.DONE;
+        });
+  }
+
+  /**
+   * Records a sign-in.
+   *
+   * @param label the user's current name at the identity provider
+   * @param grants the grants that the provider's groups have caused so far
+   */
+  public void recordUse(long id, String label, GroupGrants grants, Instant now) {
+    database.autocommit(
+        "use an identity",
+        connection -> {
+          try (Query statement = RECORD_IDENTITY_USE.on(connection)) {
+            statement.set("now", now);
+            statement.set("label", label);
+            statement.setLongs("room_ids", grants.rooms(), RoomId::value);
+            statement.set("gave_admin", grants.admin());
+            statement.set("identity_id", id);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * An identity to link.
+   *
+   * @param provider the provider's key in the settings
+   * @param label the user's name at the provider, shown so that the user can recognize the identity
+   * @param email a verified address, stored for a new user; null for none
+   */
+  public record NewIdentity(
+      long id,
+      String issuer,
+      String subject,
+      String provider,
+      String label,
+      @Nullable String email) {}
+
+  /**
+   * A pending link to an identity that has not signed in yet, identified by subject or email
+   * address.
+   *
+   * @param provider the provider's key in the settings
+   */
+  public record PendingLink(
+      long id,
+      String provider,
+      @Nullable String subject,
+      @Nullable String email,
+      Instant createdAt) {}
+
+  /** The account that an identity is linked to. */
+  public record Link(long id, User user, GroupGrants given) {}
+
+  /**
+   * The grants that result from groups at the identity provider. Only these are revoked when a user
+   * leaves a group.
+   *
+   * @param admin whether a group made the user an administrator
+   */
+  public record GroupGrants(List<RoomId> rooms, boolean admin) {
+
+    public static final GroupGrants NONE = new GroupGrants(List.of(), false);
+  }
+
+  /**
+   * A linked identity.
+   *
+   * @param lastUsedAt null if never used
+   */
+  public record Identity(
+      long id, String provider, String label, Instant createdAt, @Nullable Instant lastUsedAt) {}
+
+  /** The result of {@link #link}. */
+  public enum LinkResult {
+    /** The identity is linked to the user, possibly from before. */
+    DONE,
+    /** The identity is linked to another user. */
+    TAKEN,
+    /** The user already has {@link #MAX_IDENTITIES_PER_USER} identities. */
+    TOO_MANY
+  }
+
+  /** The result of {@link #unlink}. */
+  public enum UnlinkResult {
+    DONE,
+    UNKNOWN,
+    /** It is the user's only sign-in method. */
+    ONLY_WAY
+  }
+}

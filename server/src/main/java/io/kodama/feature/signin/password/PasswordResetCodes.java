@@ -1,0 +1,46 @@
+package io.kodama.feature.signin.password;
+
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.store.Actor;
+import io.kodama.model.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Creates password reset codes. Each is valid for one use within a day. Thread-safe and blocking.
+ */
+public final class PasswordResetCodes {
+
+  private static final Duration LIFETIME = Duration.ofDays(1);
+
+  private final PasswordResetStore store;
+  private final InstantSource clock;
+  private final Secrets secrets = new Secrets();
+
+  public PasswordResetCodes(PasswordResetStore store, InstantSource clock) {
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /** Creates a code, which is returned only here. Returns empty if the user does not exist. */
+  public Optional<Created> create(UserId user, Actor actor) {
+    Instant now = clock.instant();
+    String code = secrets.newCode();
+    Instant expiresAt = now.plus(LIFETIME);
+    return store.add(user, Secrets.hash(code), expiresAt, actor, now)
+        ? Optional.of(new Created(code, expiresAt))
+        : Optional.empty();
+  }
+
+  /** A new code. */
+  public record Created(String code, Instant expiresAt) {
+
+    /** Omits the code. */
+    @Override
+    public String toString() {
+      return "Made[" + expiresAt + "]";
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.kodama.feature.signin.password;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Password reset codes, identified by their hash. */
+public final class PasswordResetStore {
+
+  private static final Sql INSERT = Sql.of("resets", "insert_reset");
+  private static final Sql FIND_RESET = Sql.of("resets", "user_of_reset");
+  private static final Sql REDEEM_RESET = Sql.of("resets", "take_reset");
+
+  private final ChatDatabase database;
+
+  public PasswordResetStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Stores a new code. Returns false if the user does not exist. */
+  public boolean add(UserId user, TokenHash code, Instant expiresAt, Actor by, Instant now) {
+    return database.transact(
+        "add a code for a new password",
+        connection -> {
+          long epoch = TokenStore.getEpoch(connection, by.userId());
+          try (Query statement = INSERT.on(connection)) {
+            statement.set("issuer", by.credential().delegatedTo(user, epoch).encode());
+            statement.set("hash", code.value());
+            statement.set("now", now);
+            statement.set("expires_at", expiresAt);
+            statement.set("user_id", user.value());
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLogWriter(connection, by, now).add(Action.RESET_MADE, user.toString());
+          return true;
+        });
+  }
+
+  /** Returns the reset link for a code, if the code is valid. */
+  public Optional<Link> find(TokenHash code, Instant now) {
+    return database.autocommit(
+        "find a code for a new password",
+        connection -> queryLink(connection, FIND_RESET, code, now));
+  }
+
+  private static Optional<Link> queryLink(
+      Connection connection, Sql sql, TokenHash code, Instant now) throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.set("hash", code.value());
+      statement.set("now", now);
+      return statement.one(
+          row -> new Link(UserStore.readUser(row), Credential.parse(row.getString(6))));
+    }
+  }
+
+  /**
+   * Sets the password of the code's user and revokes all of the user's credentials, in one
+   * transaction. Returns empty if the code is invalid or expired.
+   *
+   * @param address the client's address
+   */
+  public Optional<User> redeem(TokenHash code, String passwordHash, String address, Instant now) {
+    return database.transact(
+        "set a new password",
+        connection -> {
+          Optional<User> user = queryLink(connection, REDEEM_RESET, code, now).map(Link::user);
+          if (user.isPresent()) {
+            UserId id = user.get().userId();
+            UserStore.changePassword(connection, id, passwordHash, Credential.NONE, now);
+            new AuditLogWriter(connection, new Actor(id, null, address), now)
+                .add(Action.PASSWORD_RESET, id.toString());
+          }
+          return user;
+        });
+  }
+
+  /**
+   * A password reset link.
+   *
+   * @param issuer the administrator or API key that created it, if any
+   */
+  public record Link(User user, Credential issuer) {}
+}

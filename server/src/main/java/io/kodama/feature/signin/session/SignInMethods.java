@@ -1,0 +1,31 @@
+package io.kodama.feature.signin.session;
+
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Counts an account's sign-in methods: its password, external identities and passkeys. */
+public final class SignInMethods {
+
+  private static final Sql LOCK_SIGN_IN_METHODS = Sql.of("identities", "lock_ways_in");
+  private static final Sql COUNT_SIGN_IN_METHODS = Sql.of("identities", "count_ways_in");
+
+  private SignInMethods() {}
+
+  /**
+   * Locks the user's row and returns the count, so that the second of two concurrent removals sees
+   * the result of the first.
+   */
+  public static int lockAndCount(Connection connection, UserId user) throws SQLException {
+    try (Query statement = LOCK_SIGN_IN_METHODS.on(connection)) {
+      statement.set("user_id", user.value());
+      statement.one(row -> row.getLong(1));
+    }
+    try (Query statement = COUNT_SIGN_IN_METHODS.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.one(row -> row.getInt(1)).orElse(0);
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.kodama.feature.signin.twofactor;
+
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.core.auth.SignInTickets.Purpose;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.session.SessionService;
+import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.feature.signin.twofactor.TwoFactorStore.Enrollment;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.AuthConfig;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Optional two-factor authentication with a TOTP code from an authenticator app, or with one of ten
+ * recovery codes. Each code is valid once. Thread-safe and blocking; call only on virtual threads.
+ */
+public final class TwoFactorService {
+
+  private static final int RECOVERY_CODE_COUNT = 10;
+  private static final String USER = "user";
+  private static final String DEVICE = "device";
+  private static final String SECRET = "secret";
+
+  private final TwoFactorStore store;
+  private final UserStore users;
+  private final SessionService sessions;
+  private final SignInTickets tickets;
+  private final InstantSource clock;
+  private final Totp totp = new Totp();
+  private final Secrets secrets = new Secrets();
+
+  public TwoFactorService(
+      ChatDatabase database,
+      AccessTokens accessTokens,
+      AuthConfig config,
+      LongSupplier ids,
+      InstantSource clock) {
+    TokenStore tokens = new TokenStore(database);
+    this.store = new TwoFactorStore(database);
+    this.users = new UserStore(database);
+    this.tickets = accessTokens.tickets(tokens);
+    this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
+    this.clock = clock;
+  }
+
+  /** Returns the user's enrollment, or empty if two-factor authentication is disabled. */
+  public Optional<Enrollment> findEnrollment(UserId user) {
+    return store.find(user);
+  }
+
+  /**
+   * Returns a ticket for a user who entered the correct password, or empty if no second factor is
+   * required.
+   */
+  public Optional<String> challenge(User user, @Nullable DeviceId device, long epoch) {
+    if (store.find(user.userId()).isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, String> claims = new HashMap<>();
+    claims.put(USER, user.userId().toString());
+    if (device != null) {
+      claims.put(DEVICE, device.value());
+    }
+    return Optional.of(tickets.issue(Purpose.SECOND_STEP, claims, user.userId(), epoch));
+  }
+
+  /**
+   * Returns the pending sign-in for a ticket from {@link #challenge}, or empty if the ticket is
+   * invalid.
+   */
+  public Optional<PendingSignIn> findPendingSignIn(String ticket) {
+    return tickets
+        .read(Purpose.SECOND_STEP, ticket)
+        .flatMap(
+            claims ->
+                UserId.parse(String.valueOf(claims.get(USER)))
+                    .flatMap(users::find)
+                    .map(
+                        user ->
+                            new PendingSignIn(
+                                user,
+                                claims.get(DEVICE) instanceof String device
+                                    ? new DeviceId(device)
+                                    : null,
+                                SignInTickets.epoch(claims))));
+  }
+
+  /** Completes a sign-in. Returns empty if the code is wrong or the user is deactivated. */
+  public Optional<SessionTokens> signIn(
+      String ticket, PendingSignIn pending, String code, SignInOrigin origin) {
+    User user = pending.user();
+    Actor actor = new Actor(user.userId(), null, origin.network());
+    return consumeCode(user.userId(), code, actor) && tickets.consume(ticket)
+        ? sessions.start(user, origin, pending.epoch())
+        : Optional.empty();
+  }
+
+  private boolean consumeCode(UserId user, String input, Actor actor) {
+    String code = Secrets.normalizeRecoveryCode(input);
+    Optional<Enrollment> enrollment = store.find(user);
+    if (enrollment.isEmpty()) {
+      return false;
+    }
+    OptionalLong step = totp.matchingStep(code, enrollment.get().secret(), clock.instant());
+    return step.isPresent()
+        ? store.useCode(user, step.getAsLong())
+        : store.useRecoveryCode(user, hashRecoveryCode(user, code), actor, clock.instant());
+  }
+
+  /** Includes the user id, so that an attacker cannot search all users' codes at once. */
+  private static TokenHash hashRecoveryCode(UserId user, String code) {
+    return Secrets.hash(user + ":" + code);
+  }
+
+  /**
+   * Starts enrollment. Codes are not required until the user has confirmed one from the app.
+   *
+   * @param issuer the account's issuer name in the app
+   */
+  public EnrollmentDetails startEnrollment(User user, String issuer) {
+    String secret = totp.newSecret();
+    return new EnrollmentDetails(
+        secret,
+        Totp.provisioningUri(issuer, user.username(), secret),
+        tickets.issue(
+            Purpose.SETUP, Map.of(USER, user.userId().toString(), SECRET, secret), user.userId()));
+  }
+
+  /**
+   * Enables two-factor authentication and returns the recovery codes, or returns empty if the code
+   * is wrong.
+   */
+  public Optional<List<String>> enable(UserId user, String ticket, String code, Actor actor) {
+    Map<String, Object> claims = tickets.read(Purpose.SETUP, ticket).orElse(Map.of());
+    if (!user.toString().equals(claims.get(USER))) {
+      return Optional.empty();
+    }
+    String secret = String.valueOf(claims.get(SECRET));
+    Instant now = clock.instant();
+    OptionalLong step = totp.matchingStep(code.replaceAll("\\s", ""), secret, now);
+    if (step.isEmpty() || !tickets.consume(ticket)) {
+      return Optional.empty();
+    }
+    List<String> recovery =
+        Stream.generate(secrets::newRecoveryCode).limit(RECOVERY_CODE_COUNT).toList();
+    List<TokenHash> hashes =
+        recovery.stream().map(one -> hashRecoveryCode(user, one.replace("-", ""))).toList();
+    store.enable(user, secret, step.getAsLong(), hashes, actor, now);
+    return Optional.of(recovery);
+  }
+
+  /** Disables two-factor authentication. Returns false if it was not enabled. */
+  public boolean disable(UserId user, Actor actor) {
+    return store.disable(user, actor, clock.instant());
+  }
+
+  /** The user who entered the password, on which device, and in which credential epoch. */
+  public record PendingSignIn(User user, @Nullable DeviceId device, long epoch) {}
+
+  /**
+   * @param secret for manual entry
+   * @param url for a QR code
+   */
+  public record EnrollmentDetails(String secret, String url, String ticket) {
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+      return "Setup[]";
+    }
+  }
+}

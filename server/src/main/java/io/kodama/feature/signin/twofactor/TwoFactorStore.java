@@ -1,0 +1,142 @@
+package io.kodama.feature.signin.twofactor;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Users' two-factor authentication secrets and recovery codes. */
+public final class TwoFactorStore {
+
+  private static final Sql FIND_ENROLLMENT = Sql.of("second_steps", "find_second_step");
+  private static final Sql DELETE_ENROLLMENT = Sql.of("second_steps", "delete_second_step");
+  private static final Sql INSERT_ENROLLMENT = Sql.of("second_steps", "insert_second_step");
+  private static final Sql INSERT_RECOVERY = Sql.of("second_steps", "insert_recovery_codes");
+  private static final Sql USE_CODE = Sql.of("second_steps", "use_code");
+  private static final Sql USE_RECOVERY = Sql.of("second_steps", "use_recovery_code");
+
+  private final ChatDatabase database;
+
+  public TwoFactorStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /** Returns a user's enrollment, or empty if two-factor authentication is disabled. */
+  public Optional<Enrollment> find(UserId user) {
+    return database.autocommit(
+        "find a second step",
+        connection -> {
+          try (Query statement = FIND_ENROLLMENT.on(connection)) {
+            statement.set("user_id", user.value());
+            return statement.one(row -> new Enrollment(row.getString(1), row.getInt(2)));
+          }
+        });
+  }
+
+  /**
+   * Enables two-factor authentication, replacing any earlier secret and recovery codes.
+   *
+   * @param lastTimeStep the time step of the code that verified the authenticator app
+   */
+  public void enable(
+      UserId user,
+      String secret,
+      long lastTimeStep,
+      List<TokenHash> recovery,
+      Actor by,
+      Instant now) {
+    database.transact(
+        "turn a second step on",
+        connection -> {
+          delete(connection, user);
+          try (Query statement = INSERT_ENROLLMENT.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("secret", secret);
+            statement.set("last_code", lastTimeStep);
+            statement.set("now", now);
+            statement.update();
+          }
+          try (Query statement = INSERT_RECOVERY.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.setTexts("hashes", recovery, TokenHash::value);
+            statement.update();
+          }
+          new AuditLogWriter(connection, by, now).add(Action.SECOND_STEP_ON, user.toString());
+          return true;
+        });
+  }
+
+  /** Disables two-factor authentication. Returns false if it was not enabled. */
+  public boolean disable(UserId user, Actor by, Instant now) {
+    return database.transact(
+        "turn a second step off",
+        connection -> {
+          boolean wasEnabled = delete(connection, user);
+          if (wasEnabled) {
+            new AuditLogWriter(connection, by, now).add(Action.SECOND_STEP_OFF, user.toString());
+          }
+          return wasEnabled;
+        });
+  }
+
+  private static boolean delete(Connection connection, UserId user) throws SQLException {
+    try (Query statement = DELETE_ENROLLMENT.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.update() > 0;
+    }
+  }
+
+  /** Consumes the code of a time step. Returns false if that or a later code was already used. */
+  public boolean useCode(UserId user, long timeStep) {
+    return database.autocommit(
+        "use a code",
+        connection -> {
+          try (Query statement = USE_CODE.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("code", timeStep);
+            return statement.update() > 0;
+          }
+        });
+  }
+
+  /** Consumes a recovery code. Returns false if the user has no such code. */
+  public boolean useRecoveryCode(UserId user, TokenHash code, Actor by, Instant now) {
+    return database.transact(
+        "use a recovery code",
+        connection -> {
+          try (Query statement = USE_RECOVERY.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("hash", code.value());
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLogWriter(connection, by, now).add(Action.RECOVERY_CODE_USED, user.toString());
+          return true;
+        });
+  }
+
+  /**
+   * A user's two-factor enrollment.
+   *
+   * @param secret the secret shared with the authenticator app, in Base32
+   * @param recoveryCodes the number of unused recovery codes
+   */
+  public record Enrollment(String secret, int recoveryCodes) {
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+      return "SecondStep[recoveryCodes=" + recoveryCodes + "]";
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package io.kodama.feature.users;
+
+import static io.kodama.core.rest.Permission.WRITE;
+
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.ApiResponse.Bytes;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.ProfileStore.Avatar;
+import io.kodama.model.UserId;
+import io.kodama.platform.image.AvatarProcessor;
+import io.kodama.platform.image.AvatarProcessor.Outcome;
+import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages avatars. They are served without authentication so that web pages can display them. An
+ * avatar's URL is unguessable and changes when the image is replaced.
+ */
+public final class AvatarRoutes implements Routes {
+
+  /** Large enough for a phone photo. */
+  public static final int MAX_BODY_BYTES = 12 * 1024 * 1024;
+
+  private static final int ID_BYTES = 16;
+  private static final Duration RESIZE_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * Avatars are immutable, so browsers can cache them without revalidation. Shared caches must not
+   * store them.
+   */
+  private static final Map<String, String> IMAGE_HEADERS =
+      Map.of(
+          "Cache-Control", "private, max-age=31536000, immutable",
+          "Content-Security-Policy", "default-src 'none'; sandbox",
+          "Cross-Origin-Resource-Policy", "cross-origin");
+
+  private final ProfileStore profiles;
+  private final ApiRateLimits limits;
+  private final AvatarProcessor resizer = new AvatarProcessor(RESIZE_TIMEOUT);
+
+  public AvatarRoutes(ProfileStore profiles, ApiRateLimits limits) {
+    this.profiles = profiles;
+    this.limits = limits;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.upload("PUT", "/users/me/picture", WRITE, MAX_BODY_BYTES, this::put),
+        Endpoint.of("DELETE", "/users/me/picture", WRITE, this::delete),
+        Endpoint.unauthenticated("GET", "/pictures/:picture_id", this::get));
+  }
+
+  private ApiResponse put(ApiRequest call) {
+    limits.checkProfileChange(call.userId());
+    return switch (resize(call.body().getBytes())) {
+      case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
+          replace(call.userId(), new Avatar(avatarId(call.userId(), large), small, large));
+      case Outcome.InvalidImage() ->
+          throw ApiException.invalid("the body must be a PNG, JPEG, WebP or GIF that can be read");
+      case Outcome.TooLarge() ->
+          throw ApiException.of(
+              Code.TOO_LARGE,
+              "a picture has at most " + AvatarProcessor.MAX_PIXELS / 1_000_000 + " megapixels");
+      case Outcome.Busy() ->
+          throw ApiException.busy("too many pictures are being worked on", Duration.ofSeconds(5));
+    };
+  }
+
+  private Outcome resize(byte[] bytes) {
+    try {
+      return resizer.process(bytes);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Busy();
+    }
+  }
+
+  private ApiResponse delete(ApiRequest call) {
+    limits.checkProfileChange(call.userId());
+    return replace(call.userId(), null);
+  }
+
+  private ApiResponse replace(UserId user, @Nullable Avatar avatar) {
+    return ApiResponse.ok(
+        OwnUserView.of(profiles.setAvatar(user, avatar).orElseThrow(ApiException::userDeleted)));
+  }
+
+  private ApiResponse get(ApiRequest call) {
+    boolean large =
+        switch (call.queryText("size")) {
+          case null -> true;
+          case "large" -> true;
+          case "small" -> false;
+          default -> throw ApiException.invalid("size must be small or large");
+        };
+    byte[] bytes =
+        profiles
+            .findAvatar(call.path().getOrDefault("picture_id", ""), large)
+            .orElseThrow(() -> ApiException.notFound("picture"));
+    return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
+  }
+
+  private static String avatarId(UserId user, ByteBuffer avatar) {
+    try {
+      MessageDigest sha = MessageDigest.getInstance("SHA-256");
+      sha.update(ByteBuffer.allocate(Long.BYTES).putLong(user.value()).flip());
+      sha.update(avatar.duplicate());
+      return Base64.getUrlEncoder()
+          .withoutPadding()
+          .encodeToString(Arrays.copyOf(sha.digest(), ID_BYTES));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java runtime has SHA-256", e);
+    }
+  }
+}

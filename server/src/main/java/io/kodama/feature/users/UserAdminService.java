@@ -1,0 +1,69 @@
+package io.kodama.feature.users;
+
+import io.kodama.core.auth.RevocationCache;
+import io.kodama.core.store.AccountStatus;
+import io.kodama.core.store.Actor;
+import io.kodama.feature.users.UserAdminStore.DeleteResult;
+import io.kodama.feature.users.UserAdminStore.EmailStatus;
+import io.kodama.feature.users.UserAdminStore.Update;
+import io.kodama.feature.users.UserAdminStore.UpdateResult;
+import io.kodama.feature.users.UserAdminStore.UserDetails;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Administers user accounts. A change of role or status takes effect in this process when the call
+ * returns, and in all others within a second. Thread-safe and blocking.
+ */
+public final class UserAdminService {
+
+  private final UserAdminStore store;
+  private final RevocationCache revocations;
+  private final InstantSource clock;
+
+  public UserAdminService(UserAdminStore store, RevocationCache revocations, InstantSource clock) {
+    this.store = store;
+    this.revocations = revocations;
+    this.clock = clock;
+  }
+
+  /** Searches by any part of a name or email address, newest first. */
+  public Slice<UserDetails> page(String query, @Nullable String cursor, int limit) {
+    return store.search(query, cursor, limit);
+  }
+
+  /** Returns the addresses that are already in use, keyed in lowercase. */
+  public Map<String, EmailStatus> findKnownEmails(Collection<String> emails) {
+    return store.findEmailStatuses(emails, clock.instant());
+  }
+
+  public UpdateResult update(UserId user, Update change, Actor actor) {
+    UpdateResult outcome = store.update(user, change, actor, clock.instant());
+    if (outcome instanceof UpdateResult.Done(_, AccountStatus status)) {
+      if (change.deactivated().isPresent()) {
+        revocations.refresh(); // load the revoked sessions before applying a reactivation
+      }
+      revocations.applyStatus(status);
+    }
+    return outcome;
+  }
+
+  /** Deletes a user's personal data. The user's messages are kept. */
+  public DeleteResult delete(UserId user, Actor actor) {
+    DeleteResult removed = store.delete(user, actor, clock.instant());
+    if (removed instanceof DeleteResult.Done(_, AccountStatus status)) {
+      revocations.applyStatus(status);
+    }
+    return removed;
+  }
+
+  /** Deletes all of a user's messages. Calling it again resumes an interrupted deletion. */
+  public void deleteMessages(UserId user) {
+    store.deleteMessages(user, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+  }
+}

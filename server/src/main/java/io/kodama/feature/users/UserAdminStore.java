@@ -1,0 +1,346 @@
+package io.kodama.feature.users;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.AccountStatus;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.core.store.postgres.MessageRange;
+import io.kodama.core.store.postgres.RemoteTier;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** User administration. Each write is one transaction. */
+public final class UserAdminStore {
+
+  private static final Sql LIST_USERS = Sql.of("people", "list_people");
+  private static final Sql FIND_EMAIL_STATUSES = Sql.of("people", "known_addresses");
+  private static final Sql LOCK_ADMINS = Sql.of("people", "lock_admins");
+  private static final Sql LOCK_USER_DETAILS = Sql.of("people", "lock_person");
+  private static final Sql UPDATE_USER = Sql.of("people", "change_person");
+
+  private static final Sql LOCK_USER = Sql.of("people", "lock_user");
+
+  /** Small enough that each transaction takes only tens of milliseconds. */
+  private static final int DELETE_BATCH_SIZE = 500;
+
+  private static final int SCAN_BATCH_SIZE = 1_000;
+
+  private final ChatDatabase database;
+
+  public UserAdminStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Lists users whose name or email address contains a text, ignoring case, newest first. Bots are
+   * found by name but omitted from the unfiltered list.
+   *
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
+   */
+  public Slice<UserDetails> search(String query, @Nullable String cursor, int limit) {
+    long before = KeysetPagination.upperBound(cursor);
+    return KeysetPagination.slice(
+        database.read(
+            "list people",
+            connection -> {
+              try (Query statement = LIST_USERS.on(connection)) {
+                statement.set("before", before);
+                statement.set("part", SqlValues.nameKey(query));
+                statement.set("folded", NameSearchKey.normalizeQuery(query));
+                statement.set("limit", limit + 1);
+                return statement.all(UserAdminStore::readUserDetails);
+              }
+            }),
+        limit,
+        user -> user.user().userId().value());
+  }
+
+  private static UserDetails readUserDetails(ResultSet row) throws SQLException {
+    return new UserDetails(
+        UserStore.readUser(row),
+        row.getString(6),
+        row.getBoolean(7),
+        SqlValues.instantOrNull(row, 8),
+        row.getBoolean(9));
+  }
+
+  /** Returns the status of each of these lowercase email addresses that is in use. */
+  public Map<String, EmailStatus> findEmailStatuses(Collection<String> emails, Instant now) {
+    return database.autocommit(
+        "find known addresses",
+        connection -> {
+          try (Query statement = FIND_EMAIL_STATUSES.on(connection)) {
+            statement.setTexts("emails", emails, SqlValues::nameKey);
+            statement.set("now", now);
+            Map<String, EmailStatus> known = new HashMap<>();
+            statement.all(
+                row ->
+                    known.put(
+                        row.getString(1),
+                        row.getBoolean(2) ? EmailStatus.HAS_ACCOUNT : EmailStatus.INVITED));
+            return known;
+          }
+        });
+  }
+
+  /**
+   * Updates the fields that are present. Deactivating a user ends all of the user's sessions and
+   * revokes the credentials that the user issued.
+   */
+  public UpdateResult update(UserId user, Update change, Actor by, Instant now) {
+    return database.transact(
+        "change user " + user,
+        connection -> {
+          boolean affectsAccess = change.admin().isPresent() || change.deactivated().isPresent();
+          List<UserId> admins = affectsAccess ? lockAdmins(connection) : List.of();
+          Optional<UserDetails> found = lock(connection, user);
+          if (found.isEmpty()) {
+            return new UpdateResult.Unknown();
+          }
+          UserDetails before = found.get();
+          boolean admin = change.admin().orElse(before.user().admin());
+          boolean deactivated = change.deactivated().orElse(before.deactivated());
+          if (before.bot() && admin) {
+            return new UpdateResult.IsBot();
+          }
+          if (admins.equals(List.of(user)) && (!admin || deactivated)) {
+            return new UpdateResult.LastAdmin();
+          }
+          String email =
+              change.email().isEmpty()
+                  ? before.email()
+                  : change.email().filter(text -> !text.isEmpty()).orElse(null);
+          write(connection, user, email, admin, deactivated);
+          if (change.displayName().isPresent()) {
+            UserStore.rename(connection, user, change.displayName().get());
+          }
+          if (deactivated != before.deactivated()) {
+            // Also on reactivation, so that credentials issued in between do not become valid.
+            CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
+          }
+          UserDetails after = lock(connection, user).orElseThrow();
+          auditChanges(new AuditLogWriter(connection, by, now), before, after);
+          return new UpdateResult.Done(after, readStatus(connection, user));
+        });
+  }
+
+  /**
+   * Erases a user's name, email address, password, sessions, and group and channel memberships. An
+   * anonymous user remains, and the messages are kept. Idempotent.
+   */
+  public DeleteResult delete(UserId user, Actor by, Instant now) {
+    return database.transact(
+        "remove user " + user,
+        connection -> {
+          List<UserId> admins = lockAdmins(connection);
+          Optional<Boolean> alreadyDeleted;
+          try (Query statement = LOCK_USER.on(connection)) {
+            statement.set("user_id", user.value());
+            alreadyDeleted = statement.one(row -> row.getBoolean(1));
+          }
+          if (alreadyDeleted.isEmpty()) {
+            return new DeleteResult.Unknown();
+          }
+          if (alreadyDeleted.get()) {
+            return new DeleteResult.Done(List.of(), readStatus(connection, user));
+          }
+          if (admins.equals(List.of(user))) {
+            return new DeleteResult.LastAdmin();
+          }
+          UserErasure deletion = new UserErasure(connection, database.remoteInTransaction(), user);
+          List<Departure> departures = deletion.leaveRooms(now);
+          CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
+          deletion.anonymize();
+          new AuditLogWriter(connection, by, now).add(Action.USER_REMOVED, user.toString());
+          return new DeleteResult.Done(departures, readStatus(connection, user));
+        });
+  }
+
+  /**
+   * Deletes all messages of a user in batches of a few hundred, and returns when none is left.
+   * Calling it again after an interruption resumes the work.
+   */
+  public void deleteMessages(UserId user, Instant now) {
+    List<RoomId> rooms =
+        database.autocommit(
+            "list rooms of user " + user,
+            connection ->
+                new UserErasure(connection, database.remoteInTransaction(), user).listAllRooms());
+    for (RoomId room : rooms) {
+      int deleted;
+      do {
+        deleted =
+            database.transact(
+                "delete messages of user " + user,
+                connection ->
+                    new UserErasure(connection, database.remoteInTransaction(), user)
+                        .deleteMessages(room, DELETE_BATCH_SIZE, now));
+      } while (deleted == DELETE_BATCH_SIZE);
+      RemoteTier remote = database.remote();
+      if (remote != null) {
+        deleteRemote(remote, room, user, now);
+      }
+    }
+  }
+
+  /** The external store has no index by author, so this scans the whole room. */
+  private void deleteRemote(RemoteTier remote, RoomId room, UserId user, Instant now) {
+    MessageRange query = MessageRange.empty(room);
+    do {
+      query =
+          remote
+              .reader()
+              .read(
+                  List.of(
+                      MessageRange.Request.first(
+                          room, query.upTo(), Long.MAX_VALUE, SCAN_BATCH_SIZE)))
+              .getFirst();
+      List<Message> messages = query.messages();
+      database.transact(
+          "delete remote messages of user " + user,
+          connection -> {
+            new UserErasure(connection, database.remoteInTransaction(), user).delete(messages, now);
+            return true;
+          });
+    } while (query.messages().size() == SCAN_BATCH_SIZE);
+  }
+
+  /**
+   * Returns the server's administrators and locks their rows, so that no concurrent transaction can
+   * demote them.
+   */
+  private static List<UserId> lockAdmins(Connection connection) throws SQLException {
+    try (Query statement = LOCK_ADMINS.on(connection)) {
+      return statement.all(row -> new UserId(row.getLong(1)));
+    }
+  }
+
+  private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {
+    return UserStore.findStatuses(connection, List.of(user)).getFirst();
+  }
+
+  private static Optional<UserDetails> lock(Connection connection, UserId user)
+      throws SQLException {
+    try (Query statement = LOCK_USER_DETAILS.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.one(UserAdminStore::readUserDetails);
+    }
+  }
+
+  private static void write(
+      Connection connection,
+      UserId user,
+      @Nullable String email,
+      boolean admin,
+      boolean deactivated)
+      throws SQLException {
+    try (Query statement = UPDATE_USER.on(connection)) {
+      statement.set("email", email);
+      statement.set("is_admin", admin);
+      statement.set("deactivated", deactivated);
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+  }
+
+  private static void auditChanges(AuditLogWriter log, UserDetails before, UserDetails after)
+      throws SQLException {
+    String user = after.user().userId().toString();
+    if (before.deactivated() != after.deactivated()) {
+      log.add(after.deactivated() ? Action.USER_DEACTIVATED : Action.USER_REACTIVATED, user);
+    }
+    if (before.user().admin() != after.user().admin()) {
+      log.add(after.user().admin() ? Action.ADMIN_NAMED : Action.ADMIN_ENDED, user);
+    }
+    if (!before.user().displayName().equals(after.user().displayName())) {
+      log.add(Action.USER_CHANGED, user, "display_name: " + after.user().displayName());
+    }
+    if (!Objects.equals(before.email(), after.email())) {
+      log.add(Action.USER_CHANGED, user, "email");
+    }
+  }
+
+  /** How an email address is in use. */
+  public enum EmailStatus {
+    HAS_ACCOUNT,
+    /** A valid invitation was sent to the address. */
+    INVITED
+  }
+
+  /**
+   * A user as administrators see it.
+   *
+   * @param email null for none
+   * @param lastUsedAt the last sign-in or session refresh; null if unknown
+   * @param bot whether it is a bot account
+   */
+  public record UserDetails(
+      User user,
+      @Nullable String email,
+      boolean deactivated,
+      @Nullable Instant lastUsedAt,
+      boolean bot) {}
+
+  /**
+   * The fields to update.
+   *
+   * @param email an empty string removes the address
+   */
+  public record Update(
+      Optional<String> displayName,
+      Optional<String> email,
+      Optional<Boolean> admin,
+      Optional<Boolean> deactivated) {}
+
+  /** The result of an update. */
+  public sealed interface UpdateResult {
+
+    record Done(UserDetails person, AccountStatus standing) implements UpdateResult {}
+
+    /** The server would have no administrator left; nothing was changed. */
+    record LastAdmin() implements UpdateResult {}
+
+    /** A bot cannot be an administrator; nothing was changed. */
+    record IsBot() implements UpdateResult {}
+
+    record Unknown() implements UpdateResult {}
+  }
+
+  /** A room from which a deleted user was removed. */
+  public record Departure(RoomId room, RoomStore.RemoveMemberResult outcome) {}
+
+  /** The result of {@link #delete}. */
+  public sealed interface DeleteResult {
+
+    record Done(List<Departure> left, AccountStatus standing) implements DeleteResult {}
+
+    /** The server would have no administrator left; nothing was changed. */
+    record LastAdmin() implements DeleteResult {}
+
+    record Unknown() implements DeleteResult {}
+  }
+}

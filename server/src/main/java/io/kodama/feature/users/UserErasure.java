@@ -1,0 +1,105 @@
+package io.kodama.feature.users;
+
+import io.kodama.core.room.MembershipChange;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.postgres.ChangeBatch;
+import io.kodama.core.store.postgres.RemoteTier;
+import io.kodama.feature.users.UserAdminStore.Departure;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Erases a user's data. Bound to one connection. */
+final class UserErasure {
+
+  private static final Sql LIST_ROOMS_TO_LEAVE = Sql.of("people", "rooms_to_leave");
+  private static final Sql ANONYMIZE_USER = Sql.of("people", "forget_person");
+  private static final Sql DELETE_PERSONAL_DATA = Sql.of("people", "forget_traces");
+  private static final Sql LIST_ALL_USER_ROOMS = Sql.of("people", "rooms_ever");
+  private static final Sql LIST_USER_MESSAGE_SEQS = Sql.of("people", "some_messages");
+
+  private final Connection connection;
+  private final @Nullable RemoteTier remote;
+  private final UserId user;
+
+  /**
+   * Creates an instance.
+   *
+   * @param remote null if all messages are in the database
+   */
+  UserErasure(Connection connection, @Nullable RemoteTier remote, UserId user) {
+    this.connection = connection;
+    this.remote = remote;
+    this.user = user;
+  }
+
+  /** Removes the user from all groups and channels. Those that the user owned get a new owner. */
+  List<Departure> leaveRooms(Instant now) throws SQLException {
+    List<Departure> departures = new ArrayList<>();
+    for (RoomId room : queryRooms(LIST_ROOMS_TO_LEAVE)) {
+      MembershipChange change = new MembershipChange(connection, room, user);
+      departures.add(new Departure(room, change.remove(user, now)));
+    }
+    return departures;
+  }
+
+  /** Returns the rooms of which the user is or was a member. */
+  List<RoomId> listAllRooms() throws SQLException {
+    return queryRooms(LIST_ALL_USER_ROOMS);
+  }
+
+  private List<RoomId> queryRooms(Sql sql) throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.all(row -> new RoomId(row.getLong(1)));
+    }
+  }
+
+  /** Anonymizes the user. Only the user ID on messages remains. */
+  void anonymize() throws SQLException {
+    for (Sql sql : List.of(ANONYMIZE_USER, DELETE_PERSONAL_DATA)) {
+      try (Query statement = sql.on(connection)) {
+        statement.set("user_id", user.value());
+        statement.update();
+      }
+    }
+  }
+
+  /** Deletes a batch of the user's messages in a room and returns their number. */
+  int deleteMessages(RoomId room, int limit, Instant now) throws SQLException {
+    List<ChangeRequest> deletions;
+    try (Query statement = LIST_USER_MESSAGE_SEQS.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.set("limit", limit);
+      deletions = statement.all(row -> deletion(room, row.getLong(1), now));
+    }
+    new ChangeBatch(connection, remote).apply(deletions);
+    return deletions.size();
+  }
+
+  /** Deletes the given messages that the user wrote. */
+  void delete(List<Message> messages, Instant now) throws SQLException {
+    List<ChangeRequest> deletions =
+        messages.stream()
+            .filter(message -> message.userId().equals(user) && !message.isDeleted())
+            .map(message -> deletion(message.roomId(), message.seq(), now))
+            .toList();
+    if (!deletions.isEmpty()) {
+      new ChangeBatch(connection, remote).apply(deletions);
+    }
+  }
+
+  private ChangeRequest deletion(RoomId room, long seq, Instant now) {
+    return new ChangeRequest(room, seq, user, new Change.Delete(), false, Instant.EPOCH, now);
+  }
+}

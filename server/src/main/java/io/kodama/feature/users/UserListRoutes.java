@@ -1,0 +1,98 @@
+package io.kodama.feature.users;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.users.UserAdminStore.EmailStatus;
+import io.kodama.feature.users.csv.CharsetDetector;
+import io.kodama.feature.users.csv.UserList;
+import io.kodama.feature.users.csv.UserList.Entry;
+import io.kodama.feature.users.csv.UserList.Result;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Previews an uploaded list of users before any invitation is sent. */
+public final class UserListRoutes implements Routes {
+
+  private static final int MAX_BYTES = 1024 * 1024;
+
+  private final UserAdminService people;
+
+  public UserListRoutes(UserAdminService people) {
+    this.people = people;
+  }
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(Endpoint.of("POST", "/admin/people/preview", ADMIN_MANAGE, this::preview));
+  }
+
+  /**
+   * @param encoding the character encoding used to read the list
+   */
+  record PreviewResponse(String encoding, List<EntryView> people) {}
+
+  /**
+   * @param line the line number in the file, from 1
+   * @param leftOut why the entry will not be invited; absent if it will be
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record EntryView(long line, String name, @Nullable String email, @Nullable String leftOut) {}
+
+  private ApiResponse preview(ApiRequest call) {
+    byte[] file = call.body().getBytes();
+    if (file.length > MAX_BYTES) {
+      throw ApiException.invalid("a list has 1 MiB at most");
+    }
+    return switch (UserList.parse(file, parseEncoding(call.queryText("encoding")))) {
+      case Result.Users(CharsetDetector encoding, List<Entry> entries) ->
+          ApiResponse.ok(new PreviewResponse(wireName(encoding), views(entries)));
+      case Result.NotText() ->
+          throw ApiException.invalid("this is no text, or not in that encoding");
+      case Result.NoHeading() ->
+          throw ApiException.invalid("no row has headings such as name and e-mail");
+      case Result.TooMany() ->
+          throw ApiException.invalid("a list has %d people at most".formatted(UserList.MAX_USERS));
+    };
+  }
+
+  private List<EntryView> views(List<Entry> entries) {
+    Map<String, EmailStatus> existingByEmail =
+        people.findKnownEmails(
+            entries.stream().flatMap(entry -> Stream.ofNullable(entry.email())).toList());
+    return entries.stream().map(entry -> view(entry, existingByEmail)).toList();
+  }
+
+  private static EntryView view(Entry entry, Map<String, EmailStatus> existingByEmail) {
+    String email = entry.email();
+    EmailStatus existing =
+        email == null ? null : existingByEmail.get(email.toLowerCase(Locale.ROOT));
+    Enum<?> leftOut = entry.leftOut() == null ? existing : entry.leftOut();
+    return new EntryView(
+        entry.line(), entry.name(), email, leftOut == null ? null : wireName(leftOut));
+  }
+
+  private static String wireName(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static @Nullable CharsetDetector parseEncoding(@Nullable String name) {
+    if (name == null) {
+      return null;
+    }
+    for (CharsetDetector encoding : CharsetDetector.values()) {
+      if (wireName(encoding).equals(name)) {
+        return encoding;
+      }
+    }
+    throw ApiException.invalid("encoding has no such value");
+  }
+}

@@ -1,9 +1,0 @@
-package io.kodama.model;
-
-/** A user's notification level. The wire form is the name in lower case. */
-public enum Notify {
-  ALL,
-  /** Direct messages, and messages that mention the user as {@code @username}. */
-  MENTIONS,
-  NONE
-}

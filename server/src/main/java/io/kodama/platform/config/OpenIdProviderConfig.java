@@ -1,0 +1,35 @@
+package io.kodama.platform.config;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An OpenID Connect identity provider.
+ *
+ * @param id its identifier in URLs and setting keys
+ * @param name its display name
+ * @param issuer exactly as the provider states it
+ * @param clientSecret empty for a public client
+ * @param domains the allowed email domains; empty to allow every user of the provider
+ * @param groupsClaim the claim that lists a user's groups
+ * @param rooms the room ids that each group grants
+ * @param adminGroup the group that grants the administrator role; empty for none
+ */
+public record OpenIdProviderConfig(
+    String id,
+    String name,
+    String issuer,
+    String clientId,
+    String clientSecret,
+    List<String> scopes,
+    List<String> domains,
+    String groupsClaim,
+    Map<String, List<Long>> rooms,
+    String adminGroup) {
+
+  /** Omits the secret. */
+  @Override
+  public String toString() {
+    return "OpenIdProviderConfig[id=" + id + ", issuer=" + issuer + ", clientId=" + clientId + "]";
+  }
+}

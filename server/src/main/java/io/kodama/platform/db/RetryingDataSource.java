@@ -1,0 +1,116 @@
+package io.kodama.platform.db;
+
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.HostResolver;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.util.PSQLState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The pool's data source, which retries until it gets a connection. The pool's own backoff grows to
+ * five seconds, which would keep callers waiting long after the database has recovered. Runs on the
+ * pool's threads, which the pool interrupts when it closes.
+ */
+public final class RetryingDataSource extends PGSimpleDataSource {
+
+  private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger(RetryingDataSource.class);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(500);
+
+  @SuppressWarnings("serial") // never serialized
+  private final JdbcHostFilter reachable = new JdbcHostFilter(new HostResolver());
+
+  private final String setting;
+  private final Duration statementTimeout;
+  private volatile boolean isPoolingChecked;
+
+  /**
+   * Creates the data source.
+   *
+   * @param setting the name of the setting that holds the URL, for error messages
+   */
+  public RetryingDataSource(DbConfig config, String setting) {
+    this.setting = setting;
+    this.statementTimeout = config.timeout();
+    setURL(config.url());
+    setUser(config.user());
+    setPassword(config.password());
+    // Longer than the statement timeout, so the database times out first.
+    setSocketTimeout((int) (config.timeout().toSeconds() * 3 / 2));
+    setConnectTimeout(5);
+    setTcpKeepAlive(true);
+    setApplicationName("kodama");
+    // Otherwise a row that violates a constraint would appear in the exception and in the logs.
+    setLogServerErrorDetail(false);
+  }
+
+  /**
+   * Checks that each connection keeps its database session, unless a check has already passed.
+   *
+   * @throws ConfigException if a connection pooler shares sessions between clients
+   */
+  public void requireSessionPooling() throws SQLException {
+    if (!isPoolingChecked) {
+      if (!SessionPooling.keepsSessions(this::open)) {
+        throw new ConfigException(setting + ": " + SessionPooling.FAILURE_MESSAGE, null);
+      }
+      isPoolingChecked = true;
+    }
+  }
+
+  /** Repeats that check before the next connection opens. */
+  public void recheckPooling() {
+    isPoolingChecked = false;
+  }
+
+  private Connection connect() throws SQLException {
+    requireSessionPooling();
+    Connection connection = open();
+    try {
+      SessionSettings.apply(connection, statementTimeout);
+      SessionPooling.mark(connection);
+      return connection;
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private Connection open() throws SQLException {
+    return DriverManager.getConnection(reachable.filter(getUrl()), getUser(), getPassword());
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(50), MAX_RETRY_DELAY, RandomGenerator.getDefault());
+    boolean logged = false;
+    while (true) {
+      try {
+        return connect();
+      } catch (ConfigException e) {
+        // Not a brief outage, so the pool's slower retries are enough.
+        LOG.error("no connection to PostgreSQL: {}", e.getMessage());
+        throw new SQLException(e.getMessage(), PSQLState.CONNECTION_REJECTED.getState(), e);
+      } catch (SQLException e) {
+        if (!logged) {
+          LOG.warn("no connection to PostgreSQL, trying on: {}", e.getMessage());
+          logged = true;
+        }
+        LockSupport.parkNanos(backoff.next().toNanos());
+        if (Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+      }
+    }
+  }
+}

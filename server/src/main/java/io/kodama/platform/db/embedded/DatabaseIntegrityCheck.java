@@ -1,0 +1,47 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads the entire database so that PostgreSQL verifies the checksum of every page. */
+public final class DatabaseIntegrityCheck {
+
+  private static final String MESSAGES = "messages";
+
+  private static final Sql DISABLE_INDEX_SCANS = Sql.of("copy", "read_all");
+  private static final Sql COUNT = Sql.of("copy", "count_rows");
+
+  private DatabaseIntegrityCheck() {}
+
+  /**
+   * Starts the database in a data directory, checks it and stops it.
+   *
+   * @return the number of messages
+   * @throws IOException if any data cannot be read
+   */
+  public static long run(Path dataFolder) throws IOException {
+    try (EmbeddedPostgres postgres = EmbeddedPostgres.start(dataFolder);
+        Connection connection =
+            DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), postgres.password())) {
+      queryCounts(connection, DISABLE_INDEX_SCANS);
+      return queryCounts(connection, COUNT).getOrDefault(MESSAGES, 0L);
+    } catch (SQLException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Map<String, Long> queryCounts(Connection connection, Sql sql) throws SQLException {
+    Map<String, Long> counts = new HashMap<>();
+    try (Query query = sql.on(connection)) {
+      query.all(row -> counts.put(row.getString(1), row.getLong(2)));
+    }
+    return counts;
+  }
+}

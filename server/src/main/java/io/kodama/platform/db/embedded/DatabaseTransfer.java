@@ -1,0 +1,88 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.JdbcHostFilter;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.runtime.HostResolver;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+
+/**
+ * Transfers an installation's data to another database. It can be repeated: each run replaces the
+ * previous copy. A target that has its own data is not modified.
+ */
+public final class DatabaseTransfer {
+
+  private static final String INSTALLATION_ID_KEY = "installation.id";
+  private static final Sql GET_NEWEST_MESSAGE_ID = Sql.of("copy", "newest_message");
+  private static final Sql HAS_USERS = Sql.of("copy", "has_people");
+  private static final Sql OWNS_TABLES = Sql.of("copy", "owns_tables");
+
+  private final Database from;
+  private final Database to;
+
+  /** Creates a transfer. Both databases must have the schema of this release. */
+  public DatabaseTransfer(Database from, Database to) {
+    this.from = from;
+    this.to = to;
+  }
+
+  /** Returns whether the target's user owns all tables, which replacing their contents requires. */
+  public boolean ownsTarget() {
+    return queryOne(to, OWNS_TABLES, row -> row.getBoolean(1));
+  }
+
+  /** Returns whether the target is empty or contains only an earlier copy of the source. */
+  public boolean canReplaceTarget() {
+    if (!queryOne(to, HAS_USERS, row -> row.getBoolean(1))) {
+      return true;
+    }
+    String own = UUID.randomUUID().toString();
+    boolean isCopy =
+        from.getOrSetInstallationValue(INSTALLATION_ID_KEY, own)
+            .equals(to.getOrSetInstallationValue(INSTALLATION_ID_KEY, own + "-other"));
+    return isCopy && newestMessageId(to) <= newestMessageId(from);
+  }
+
+  private static long newestMessageId(Database database) {
+    return queryOne(database, GET_NEWEST_MESSAGE_ID, row -> row.getLong(1));
+  }
+
+  private static <T> T queryOne(Database database, Sql sql, Query.RowMapper<T> reader) {
+    return database.autocommit(
+        "look at a database",
+        connection -> {
+          try (Query query = sql.on(connection)) {
+            return query.one(reader).orElseThrow();
+          }
+        });
+  }
+
+  /**
+   * Copies a snapshot of the source.
+   *
+   * @param progress receives the number of bytes copied so far
+   */
+  public void run(DbConfig source, DbConfig target, LongConsumer progress) throws IOException {
+    from.getOrSetInstallationValue(INSTALLATION_ID_KEY, UUID.randomUUID().toString());
+    try (Connection reading = connect(source);
+        Connection writing = connect(target)) {
+      DatabaseCopier.run(reading, writing, progress);
+    } catch (SQLException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Connection connect(DbConfig config) throws SQLException {
+    return DriverManager.getConnection(
+        new JdbcHostFilter(new HostResolver()).filter(config.url()),
+        config.user(),
+        config.password());
+  }
+}

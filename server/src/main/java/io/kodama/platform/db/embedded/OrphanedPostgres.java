@@ -1,0 +1,117 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.db.embedded.SystemProcess.Location;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Terminates a PostgreSQL process that an earlier server left running in a data directory. */
+public final class OrphanedPostgres {
+
+  private static final Logger LOG = LoggerFactory.getLogger(OrphanedPostgres.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private OrphanedPostgres() {}
+
+  /**
+   * Terminates the process, if there is one: first with a fast shutdown, then with an immediate
+   * one. The caller must hold the directory's lock.
+   *
+   * <p>PostgreSQL refuses to start while any process has the ID in its PID file. The file is
+   * therefore deleted if an unrelated process has reused the ID, as happens in containers and after
+   * a reboot, or if the process is a zombie. In case of doubt the file is kept, and PostgreSQL
+   * decides whether it can start.
+   */
+  static void terminate(Path data) throws IOException {
+    Path pidFile = data.resolve("postmaster.pid");
+    if (!Files.exists(pidFile)) {
+      return;
+    }
+    Optional<SystemProcess> recorded = findProcess(pidFile);
+    if (recorded.isPresent() && recorded.get().isRunning() && recorded.get().mayRun("postgres")) {
+      switch (recorded.get().locationRelativeTo(data)) {
+        case HERE -> terminate(recorded.get());
+        case ELSEWHERE -> {}
+        case UNKNOWN -> {
+          return;
+        }
+      }
+    }
+    awaitChildren(data);
+    Files.deleteIfExists(pidFile);
+  }
+
+  private static void terminate(SystemProcess orphan) throws IOException {
+    LOG.warn("ending the PostgreSQL that an earlier server left behind, process {}", orphan.pid());
+    for (String signal : List.of("-INT", "-QUIT", "-KILL")) {
+      sendSignal(signal, orphan);
+      if (awaitCondition(TIMEOUT, () -> !orphan.isRunning())) {
+        return;
+      }
+    }
+    throw new IOException(
+        "PostgreSQL of an earlier server, process " + orphan.pid() + ", does not end");
+  }
+
+  /**
+   * Waits for the postmaster's children. They detect its exit within moments but may write until
+   * then, and without the PID file the next postmaster would not know about them.
+   */
+  private static void awaitChildren(Path data) throws IOException {
+    if (!awaitCondition(
+        TIMEOUT, () -> SystemProcess.all("postgres").noneMatch(p -> runsIn(p, data)))) {
+      throw new IOException("processes of an earlier PostgreSQL still work in " + data);
+    }
+  }
+
+  private static boolean runsIn(SystemProcess process, Path data) {
+    return process.isRunning() && process.locationRelativeTo(data) == Location.HERE;
+  }
+
+  /** Returns the lines of a file, or an empty list if it cannot be read. */
+  public static List<String> readLines(Path file) {
+    try {
+      return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    } catch (IOException e) {
+      LOG.debug("{} cannot be read now", file, e);
+      return List.of();
+    }
+  }
+
+  private static Optional<SystemProcess> findProcess(Path pidFile) {
+    List<String> lines = readLines(pidFile);
+    return lines.isEmpty() || !lines.getFirst().strip().matches("\\d{1,9}")
+        ? Optional.empty()
+        : SystemProcess.of(Long.parseLong(lines.getFirst().strip()));
+  }
+
+  private static boolean awaitCondition(Duration timeout, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - deadline > 0) {
+        return false;
+      }
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+    }
+    return true;
+  }
+
+  private static void sendSignal(String name, SystemProcess process) throws IOException {
+    // The shell's built-in command, because a minimal Debian has no kill program.
+    Process kill =
+        new ProcessBuilder("sh", "-c", "kill " + name + " " + process.pid()).inheritIO().start();
+    try {
+      kill.waitFor(5, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.runtime.FileOwner;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directory of an embedded PostgreSQL. Creates it, locks it for one server, and repairs what
+ * copying tends to lose: permissions, owners and empty directories. Not thread-safe.
+ */
+public final class PostgresDirectory {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresDirectory.class);
+
+  /** PostgreSQL does not start if its data directory is group-writable or accessible to others. */
+  private static final Set<PosixFilePermission> FORBIDDEN_PERMISSIONS =
+      PosixFilePermissions.fromString("----w-rwx");
+
+  private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS =
+      PosixFilePermissions.fromString("rwx------");
+  private static final Set<PosixFilePermission> FILE_PERMISSIONS =
+      PosixFilePermissions.fromString("rw-------");
+  private static final Set<PosixFilePermission> EXECUTABLE_PERMISSIONS =
+      PosixFilePermissions.fromString("rwxr-xr-x");
+
+  /** Required directories that may be empty. Archives and object stores drop such directories. */
+  private static final List<String> REQUIRED_DIRECTORIES =
+      List.of(
+          "pg_commit_ts",
+          "pg_dynshmem",
+          "pg_logical/mappings",
+          "pg_logical/snapshots",
+          "pg_notify",
+          "pg_replslot",
+          "pg_serial",
+          "pg_snapshots",
+          "pg_stat",
+          "pg_stat_tmp",
+          "pg_tblspc",
+          "pg_twophase",
+          "pg_wal/archive_status",
+          "pg_wal/summaries");
+
+  private final Path path;
+  private final FileOwner owner;
+  private final Optional<List<String>> asOwner;
+
+  /**
+   * Creates an instance.
+   *
+   * @param asOwner the command prefix with which root runs programs as the owner; empty if none is
+   *     needed
+   */
+  private PostgresDirectory(Path path, FileOwner owner, Optional<List<String>> asOwner) {
+    this.path = path;
+    this.owner = owner;
+    this.asOwner = asOwner;
+  }
+
+  /** Opens the directory, creating it if necessary. */
+  public static PostgresDirectory open(Path dataFolder) throws IOException {
+    Path folder = Files.createDirectories(dataFolder.toAbsolutePath().normalize());
+    Path data = folder.resolve("postgres").resolve("data");
+    Path owned = Files.exists(data) ? data : folder.toRealPath();
+    FileOwner owner = FileOwner.of(owned);
+    Optional<List<String>> asOwner = PrivilegeDrop.prefixForOwner(owner, owned);
+    Path postgres = Files.createDirectories(folder.resolve("postgres")).toRealPath();
+    if (asOwner.isPresent()) {
+      owner.chown(postgres);
+    }
+    return new PostgresDirectory(postgres, owner, asOwner);
+  }
+
+  Path path() {
+    return path;
+  }
+
+  Path data() {
+    return path.resolve("data");
+  }
+
+  /** Returns the marker file that exists once {@link #data} is complete. */
+  Path initializedMarker() {
+    return path.resolve("initialised");
+  }
+
+  Path passwordFile() {
+    return path.resolve("password");
+  }
+
+  /** Returns the prefix for PostgreSQL commands. See {@link PrivilegeDrop}. */
+  public List<String> commandPrefix() {
+    return asOwner.orElseGet(PrivilegeDrop::prefix);
+  }
+
+  /**
+   * Locks the directory until the channel is closed or this process exits.
+   *
+   * @throws DataDirectoryInUseException if it is already locked
+   */
+  FileChannel lock() throws IOException {
+    FileChannel channel =
+        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      FileLock lock = channel.tryLock();
+      if (lock != null) {
+        return channel;
+      }
+    } catch (OverlappingFileLockException e) {
+      LOG.debug("locked within this process", e);
+    }
+    channel.close();
+    throw new DataDirectoryInUseException(path.resolve("..").normalize());
+  }
+
+  /**
+   * Returns the password, generating it on first use. It is written atomically, because a partial
+   * password would make the database inaccessible.
+   */
+  String password() throws IOException {
+    Path file = passwordFile();
+    if (!Files.exists(file)) {
+      byte[] random = new byte[24];
+      new SecureRandom().nextBytes(random);
+      Path temporary = path.resolve("password-new");
+      Files.deleteIfExists(temporary);
+      Files.createFile(temporary, PosixFilePermissions.asFileAttribute(FILE_PERMISSIONS));
+      Files.writeString(temporary, Base64.getUrlEncoder().withoutPadding().encodeToString(random));
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+    return Files.readString(file).strip();
+  }
+
+  /**
+   * Repairs ownership and permissions for the user that runs PostgreSQL.
+   *
+   * @param bin the directory of the PostgreSQL binaries
+   * @throws UnusableDataDirectoryException if the file system does not allow executing programs
+   */
+  void repair(Path bin) throws IOException {
+    restoreOwnership();
+    Set<PosixFilePermission> passwordPermissions = Files.getPosixFilePermissions(passwordFile());
+    if (!FILE_PERMISSIONS.containsAll(passwordPermissions)) {
+      Files.setPosixFilePermissions(passwordFile(), FILE_PERMISSIONS);
+    }
+    for (String program : List.of("initdb", "postgres")) {
+      makeExecutable(bin.resolve(program));
+    }
+    if (Files.exists(initializedMarker())) {
+      repairDataDirectory();
+    }
+  }
+
+  /**
+   * Transfers the files that root created to the directory's owner. Must not be called while
+   * PostgreSQL is running.
+   */
+  void restoreOwnership() throws IOException {
+    if (asOwner.isPresent()) {
+      owner.chownRecursively(path);
+    }
+  }
+
+  /** Transfers only the files next to the data directory to its owner. Safe at any time. */
+  void restoreLogOwnership() throws IOException {
+    if (asOwner.isPresent()) {
+      try (Stream<Path> files = Files.list(path)) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          owner.chown(file);
+        }
+      }
+    }
+  }
+
+  private void repairDataDirectory() throws IOException {
+    Set<PosixFilePermission> current = Files.getPosixFilePermissions(data());
+    if (current.stream().anyMatch(FORBIDDEN_PERMISSIONS::contains)
+        || !current.containsAll(DIRECTORY_PERMISSIONS)) {
+      LOG.info("{} had lost its mode, as copies do; it is the owner's alone again", data());
+      Files.setPosixFilePermissions(data(), DIRECTORY_PERMISSIONS);
+    }
+    for (String name : REQUIRED_DIRECTORIES) {
+      Path folder = data().resolve(name);
+      if (!Files.exists(folder)) {
+        Files.createDirectories(
+            folder, PosixFilePermissions.asFileAttribute(DIRECTORY_PERMISSIONS));
+      }
+    }
+    restoreOwnership();
+  }
+
+  private static void makeExecutable(Path program) throws IOException {
+    if (Files.isExecutable(program)) {
+      return;
+    }
+    Files.setPosixFilePermissions(program, EXECUTABLE_PERMISSIONS);
+    if (!Files.isExecutable(program)) {
+      throw new UnusableDataDirectoryException(
+          "programs cannot be run from %s, where the database's are (mounted with noexec?); mount it without, or choose another data folder with --data"
+              .formatted(program.getParent()));
+    }
+  }
+}

@@ -1,0 +1,232 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.runtime.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationVersion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Upgrades the data directory when a release ships a new major version of PostgreSQL, which cannot
+ * read the old files. Both versions run side by side during the upgrade, each on its own directory.
+ * The old directory is only read and is then kept, for example as {@code old-17}. After an
+ * interruption, the next start resumes from the last completed step.
+ */
+final class PostgresMajorUpgrade {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresMajorUpgrade.class);
+  private static final Sql HAS_SCHEMA = Sql.of("copy", "has_schema");
+  private static final Sql GET_SCHEMA_VERSION = Sql.of("copy", "schema_version");
+
+  /** Measured with small messages and all their indexes. A slow disk takes longer. */
+  private static final long BYTES_PER_SECOND = 15_000_000;
+
+  private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
+
+  /** The new data and its indexes may need as much disk space as the old data, which is kept. */
+  private static final double DISK_SPACE_FACTOR = 1.1;
+
+  private final PostgresDirectory folder;
+  private final Path bin;
+  private final List<String> commandPrefix;
+  private final Path staging;
+
+  PostgresMajorUpgrade(PostgresDirectory folder, Path bin, List<String> commandPrefix) {
+    this.folder = folder;
+    this.bin = bin;
+    this.commandPrefix = commandPrefix;
+    this.staging = folder.path().resolve("next");
+  }
+
+  /** Upgrades the data if necessary. The directory must not be in use. */
+  void run() throws IOException {
+    OrphanedPostgres.terminate(staging.resolve("data"));
+    if (Files.exists(completionMarker())) {
+      switchToNewData();
+    }
+    FileTree.delete(staging);
+    Optional<String> version = versionOf(folder.data());
+    if (version.isEmpty() || !Files.exists(folder.initializedMarker())) {
+      return;
+    }
+    String old = version.get();
+    String bundled = PostgresBinaries.majorVersion(bin);
+    if (!old.equals(bundled)) {
+      if (Integer.parseInt(old) > Integer.parseInt(bundled)) {
+        throw new UnusableDataDirectoryException(
+            "the data in %s is of PostgreSQL %s, and this release brings %s: start the newer release that wrote it"
+                .formatted(folder.path(), old, bundled));
+      }
+      upgrade(old, bundled);
+    }
+  }
+
+  private Path completionMarker() {
+    return staging.resolve("whole");
+  }
+
+  /**
+   * Returns an unused directory for the old data. One may exist already if the operator downgraded
+   * and is upgrading again.
+   */
+  private Path oldDataDirectory(String version) {
+    Path old = folder.path().resolve("old-" + version);
+    for (int suffix = 2; Files.exists(old.resolve("data")); suffix++) {
+      old = folder.path().resolve("old-%s-%d".formatted(version, suffix));
+    }
+    return old;
+  }
+
+  private static Optional<String> versionOf(Path data) throws IOException {
+    Path file = data.resolve("PG_VERSION");
+    return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+  }
+
+  private void upgrade(String old, String bundled) throws IOException {
+    Path oldBin =
+        PostgresBinaries.find(folder.path(), old)
+            .orElseThrow(
+                () ->
+                    new UnusableDataDirectoryException(
+                        "the data in %s is of PostgreSQL %s, whose programs are missing there: start the release that wrote it once, or restore a backup"
+                            .formatted(folder.path(), old)));
+    requireDiskSpace();
+    Files.createDirectories(staging);
+    folder.restoreOwnership();
+    Initdb.run(bin, commandPrefix, staging.resolve("data"), folder.passwordFile());
+    PostgresProcess from = start(folder.path(), oldBin);
+    try {
+      PostgresProcess to = start(staging, bin);
+      try {
+        copy(address(folder.path()), address(staging), old, bundled);
+      } catch (SQLException e) {
+        throw new IOException(
+            "the data of PostgreSQL %s cannot be taken along to %s, and is as it was: %s"
+                .formatted(old, bundled, e.getMessage()),
+            e);
+      } finally {
+        to.stop();
+      }
+    } finally {
+      from.stop();
+    }
+    Files.createFile(completionMarker());
+    switchToNewData();
+  }
+
+  private PostgresProcess start(Path directory, Path binaries) throws IOException {
+    return PostgresProcess.start(directory, binaries, commandPrefix, EmbeddedPostgres.freePort());
+  }
+
+  private RunningPostgres address(Path directory) throws IOException {
+    List<String> lines =
+        OrphanedPostgres.readLines(directory.resolve("data").resolve("postmaster.pid"));
+    return RunningPostgres.onPort(Integer.parseInt(PostgresProcess.port(lines)), folder.password());
+  }
+
+  private void requireDiskSpace() throws IOException {
+    long needed = (long) (FileTree.size(folder.data()) * DISK_SPACE_FACTOR);
+    long free = Files.getFileStore(folder.path()).getUsableSpace();
+    if (free < needed) {
+      throw new UnusableDataDirectoryException(
+          "the new PostgreSQL needs %,d MB beside the old data in %s, and %,d MB are free: make room and start again"
+              .formatted(needed / 1_000_000, folder.path(), free / 1_000_000));
+    }
+  }
+
+  private static void copy(RunningPostgres from, RunningPostgres to, String old, String bundled)
+      throws SQLException {
+    try (Connection source = connect(from);
+        Connection target = connect(to)) {
+      Optional<String> schema = schemaOf(source);
+      if (schema.isEmpty()) {
+        return; // the first start was interrupted
+      }
+      // Recreate the source's schema version, so that the new release's migrations run afterwards
+      // and can be repeated.
+      Flyway.configure()
+          .dataSource(to.jdbcUrl(), to.user(), to.password())
+          .locations("classpath:db/migration")
+          .target(MigrationVersion.fromVersion(schema.get()))
+          .load()
+          .migrate();
+      long size = DatabaseCopier.size(source);
+      LOG.info(
+          "taking the data along from PostgreSQL {} to {}: {} MB, about {}",
+          old,
+          bundled,
+          size / 1_000_000,
+          formatDuration(size / BYTES_PER_SECOND));
+      DatabaseCopier.run(source, target, new ProgressLogger(size));
+    }
+  }
+
+  private static Optional<String> schemaOf(Connection database) throws SQLException {
+    try (Query query = HAS_SCHEMA.on(database)) {
+      if (query.one(row -> row.getBoolean(1)).equals(Optional.of(false))) {
+        return Optional.empty();
+      }
+    }
+    try (Query query = GET_SCHEMA_VERSION.on(database)) {
+      return query.one(row -> row.getString(1));
+    }
+  }
+
+  private static Connection connect(RunningPostgres server) throws SQLException {
+    return DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
+  }
+
+  private static String formatDuration(long seconds) {
+    return seconds < 60 ? "a minute" : (seconds / 60 + 1) + " minutes";
+  }
+
+  /** Logs the progress periodically. */
+  private static final class ProgressLogger implements LongConsumer {
+
+    private final long size;
+    private long lastLogNanos = System.nanoTime();
+
+    ProgressLogger(long size) {
+      this.size = size;
+    }
+
+    @Override
+    public void accept(long copied) {
+      long now = System.nanoTime();
+      if (now - lastLogNanos > PROGRESS_LOG_INTERVAL.toNanos()) {
+        lastLogNanos = now;
+        LOG.info("{} of {} MB", copied / 1_000_000, size / 1_000_000);
+      }
+    }
+  }
+
+  /** Switches to the new data directory. An earlier start may have completed any of these steps. */
+  private void switchToNewData() throws IOException {
+    Path upgraded = staging.resolve("data");
+    if (Files.exists(upgraded)) {
+      Optional<String> version = versionOf(folder.data());
+      if (version.isPresent()) {
+        Path old = Files.createDirectories(oldDataDirectory(version.get()));
+        Files.move(folder.data(), old.resolve("data"));
+        LOG.info(
+            "the data is with the new PostgreSQL; as it was it stays in {}, for you to remove when all is well",
+            old);
+      }
+      Files.move(upgraded, folder.data());
+    }
+    FileTree.delete(staging);
+    folder.restoreOwnership();
+  }
+}

@@ -1,0 +1,41 @@
+package io.kodama.platform.http;
+
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+
+/**
+ * Routes the requests of the API role to the HTTP API or, for all other paths, to the web app.
+ * Callable from any event loop.
+ */
+public final class SiteRouter implements Handler<HttpServerRequest> {
+
+  private static final String API = "/api";
+  private static final String API_DESCRIPTION = "/openapi.yaml";
+
+  private final Handler<HttpServerRequest> api;
+  private final WebUi ui;
+
+  public SiteRouter(Handler<HttpServerRequest> api, WebUi ui) {
+    this.api = api;
+    this.ui = ui;
+  }
+
+  @Override
+  public void handle(HttpServerRequest request) {
+    String path = request.path();
+    if (isRead(request) && path != null && !isApi(path)) {
+      ui.handle(request);
+    } else {
+      api.handle(request);
+    }
+  }
+
+  private static boolean isRead(HttpServerRequest request) {
+    return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
+  }
+
+  private static boolean isApi(String path) {
+    return path.equals(API) || path.startsWith(API + "/") || path.equals(API_DESCRIPTION);
+  }
+}

@@ -1,0 +1,75 @@
+package io.kodama.platform.http;
+
+import io.vertx.core.buffer.Buffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.EnumMap;
+import java.util.HexFormat;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A static file of the web app, ready to send.
+ *
+ * @param compressed the compressed variants, smallest first; empty if compression saves little
+ * @param etag the entity tag (RFC 9110, 8.8.3), which is weak because all variants share it
+ */
+record StaticFile(
+    Buffer plain, Map<Compression, Buffer> compressed, String contentType, String etag) {
+
+  private static final int TAG_BYTES = 12;
+
+  private static final Map<String, String> CONTENT_TYPES =
+      Map.ofEntries(
+          Map.entry("html", "text/html; charset=utf-8"),
+          Map.entry("css", "text/css; charset=utf-8"),
+          Map.entry("js", "text/javascript; charset=utf-8"),
+          Map.entry("mjs", "text/javascript; charset=utf-8"),
+          Map.entry("json", "application/json"),
+          Map.entry("map", "application/json"),
+          Map.entry("webmanifest", "application/manifest+json"),
+          Map.entry("txt", "text/plain; charset=utf-8"),
+          Map.entry("svg", "image/svg+xml"),
+          Map.entry("png", "image/png"),
+          Map.entry("jpg", "image/jpeg"),
+          Map.entry("webp", "image/webp"),
+          Map.entry("ico", "image/x-icon"),
+          Map.entry("woff2", "font/woff2"),
+          Map.entry("mp3", "audio/mpeg"),
+          Map.entry("wasm", "application/wasm"));
+
+  /**
+   * @param variants the precompressed variants from the build. If there are none, the file is
+   *     compressed here when worthwhile.
+   */
+  static StaticFile of(String path, byte[] bytes, Map<Compression, byte[]> variants) {
+    String extension = path.substring(path.lastIndexOf('.') + 1);
+    String type = CONTENT_TYPES.getOrDefault(extension, "application/octet-stream");
+    Map<Compression, Buffer> compressed = new EnumMap<>(Compression.class);
+    variants.forEach((compression, variant) -> compressed.put(compression, Buffer.buffer(variant)));
+    byte[] gzipped = variants.isEmpty() && isText(type) ? compress(bytes) : null;
+    if (gzipped != null) {
+      compressed.put(Compression.GZIP, Buffer.buffer(gzipped));
+    }
+    return new StaticFile(Buffer.buffer(bytes), compressed, type, "W/\"" + digest(bytes) + "\"");
+  }
+
+  private static boolean isText(String type) {
+    return type.startsWith("text/") || type.endsWith("json") || type.endsWith("xml");
+  }
+
+  /** Returns null if compression saves less than 10%. */
+  private static byte @Nullable [] compress(byte[] bytes) {
+    byte[] compressed = Compression.gzip(bytes);
+    return compressed.length < bytes.length * 0.9 ? compressed : null;
+  }
+
+  private static String digest(byte[] bytes) {
+    try {
+      byte[] sha = MessageDigest.getInstance("SHA-256").digest(bytes);
+      return HexFormat.of().formatHex(sha, 0, TAG_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java runtime has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.kodama.platform.image;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The server's handle to a running {@link ThumbnailProcess}.
+ *
+ * @param folder its temporary directory, which is deleted with the process
+ */
+record ThumbnailWorker(Process process, Path folder) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ThumbnailWorker.class);
+
+  /**
+   * The environment variables passed to a process that parses untrusted files. Others may contain
+   * passwords.
+   */
+  private static final Set<String> ENVIRONMENT = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE");
+
+  /** Starts the process with a small heap. Images that need more get no thumbnail. */
+  static ThumbnailWorker start(List<String> decoders) throws IOException {
+    Path folder = Files.createTempDirectory("kodama-previews");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.awt.headless=true",
+                "-Djava.io.tmpdir=" + folder,
+                "-Dpdfbox.fontcache=" + folder,
+                "-cp",
+                classPath(),
+                ThumbnailProcess.class.getName()));
+    command.addAll(decoders);
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().keySet().retainAll(ENVIRONMENT);
+    try {
+      return new ThumbnailWorker(builder.start(), folder);
+    } catch (IOException e) {
+      Files.delete(folder);
+      throw e;
+    }
+  }
+
+  /** Returns the location of this class, followed by the class path of this process. */
+  private static String classPath() throws IOException {
+    try {
+      Path own =
+          Path.of(
+              ThumbnailWorker.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return own + File.pathSeparator + System.getProperty("java.class.path");
+    } catch (URISyntaxException e) {
+      throw new IOException("nobody knows where the program is", e);
+    }
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** See {@link ThumbnailGenerator#generate}. */
+  Optional<ImageSize> generate(Path image, SequencedMap<Integer, Path> targets) throws IOException {
+    DataOutputStream out = new DataOutputStream(process.getOutputStream());
+    out.writeUTF(image.toString());
+    for (var target : targets.entrySet()) {
+      out.writeInt(target.getKey());
+      out.writeUTF(target.getValue().toString());
+    }
+    out.writeInt(0);
+    out.flush();
+    DataInputStream in = new DataInputStream(process.getInputStream());
+    String warning = in.readUTF();
+    if (!warning.isEmpty()) {
+      LOG.warn("a HEIC or AVIF image gets no thumbnail: {}", warning);
+    }
+    ImageSize size = new ImageSize(in.readInt(), in.readInt());
+    boolean allWritten = true;
+    for (int i = 0; i < targets.size(); i++) {
+      allWritten &= in.readBoolean();
+    }
+    return allWritten ? Optional.of(size) : Optional.empty();
+  }
+
+  /** Kills the process and its descendants immediately. */
+  void kill() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+    if (!Files.isDirectory(folder)) {
+      return; // already killed
+    }
+    try (Stream<Path> written = Files.walk(folder)) {
+      for (Path path : written.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(path);
+      }
+    } catch (IOException e) {
+      LOG.debug("something is left of a preview: {}", e.toString());
+    }
+  }
+}

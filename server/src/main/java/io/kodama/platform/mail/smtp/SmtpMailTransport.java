@@ -1,0 +1,205 @@
+package io.kodama.platform.mail.smtp;
+
+import io.kodama.platform.config.MailConfig;
+import io.kodama.platform.mail.Email;
+import io.kodama.platform.mail.MailTransport;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message.RecipientType;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.io.UnsupportedEncodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Date;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+import org.jspecify.annotations.Nullable;
+
+/** Sends email over SMTP, using one connection per email. */
+public final class SmtpMailTransport implements MailTransport {
+
+  private static final String UTF_8 = StandardCharsets.UTF_8.name();
+  private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
+  private static final int IO_TIMEOUT_MILLIS = 20_000;
+
+  /** Reply codes from this value on are permanent failures (RFC 5321, 4.2.1). */
+  private static final int PERMANENT = 500;
+
+  /** "Authentication required" is a fault of the settings, not of the email (RFC 4954, 6). */
+  private static final int AUTHENTICATION_REQUIRED = 530;
+
+  private static final int CHALLENGE = 334;
+  private static final int AUTHENTICATED = 235;
+
+  private static final int MAX_REASON_LENGTH = 500;
+
+  private final MailConfig config;
+  private final Session session;
+  private final @Nullable SmtpOAuthTokens tokens;
+
+  public SmtpMailTransport(MailConfig config) {
+    this(config, Map.of(), InstantSource.system());
+  }
+
+  /**
+   * @param extraProperties additional Jakarta Mail properties
+   */
+  SmtpMailTransport(MailConfig config, Map<String, ?> extraProperties, InstantSource clock) {
+    this.tokens = config.oauth().map(oauth -> new SmtpOAuthTokens(oauth, clock)).orElse(null);
+    this.config = config;
+    Properties all = properties(config);
+    all.putAll(extraProperties);
+    this.session = Session.getInstance(all);
+  }
+
+  private static Properties properties(MailConfig config) {
+    Properties all = new Properties();
+    all.put("mail.smtp.host", config.host());
+    all.put("mail.smtp.port", String.valueOf(config.port()));
+    // Otherwise EHLO and Message-ID use the machine's name, which relays reject if unqualified.
+    all.put("mail.smtp.localhost", config.ehloName());
+    all.put("mail.from", config.from());
+    all.put("mail.smtp.connectiontimeout", String.valueOf(CONNECT_TIMEOUT_MILLIS));
+    all.put("mail.smtp.timeout", String.valueOf(IO_TIMEOUT_MILLIS));
+    all.put("mail.smtp.writetimeout", String.valueOf(IO_TIMEOUT_MILLIS));
+    all.put("mail.smtp.ssl.checkserveridentity", "true");
+    all.put("mail.mime.charset", UTF_8);
+    switch (config.security()) {
+      case STARTTLS -> {
+        all.put("mail.smtp.starttls.enable", "true");
+        all.put("mail.smtp.starttls.required", "true");
+      }
+      case TLS -> all.put("mail.smtp.ssl.enable", "true");
+      case NONE -> {}
+    }
+    all.put(
+        "mail.smtp.auth", String.valueOf(!config.username().isEmpty() && config.oauth().isEmpty()));
+    return all;
+  }
+
+  @Override
+  public Outcome send(Email email) {
+    try {
+      MimeMessage message = message(email);
+      try (Transport transport = session.getTransport("smtp")) {
+        connect(transport);
+        transport.sendMessage(message, message.getAllRecipients());
+      }
+      return new Outcome.Accepted();
+    } catch (AuthenticationFailedException e) {
+      String advice =
+          tokens == null
+              ? "check mail.username and mail.password, or set mail.oauth for Microsoft 365"
+              : "check that the OAuth application may send from this mailbox with SMTP AUTH";
+      return new Outcome.RetryLater(
+          "SMTP authentication as %s failed (%s): %s"
+              .formatted(config.username(), advice, reason(e)));
+    } catch (MessagingException | IOException e) {
+      return outcome(e);
+    }
+  }
+
+  private void connect(Transport transport) throws MessagingException, IOException {
+    if (tokens != null) {
+      String token = tokens.get();
+      transport.connect();
+      try {
+        authenticate((SMTPTransport) transport, token);
+      } catch (AuthenticationFailedException e) {
+        tokens.invalidate(token);
+        throw e;
+      }
+    } else if (config.username().isEmpty()) {
+      transport.connect();
+    } else {
+      transport.connect(config.username(), config.password());
+    }
+  }
+
+  /**
+   * Runs the XOAUTH2 exchange. The library would put the token on the AUTH line, but Microsoft's
+   * tokens exceed SMTP's command length limit and need a line of their own (RFC 4954, section 4).
+   */
+  private void authenticate(SMTPTransport transport, String token) throws MessagingException {
+    String mechanisms = transport.getExtensionParameter("AUTH");
+    if (mechanisms == null || !mechanisms.toUpperCase(Locale.ROOT).contains("XOAUTH2")) {
+      throw new MessagingException(
+          "the SMTP server does not offer XOAUTH2 authentication: check mail.host and mail.port");
+    }
+    int code = transport.simpleCommand("AUTH XOAUTH2");
+    if (code == CHALLENGE) {
+      String response = "user=" + config.username() + "\1auth=Bearer " + token + "\1\1";
+      code =
+          transport.simpleCommand(
+              Base64.getEncoder().encodeToString(response.getBytes(StandardCharsets.UTF_8)));
+    }
+    if (code == CHALLENGE) {
+      // An error challenge. The final reply follows an empty line.
+      code = transport.simpleCommand("");
+    }
+    if (code != AUTHENTICATED) {
+      throw new AuthenticationFailedException(transport.getLastServerResponse());
+    }
+  }
+
+  private MimeMessage message(Email email) throws MessagingException, UnsupportedEncodingException {
+    MimeMessage message = new MimeMessage(session);
+    message.setFrom(new InternetAddress(config.from(), oneLine(email.from()), UTF_8));
+    message.setRecipient(RecipientType.TO, new InternetAddress(email.to(), true));
+    message.setSubject(oneLine(email.subject()), UTF_8);
+    message.setText(email.text(), UTF_8);
+    message.setSentDate(Date.from(Instant.now()));
+    // Suppresses automatic replies (RFC 3834, 5).
+    message.setHeader("Auto-Submitted", "auto-generated");
+    message.saveChanges();
+    return message;
+  }
+
+  /** Prevents header injection through user-supplied text. */
+  private static String oneLine(String text) {
+    return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ");
+  }
+
+  private static Outcome outcome(Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = nextCause(cause)) {
+      int code =
+          switch (cause) {
+            case SMTPAddressFailedException rejected -> rejected.getReturnCode();
+            case SMTPSendFailedException rejected -> rejected.getReturnCode();
+            default -> 0;
+          };
+      if (code == AUTHENTICATION_REQUIRED) {
+        return new Outcome.RetryLater(reason(cause));
+      }
+      if (code >= PERMANENT) {
+        return new Outcome.Rejected(reason(cause));
+      }
+    }
+    return new Outcome.RetryLater(reason(failure));
+  }
+
+  /**
+   * Returns the next cause. The first per-address failure is chained behind the overall failure.
+   */
+  private static @Nullable Throwable nextCause(Throwable failure) {
+    Throwable next =
+        failure instanceof SendFailedException sending ? sending.getNextException() : null;
+    return next == null ? failure.getCause() : next;
+  }
+
+  private static String reason(Throwable failure) {
+    String text = oneLine(String.valueOf(failure.getMessage())).strip();
+    return text.length() <= MAX_REASON_LENGTH ? text : text.substring(0, MAX_REASON_LENGTH);
+  }
+}

@@ -1,0 +1,130 @@
+package io.kodama.platform.mail.smtp;
+
+import com.nimbusds.oauth2.sdk.ClientCredentialsGrant;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.token.AccessToken;
+import io.kodama.platform.config.MailConfig;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches and caches the access token for XOAUTH2, using the client credentials grant (RFC 6749,
+ * section 4.4). Thread-safe; callers block while a token is fetched.
+ */
+final class SmtpOAuthTokens {
+
+  private static final int TIMEOUT_MILLIS = 10_000;
+
+  /** Assumed when the response has no {@code expires_in}. */
+  private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(10);
+
+  /** Keeps a long email queue from flooding the token endpoint while the settings are wrong. */
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+  private final MailConfig.OAuth config;
+  private final InstantSource clock;
+
+  private @Nullable String token;
+  private String failure = "";
+  private Instant fetchedAt = Instant.MIN;
+  private Instant refreshAt = Instant.MIN;
+
+  SmtpOAuthTokens(MailConfig.OAuth config, InstantSource clock) {
+    this.config = config;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns a token that has at least a tenth of its lifetime left.
+   *
+   * @throws IOException with a message for the operator, which contains no secret
+   */
+  synchronized String get() throws IOException {
+    if (!clock.instant().isBefore(refreshAt)) {
+      refresh();
+    }
+    if (token == null) {
+      throw new IOException(failure);
+    }
+    return token;
+  }
+
+  /** Replaces a token that the SMTP server rejected, without waiting for it to expire. */
+  synchronized void invalidate(String rejectedToken) {
+    Instant soonest = fetchedAt.plus(RETRY_DELAY);
+    if (rejectedToken.equals(token) && soonest.isBefore(refreshAt)) {
+      refreshAt = soonest;
+    }
+  }
+
+  private void refresh() {
+    fetchedAt = clock.instant();
+    try {
+      AccessToken fetched = fetch();
+      Duration lifetime =
+          fetched.getLifetime() > 0
+              ? Duration.ofSeconds(Math.min(fetched.getLifetime(), Integer.MAX_VALUE))
+              : DEFAULT_LIFETIME;
+      token = fetched.getValue();
+      refreshAt = fetchedAt.plus(lifetime.minus(lifetime.dividedBy(10)));
+    } catch (IOException e) {
+      token = null;
+      failure = "cannot get an OAuth token from " + config.tokenUrl().getHost() + e.getMessage();
+      refreshAt = clock.instant().plus(RETRY_DELAY);
+    }
+  }
+
+  private AccessToken fetch() throws IOException {
+    HTTPResponse response = send();
+    TokenResponse parsed;
+    try {
+      parsed = TokenResponse.parse(response);
+    } catch (ParseException | IllegalArgumentException e) {
+      // The parser's message can quote the response, which may contain a token.
+      throw new IOException(" (check mail.oauth.token-url): the response contains no token", e);
+    }
+    if (parsed.indicatesSuccess()) {
+      return parsed.toSuccessResponse().getTokens().getAccessToken();
+    }
+    ErrorObject error = parsed.toErrorResponse().getErrorObject();
+    throw new IOException(
+        " (check the mail.oauth settings and the secret's expiry date): HTTP %d %s %s"
+            .formatted(
+                response.getStatusCode(),
+                Objects.toString(error.getCode(), ""),
+                Objects.toString(error.getDescription(), "")));
+  }
+
+  private HTTPResponse send() throws IOException {
+    HTTPRequest request =
+        new TokenRequest(
+                config.tokenUrl(),
+                new ClientSecretPost(
+                    new ClientID(config.clientId()), new Secret(config.clientSecret())),
+                new ClientCredentialsGrant(),
+                Scope.parse(config.scope()))
+            .toHTTPRequest();
+    request.setConnectTimeout(TIMEOUT_MILLIS);
+    request.setReadTimeout(TIMEOUT_MILLIS);
+    request.setFollowRedirects(false);
+    request.setAccept("application/json");
+    try {
+      return request.send();
+    } catch (IOException e) {
+      throw new IOException(" (check mail.oauth.token-url and the network): " + e, e);
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.kodama.platform.operations;
+
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.telemetry.MetricsSnapshot;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Samples this process every two seconds and keeps the aggregate of all processes for the last 15
+ * minutes. Slots follow the wall clock so that processes agree on them. A slot is aggregated one
+ * interval after its end, when all processes have published. Sampling uses one thread; reads are
+ * thread-safe.
+ */
+public final class SystemSampler implements AutoCloseable {
+
+  public static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** How long samples are kept. */
+  public static final Duration RETENTION = Duration.ofMinutes(15);
+
+  private static final Logger LOG = LoggerFactory.getLogger(SystemSampler.class);
+  private static final int MAX_SAMPLES = (int) RETENTION.dividedBy(INTERVAL);
+
+  private final BackgroundJob job = new BackgroundJob("samples");
+  private final ProcessSample.Identity identity;
+  private final Supplier<List<String>> failing;
+  private final Supplier<MaintenanceStatus> maintenanceStatus;
+  private final Metrics metrics;
+  private final ProcessSampleRegistry registry;
+  private final InstantSource clock;
+  private final Deque<SystemSample> history = new ArrayDeque<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("samples").daemon().factory());
+  private MetricsSnapshot previous = MetricsSnapshot.NONE;
+  private volatile List<ProcessSample> processes = List.of();
+
+  /**
+   * @param failing supplies the names of the currently failing readiness checks
+   * @param maintenanceStatus called every two seconds; must not block
+   */
+  public SystemSampler(
+      ProcessSample.Identity identity,
+      Supplier<List<String>> failing,
+      Supplier<MaintenanceStatus> maintenanceStatus,
+      Metrics metrics,
+      ProcessSampleRegistry registry,
+      InstantSource clock) {
+    this.identity = identity;
+    this.failing = failing;
+    this.maintenanceStatus = maintenanceStatus;
+    this.metrics = metrics;
+    this.registry = registry;
+    this.clock = clock;
+  }
+
+  public void start() {
+    long interval = INTERVAL.toMillis();
+    long first = interval - clock.millis() % interval;
+    timer.scheduleAtFixedRate(this::runOnce, first, interval, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the newest sample of each process. */
+  public List<ProcessSample> processes() {
+    return processes;
+  }
+
+  /** Returns the samples after the given time, oldest first. */
+  public List<SystemSample> after(Instant time) {
+    synchronized (history) {
+      return history.stream().filter(sample -> sample.slot().isAfter(time)).toList();
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+
+  /** Aggregates the previous slot and posts the sample for the current one. */
+  void runOnce() {
+    try {
+      Instant slot = slot(clock.instant().plusMillis(INTERVAL.toMillis() / 4));
+      registry
+          .list()
+          .whenComplete(
+              (all, failure) -> {
+                if (failure == null) {
+                  add(slot.minus(INTERVAL), all);
+                }
+                publish(slot);
+              });
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
+    }
+  }
+
+  private void add(Instant slot, List<ProcessSample> all) {
+    processes = all;
+    synchronized (history) {
+      history.addLast(SystemSample.of(slot, all));
+      while (history.size() > MAX_SAMPLES) {
+        history.removeFirst();
+      }
+    }
+  }
+
+  private synchronized void publish(Instant slot) {
+    MetricsSnapshot total = metrics.snapshot();
+    ProcessSample sample =
+        new ProcessSample(
+            identity,
+            slot,
+            clock.instant(),
+            condition(),
+            metrics.gaugeSnapshot(),
+            total.since(previous),
+            maintenanceStatus.get());
+    previous = total;
+    registry
+        .publish(sample)
+        .exceptionally(
+            failure -> {
+              LOG.atDebug().setCause(failure).log("a sample could not be posted");
+              return null;
+            });
+  }
+
+  private ProcessSample.Condition condition() {
+    MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+    double cpu =
+        ManagementFactory.getOperatingSystemMXBean()
+                instanceof com.sun.management.OperatingSystemMXBean system
+            ? Math.max(0, system.getProcessCpuLoad())
+            : 0;
+    return new ProcessSample.Condition(failing.get(), cpu, heap.getUsed(), heap.getMax());
+  }
+
+  private static Instant slot(Instant time) {
+    long interval = INTERVAL.toMillis();
+    return Instant.ofEpochMilli(time.toEpochMilli() / interval * interval);
+  }
+}

@@ -1,0 +1,250 @@
+package io.kodama.platform.outbound;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP client for untrusted services. It limits the whole exchange to a few seconds and the
+ * response to 64 KiB, and does not follow redirects, which could lead anywhere. Thread-safe;
+ * blocks.
+ */
+public final class BoundedHttpClient implements AutoCloseable {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int MAX_RESPONSE_BYTES = 64 * 1024;
+  private static final int MAX_LOGGED_LENGTH = 300;
+
+  /** Browsers choose the hosts, so only this many are tracked, by most recent use. */
+  private static final int MAX_HOSTS = 1_000;
+
+  /**
+   * The JDK client's error message when a connection has reached its stream limit. Nothing was
+   * sent.
+   */
+  private static final String TOO_MANY_STREAMS = "too many concurrent streams";
+
+  private final HttpClient client;
+  private final Duration timeout;
+  private final Waiter waiter;
+
+  @SuppressWarnings("serial") // never serialized
+  private final Map<String, HostConcurrencyLimiter> hosts =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, HostConcurrencyLimiter> eldest) {
+          return size() > MAX_HOSTS;
+        }
+      };
+
+  /** Waits for a response. Tests replace it to trigger a timeout without waiting. */
+  public interface Waiter {
+    HttpResponse<String> await(
+        CompletableFuture<HttpResponse<String>> response, long timeout, TimeUnit unit)
+        throws ExecutionException, InterruptedException, TimeoutException;
+  }
+
+  /** Uses the JVM's trust store and a timeout of ten seconds. */
+  public BoundedHttpClient() {
+    this(TIMEOUT);
+  }
+
+  /**
+   * @param timeout covers the whole exchange
+   */
+  public BoundedHttpClient(Duration timeout) {
+    this(null, timeout, Future::get);
+  }
+
+  /**
+   * @param tls null for the JVM's default trust store
+   * @param timeout covers the whole exchange
+   */
+  public BoundedHttpClient(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
+    this.waiter = waiter;
+    this.timeout = timeout;
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .connectTimeout(Duration.ofSeconds(5))
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .executor(
+                Executors.newThreadPerTaskExecutor(
+                    Thread.ofVirtual().name("push-http-", 0).factory()));
+    if (tls != null) {
+      builder.sslContext(tls);
+    }
+    client = builder.build();
+  }
+
+  /**
+   * Sends a request. It is retried once, on a new connection, if the connection closes before the
+   * response begins, because services close idle connections and restart their servers.
+   *
+   * @throws IOException if there is no response or it is too large
+   */
+  public HttpResponse<String> call(HttpRequest request) throws IOException, InterruptedException {
+    // Without TLS, Java offers HTTP/2 with "Upgrade: h2c". Some servers then drop the body.
+    return "http".equalsIgnoreCase(request.uri().getScheme())
+        ? callHttp1(request, deadline())
+        : call(request, limiterFor(request.uri()), deadline());
+  }
+
+  /** Returns the {@link System#nanoTime} at which a call that starts now times out. */
+  long deadline() {
+    return System.nanoTime() + timeout.toNanos();
+  }
+
+  /**
+   * Like {@link #call}, but over HTTP/1.1. The call has a dedicated connection and does not wait
+   * for other calls.
+   */
+  HttpResponse<String> callHttp1(HttpRequest request, long deadline)
+      throws IOException, InterruptedException {
+    HttpRequest plain =
+        HttpRequest.newBuilder(request, (_, _) -> true)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+    return call(plain, new HostConcurrencyLimiter(System::nanoTime), deadline);
+  }
+
+  private HttpResponse<String> call(
+      HttpRequest request, HostConcurrencyLimiter limiter, long deadline)
+      throws IOException, InterruptedException {
+    boolean retried = false;
+    while (true) {
+      limiter.acquire(deadline);
+      AtomicBoolean begun = new AtomicBoolean();
+      try {
+        HttpResponse<String> answer = exchange(request, begun, deadline);
+        limiter.onResponse();
+        return answer;
+      } catch (TimeoutException e) {
+        limiter.onAbandoned();
+        throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
+      } catch (IOException e) {
+        if (TOO_MANY_STREAMS.equals(e.getMessage())) {
+          limiter.onStreamLimitExceeded();
+          continue;
+        }
+        limiter.onConnectionLost();
+        if (retried || begun.get()) {
+          throw e;
+        }
+        retried = true;
+      } catch (InterruptedException | RuntimeException e) {
+        limiter.onAbandoned();
+        throw e;
+      }
+    }
+  }
+
+  private HostConcurrencyLimiter limiterFor(URI url) {
+    synchronized (hosts) {
+      return hosts.computeIfAbsent(
+          url.getScheme() + "://" + url.getAuthority(),
+          _ -> new HostConcurrencyLimiter(System::nanoTime));
+    }
+  }
+
+  /**
+   * @param begun set to true when the response begins, even if it then fails
+   */
+  private HttpResponse<String> exchange(HttpRequest request, AtomicBoolean begun, long deadline)
+      throws IOException, InterruptedException, TimeoutException {
+    BodyHandler<String> text = BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES);
+    CompletableFuture<HttpResponse<String>> answer =
+        client.sendAsync(
+            request,
+            head -> {
+              begun.set(true);
+              return text.apply(head);
+            });
+    try {
+      return waiter.await(answer, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw cause instanceof IOException ioFailure ? ioFailure : new IOException(cause);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
+  /** Returns the default interpretation of a response, for services without specific rules. */
+  public static PushOutcome outcome(HttpResponse<String> answer, Instant now) {
+    int status = answer.statusCode();
+    if (status / 100 == 2) {
+      return new PushOutcome.Accepted();
+    }
+    String description = describe(answer);
+    return switch (status) {
+      case 404, 410 -> new PushOutcome.Gone(description);
+      case 408, 425, 429 ->
+          new PushOutcome.RetryLater(description, retryAfter(answer, now).orElse(null));
+      default ->
+          status >= 500
+              ? new PushOutcome.RetryLater(description, retryAfter(answer, now).orElse(null))
+              : new PushOutcome.Rejected(description);
+    };
+  }
+
+  /** Returns the outcome of a call that got no response. */
+  public static PushOutcome outcome(IOException failure) {
+    return new PushOutcome.RetryLater(failure.toString(), null);
+  }
+
+  /** Returns the status and the start of the body, for logging. */
+  public static String describe(HttpResponse<String> answer) {
+    String body = answer.body().strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return answer.statusCode()
+        + " "
+        + body.substring(0, Math.min(MAX_LOGGED_LENGTH, body.length()));
+  }
+
+  /** Returns {@code Retry-After}: seconds or a date (RFC 9110, section 10.2.3); at most a day. */
+  public static Optional<Duration> retryAfter(HttpResponse<String> answer, Instant now) {
+    return answer
+        .headers()
+        .firstValue("Retry-After")
+        .flatMap(text -> parseRetryAfter(text.strip(), now))
+        .map(wait -> wait.isNegative() ? Duration.ZERO : wait)
+        .map(wait -> wait.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1) : wait);
+  }
+
+  private static Optional<Duration> parseRetryAfter(String text, Instant now) {
+    if (text.matches("[0-9]{1,9}")) {
+      return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
+    }
+    try {
+      Instant then = ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+      return Optional.of(Duration.between(now, then));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    client.shutdownNow();
+  }
+}

@@ -1,0 +1,267 @@
+package io.kodama.app.api;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.app.api.OpenApiValidator.Operation;
+import io.kodama.core.api.LiveEventRoutes;
+import io.kodama.core.api.MessageChangeRoutes;
+import io.kodama.core.api.MessageRoutes;
+import io.kodama.core.api.ReadStateRoutes;
+import io.kodama.core.api.SettingsUpdate;
+import io.kodama.core.api.SyncRoutes;
+import io.kodama.core.api.ThreadRoutes;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.docs.ApiSpecification;
+import io.kodama.docs.WireExamples;
+import io.kodama.feature.admin.AdminRoomRoutes;
+import io.kodama.feature.admin.AdminRoutes;
+import io.kodama.feature.admin.AdminUserRoutes;
+import io.kodama.feature.admin.ProvisioningRoutes;
+import io.kodama.feature.attachments.FileRoutes;
+import io.kodama.feature.compliance.LegalHoldRoutes;
+import io.kodama.feature.compliance.RetentionRoutes;
+import io.kodama.feature.email.EmailRoutes;
+import io.kodama.feature.integrations.BotInteractionRoutes;
+import io.kodama.feature.integrations.bots.BotRoutes;
+import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
+import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
+import io.kodama.feature.invitations.InvitationRoutes;
+import io.kodama.feature.mcp.McpRoutes;
+import io.kodama.feature.notifications.DeviceRoutes;
+import io.kodama.feature.notifications.NotificationSettingsRoutes;
+import io.kodama.feature.rooms.MemberRoutes;
+import io.kodama.feature.rooms.RoomManagementRoutes;
+import io.kodama.feature.rooms.RoomRoutes;
+import io.kodama.feature.rooms.RoomSettingsRoutes;
+import io.kodama.feature.signin.AdminExternalIdentityRoutes;
+import io.kodama.feature.signin.AuthRoutes;
+import io.kodama.feature.signin.PasskeyRegistrationRoutes;
+import io.kodama.feature.signin.PasskeyRoutes;
+import io.kodama.feature.signin.Reauthenticator;
+import io.kodama.feature.signin.RegistrationRoutes;
+import io.kodama.feature.signin.SessionRoutes;
+import io.kodama.feature.signin.SingleSignOnRoutes;
+import io.kodama.feature.signin.TwoFactorRoutes;
+import io.kodama.feature.users.UserRoutes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks that the server parses the example requests in {@code docs/wire}, and that every
+ * documented body has an example. {@link ValidatingApiClient} validates responses against the
+ * specification in every API test.
+ */
+class ApiWireExamplesTest {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String JSON_CONTENT = "/content/application~1json/schema";
+
+  /** Loaded once, because each example runs as a separate test. */
+  private static final ApiSpecification DESCRIPTION = ApiSpecification.strict("openapi.yaml");
+
+  private static final List<Operation> OPERATIONS = new OpenApiValidator().operations();
+
+  /** Fields that only replies have. A thread root is never a reply. */
+  private static final Set<String> REPLY_FIELDS = Set.of("thread_seq", "in_room");
+
+  /** The type that each request body is parsed into, by {@code operationId}. */
+  private static final Map<String, Class<?>> REQUEST_TYPES =
+      Map.ofEntries(
+          entry("setUpServer", RegistrationRoutes.SetupRequest.class),
+          entry("register", RegistrationRoutes.RegisterRequest.class),
+          entry("login", AuthRoutes.LoginRequest.class),
+          entry("resetPassword", AuthRoutes.ResetPasswordRequest.class),
+          entry("refresh", AuthRoutes.RefreshRequest.class),
+          entry("logout", AuthRoutes.RefreshRequest.class),
+          entry("signInByPasskey", PasskeyRoutes.SignInRequest.class),
+          entry("preparePasskey", Reauthenticator.ProofFields.class),
+          entry("addPasskey", PasskeyRoutes.AddPasskeyRequest.class),
+          entry(
+              "preparePasskeyAccount", PasskeyRegistrationRoutes.RegistrationOptionsRequest.class),
+          entry("registerByPasskey", PasskeyRegistrationRoutes.RegisterRequest.class),
+          entry("signInBySecondStep", TwoFactorRoutes.CodeRequest.class),
+          entry("prepareSecondStep", Reauthenticator.ProofFields.class),
+          entry("turnSecondStepOn", TwoFactorRoutes.CodeRequest.class),
+          entry("turnSecondStepOff", Reauthenticator.ProofFields.class),
+          entry("returnFromProvider", SingleSignOnRoutes.CallbackRequest.class),
+          entry("signInByIdentity", SingleSignOnRoutes.SignInRequest.class),
+          entry("registerByIdentity", SingleSignOnRoutes.RegisterRequest.class),
+          entry("linkIdentity", SingleSignOnRoutes.LinkIdentityRequest.class),
+          entry("changePassword", SessionRoutes.ChangePasswordRequest.class),
+          entry("changeSelf", UserRoutes.UpdateProfileRequest.class),
+          entry("askForReset", EmailRoutes.ForgotPasswordRequest.class),
+          entry("expectIdentity", AdminExternalIdentityRoutes.LinkIdentityRequest.class),
+          entry("askToJoin", EmailRoutes.RegistrationEmailRequest.class),
+          entry("invite", InvitationRoutes.CreateInvitationRequest.class),
+          entry("sendInvites", EmailRoutes.EmailInvitationRequest.class),
+          entry("changePerson", AdminUserRoutes.UpdateUserRequest.class),
+          entry("changeSettings", SettingsUpdate.class),
+          entry("putRetention", RetentionRoutes.RetentionRequest.class),
+          entry("makeHold", LegalHoldRoutes.CreateHoldRequest.class),
+          entry("createRoom", RoomRoutes.CreateRoomRequest.class),
+          entry("changeRoom", RoomSettingsRoutes.UpdateRoomRequest.class),
+          entry("changeKeptRoom", RoomManagementRoutes.UpdateRoomRequest.class),
+          entry("putMember", MemberRoutes.PutMemberRequest.class),
+          entry("sendMessage", MessageRoutes.SendMessageRequest.class),
+          entry("editMessage", MessageChangeRoutes.EditMessageRequest.class),
+          entry("markRead", ReadStateRoutes.ReadPositionRequest.class),
+          entry("markThreadRead", ThreadRoutes.ReadPositionRequest.class),
+          entry("markUnread", ReadStateRoutes.ReadPositionRequest.class),
+          entry("markMentionsRead", ReadStateRoutes.ReadMentionsRequest.class),
+          entry("linkFiles", FileRoutes.CreateLinksRequest.class),
+          entry("putCursors", SyncRoutes.AdvanceCursorsRequest.class),
+          entry("subscribeDevice", DeviceRoutes.SubscribeRequest.class),
+          entry("putNotificationSettings", NotificationSettingsRoutes.GlobalSettings.class),
+          entry(
+              "putRoomNotificationSettings", NotificationSettingsRoutes.RoomSettingsRequest.class),
+          entry("createUsers", ProvisioningRoutes.CreateUsersRequest.class),
+          entry("issueTokens", AdminRoutes.IssueTokensRequest.class),
+          entry("createRooms", AdminRoomRoutes.CreateRoomsRequest.class),
+          entry("nameAdmins", AdminRoutes.AppointAdminsRequest.class),
+          entry("sendEvents", LiveEventRoutes.PublishEventsRequest.class),
+          entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
+          entry("askAsAssistant", JsonNode.class),
+          entry("addBot", BotRoutes.CreateBotRequest.class),
+          entry("changeBot", BotRoutes.UpdateBotRequest.class),
+          entry("runCommand", BotInteractionRoutes.RunCommandRequest.class),
+          entry("makeWebhook", IncomingWebhookRoutes.CreateWebhookRequest.class),
+          entry("writeByWebhook", JsonNode.class),
+          entry("addListener", OutgoingWebhookRoutes.CreateOutgoingWebhookRequest.class));
+
+  static Stream<JsonNode> exchanges() {
+    return WireExamples.of("http.json");
+  }
+
+  static Stream<JsonNode> requests() {
+    return exchanges().filter(example -> example.has("request"));
+  }
+
+  static List<Operation> operations() {
+    return OPERATIONS;
+  }
+
+  private static String id(Operation operation) {
+    return DESCRIPTION.at(operation.pointer() + "/operationId").textValue();
+  }
+
+  private static Operation operation(JsonNode example) {
+    String id = example.get("operation").textValue();
+    return operations().stream().filter(o -> id(o).equals(id)).findFirst().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @MethodSource("requests")
+  void shouldParseEachExampleRequest(JsonNode example) throws IOException {
+    JsonNode request = example.get("request");
+    Class<?> type = Objects.requireNonNull(REQUEST_TYPES.get(example.get("operation").textValue()));
+
+    Object read = ApiJson.read(request.toString().getBytes(StandardCharsets.UTF_8), type);
+
+    assertThat(withoutNulls(JSON.readTree(ApiJson.write(read)))).isEqualTo(withoutNulls(request));
+  }
+
+  /** An optional field may be absent or null. */
+  private static JsonNode withoutNulls(JsonNode value) {
+    JsonNode copy = value.deepCopy();
+    if (copy.isObject()) {
+      copy.properties().removeIf(field -> field.getValue().isNull());
+    }
+    copy.forEach(ApiWireExamplesTest::removeNulls);
+    return copy;
+  }
+
+  private static void removeNulls(JsonNode value) {
+    if (value.isObject()) {
+      value.properties().removeIf(field -> field.getValue().isNull());
+    }
+    value.forEach(ApiWireExamplesTest::removeNulls);
+  }
+
+  @ParameterizedTest
+  @MethodSource("exchanges")
+  void shouldMatchSchemaInEachExample(JsonNode example) {
+    String pointer = operation(example).pointer();
+    if (example.has("request")) {
+      JsonNode schema = DESCRIPTION.at(pointer + "/requestBody" + JSON_CONTENT);
+      assertThat(DESCRIPTION.validate(schema, example.get("request"))).isEmpty();
+    }
+    JsonNode described = DESCRIPTION.at(pointer + "/responses/" + example.get("status"));
+    if (example.has("answer")) {
+      JsonNode schema = described.get("content").elements().next().get("schema");
+      JsonNode answer = example.get(example.has("means") ? "means" : "answer");
+      assertThat(DESCRIPTION.validate(schema, answer)).isEmpty();
+    } else {
+      assertThat(described.has("content")).isFalse();
+    }
+  }
+
+  /** Returns the body schemas of an operation, excluding error responses. */
+  private static List<JsonNode> bodySchemas(Operation operation) {
+    List<JsonNode> schemas = new ArrayList<>();
+    schemas.add(DESCRIPTION.at(operation.pointer() + "/requestBody" + JSON_CONTENT));
+    for (var response : DESCRIPTION.at(operation.pointer() + "/responses").properties()) {
+      if (response.getKey().startsWith("2")) {
+        schemas.add(DESCRIPTION.resolve(response.getValue()).at(JSON_CONTENT));
+      }
+    }
+    schemas.removeIf(JsonNode::isMissingNode);
+    return schemas;
+  }
+
+  @ParameterizedTest
+  @MethodSource("operations")
+  void shouldHaveExampleForEachDocumentedField(Operation operation) {
+    List<JsonNode> bodies =
+        exchanges()
+            .flatMap(example -> Stream.of(example.path("request"), example.path("answer")))
+            .filter(JsonNode::isObject)
+            .toList();
+    for (JsonNode schema : bodySchemas(operation)) {
+      Set<String> shown = new TreeSet<>();
+      bodies.stream()
+          .filter(body -> DESCRIPTION.validate(schema, body).isEmpty())
+          .forEach(body -> shown.addAll(WireExamples.fields(body)));
+
+      Set<String> described = new TreeSet<>(DESCRIPTION.fields(schema));
+      if (id(operation).equals("listThreads")) {
+        described.removeAll(REPLY_FIELDS);
+      }
+      assertThat(shown).as(schema.toString()).containsAll(described);
+    }
+  }
+
+  @Test
+  void shouldHaveAnExampleOfEachOperationWithABody() {
+    assertThat(exchanges().map(example -> example.get("operation").textValue()))
+        .containsAll(
+            operations().stream()
+                .filter(o -> !bodySchemas(o).isEmpty())
+                .map(ApiWireExamplesTest::id)
+                .toList());
+  }
+
+  @Test
+  void shouldMapEveryDocumentedRequestToType() {
+    assertThat(operations())
+        .filteredOn(
+            operation ->
+                !DESCRIPTION
+                    .at(operation.pointer() + "/requestBody" + JSON_CONTENT)
+                    .isMissingNode())
+        .extracting(ApiWireExamplesTest::id)
+        .containsExactlyInAnyOrderElementsOf(REQUEST_TYPES.keySet());
+  }
+}

@@ -1,0 +1,504 @@
+package io.kodama.app.api;
+
+import static io.kodama.app.api.AuthorizationTables.CHANNEL;
+import static io.kodama.app.api.AuthorizationTables.DIRECT;
+import static io.kodama.app.api.AuthorizationTables.GROUP;
+import static io.kodama.app.api.AuthorizationTables.NON_ROOM;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.kodama.app.api.OpenApiValidator.Operation;
+import io.kodama.core.rest.Api;
+import io.kodama.core.store.Right;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Checks authorization with tables: each row is an operation, each column a caller and each cell
+ * the expected status. Every operation in {@code docs/openapi.yaml} must have a row: in each room
+ * table if its path has a room, and otherwise in {@link AuthorizationTables#NON_ROOM}. Every
+ * operation is also checked, without a row, to reject invalid tokens. API keys, bots and MCP tokens
+ * are checked against each operation's {@code x-permission}.
+ */
+public class AuthorizationIT {
+
+  /** The callers in the tables. {@code SITE} is a server administrator who is not in the room. */
+  private enum TestCaller {
+    OWNER,
+    ADMIN,
+    MEMBER,
+    FORMER,
+    STRANGER,
+    SITE,
+    OTHER_ADMIN,
+    OTHER_MEMBER
+  }
+
+  private static final String MESSAGE_TEXT = "the budget is approved";
+  private static final String PRIVATE_EMAIL = "member@private.example";
+  private static final String ROOM = "/rooms/{room_id}";
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final Map<TestCaller, ApiUser> users = new EnumMap<>(TestCaller.class);
+
+  AuthorizationIT() {
+    Iterator<ApiUser> some = api.createUsers(TestCaller.values().length).iterator();
+    for (TestCaller who : TestCaller.values()) {
+      users.put(who, who == TestCaller.SITE ? api.admin() : some.next());
+    }
+  }
+
+  private static String name(String row) {
+    String[] call = row.split("[|]", 2)[0].strip().split(" +|[?]", -1);
+    String path = call[1].equals("/") ? "" : call[1];
+    for (TestCaller who : TestCaller.values()) {
+      path = path.replaceFirst("/" + who.name() + "$", "/{user_id}");
+    }
+    return call[0] + " " + path;
+  }
+
+  private List<Operation> operations(boolean ofRooms) {
+    return api.description().operations().stream()
+        .filter(operation -> api.description().securitySchemes(operation).contains("access_token"))
+        .filter(operation -> operation.path().startsWith(Api.BASE + ROOM) == ofRooms)
+        .toList();
+  }
+
+  @Test
+  void shouldHaveRowForEveryOperation() {
+    Set<String> elsewhere =
+        operations(false).stream()
+            .map(operation -> operation.name().replace(Api.BASE, ""))
+            .collect(Collectors.toSet());
+    Set<String> ofRooms =
+        operations(true).stream()
+            .map(operation -> operation.name().replace(Api.BASE + ROOM, ""))
+            .collect(Collectors.toSet());
+
+    assertThat(NON_ROOM.lines().map(AuthorizationIT::name))
+        .containsExactlyInAnyOrderElementsOf(elsewhere);
+    for (String table : List.of(GROUP, CHANNEL, DIRECT)) {
+      assertThat(table.lines().map(AuthorizationIT::name).collect(Collectors.toSet()))
+          .isEqualTo(ofRooms);
+    }
+  }
+
+  /**
+   * Each request is valid except for its token. The room and other resources belong to the caller.
+   */
+  @TestFactory
+  Stream<DynamicTest> shouldRejectEveryOperationWithoutValidToken() {
+    ApiUser owner = person(TestCaller.OWNER);
+    RoomId room = api.createGroup(owner, person(TestCaller.MEMBER));
+    Map<String, @Nullable String> tokens = new HashMap<>();
+    tokens.put("none", null);
+    tokens.put("expired", api.tokens.issue(owner.userId(), null, true, Duration.ofSeconds(-1)));
+    tokens.put(
+        "of another key",
+        api.foreignTokens().issue(owner.userId(), null, true, Duration.ofHours(1)));
+    tokens.put("revoked", api.revokedToken());
+    tokens.put("revoked API key", api.revokedApiKey());
+    tokens.put("of MCP", owner.post("/auth/assistants", Map.of("name", "Desk")).text("token"));
+    ApiUser deactivated = api.createUser();
+    ApiUser reactivated = api.createUser();
+    ApiUser former = api.createUser();
+    api.updateUser(deactivated, "deactivated", true);
+    api.updateUser(reactivated, "deactivated", true);
+    api.updateUser(reactivated, "deactivated", false);
+    api.admin().delete("/admin/users/" + former.id());
+    tokens.put("of a deactivated user", deactivated.token());
+    tokens.put("from before a deactivation", reactivated.token());
+    tokens.put("of a removed user", former.token());
+    return Stream.of(operations(false), operations(true))
+        .flatMap(List::stream)
+        .flatMap(
+            operation ->
+                tokens.entrySet().stream()
+                    .map(
+                        token ->
+                            dynamicTest(
+                                operation.name() + " with token: " + token.getKey(),
+                                () ->
+                                    assertThat(
+                                            call(operation, owner, room, "1", token.getValue())
+                                                .status())
+                                        .isEqualTo(401))));
+  }
+
+  /**
+   * A caller with limited permissions.
+   *
+   * @param bot the bot that it is or acts for; null for an API key that acts for a human user
+   * @param granted the values of {@code x-permission} that it may call
+   */
+  private record RestrictedCaller(
+      String name,
+      @Nullable ApiUser bot,
+      Function<ApiUser, Map<String, String>> headers,
+      Set<String> granted) {}
+
+  private RestrictedCaller key(Set<String> granted, Right... rights) {
+    String key = api.createApiKey("key-" + api.newUsername(), rights);
+    return new RestrictedCaller(
+        "key " + List.of(rights), null, user -> ValidatingApiClient.onBehalfOf(key, user), granted);
+  }
+
+  private static RestrictedCaller bot(String name, ApiUser bot, String... granted) {
+    return new RestrictedCaller(
+        name, bot, _ -> ValidatingApiClient.authorization(bot.token()), Set.of(granted));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> shouldLimitApiKeysAndBotsToTheDeclaredPermission() {
+    ApiUser reader = api.createBot("read");
+    String fullKey = api.createApiKey("key-" + api.newUsername(), Right.READ, Right.WRITE);
+    List<RestrictedCaller> callers =
+        List.of(
+            key(Set.of("read", "user_read", "admin_read"), Right.READ),
+            key(Set.of("write", "user_write"), Right.WRITE),
+            key(Set.of("admin_manage"), Right.MANAGE),
+            bot("reading bot", reader, "read"),
+            bot("writing bot", api.createBot("write"), "write"),
+            bot("bot", api.createBot("read", "write"), "read", "write"),
+            bot(
+                "issued token of a reading bot",
+                api.withTokenFrom(ApiFixture.CONFIGURED_KEY, reader),
+                "read"),
+            new RestrictedCaller(
+                "key that acts for a reading bot",
+                reader,
+                _ -> ValidatingApiClient.onBehalfOf(fullKey, reader),
+                Set.of("read", "admin_read")));
+    api.updateUser(person(TestCaller.MEMBER), "email", PRIVATE_EMAIL);
+    return Stream.of(operations(false), operations(true))
+        .flatMap(List::stream)
+        .map(
+            operation ->
+                dynamicTest(
+                    operation.name(), () -> callers.forEach(caller -> check(operation, caller))));
+  }
+
+  private void check(Operation operation, RestrictedCaller caller) {
+    String permission = api.description().permission(operation);
+    assertThat(permission).as("x-permission").isNotIn("", "public");
+    boolean granted = caller.granted().contains(permission);
+    ApiUser user = granted ? api.createUser() : person(TestCaller.OWNER);
+    RoomId room = granted ? roomWithAMessage(user, caller.bot()) : new RoomId(1);
+    boolean administrative = permission.startsWith("admin_");
+
+    // A denied call uses no message. A granted administrative call must not change the server.
+    TestResponse reply =
+        call(
+            granted ? operation : withoutMessage(operation),
+            user,
+            room,
+            "1",
+            caller.headers().apply(user),
+            !administrative);
+
+    boolean denied =
+        reply.status() == 403
+            && (operation.method().equals("HEAD")
+                || reply.text("detail").matches(".* does not have the \\w+ right|bots cannot .*"));
+    assertThat(denied).as("%s is denied: %s", caller.name(), reply.body()).isEqualTo(!granted);
+    assertThat(reply.status()).as(caller.name()).isNotEqualTo(401).isLessThan(500);
+    if (!administrative) {
+      assertThat(reply.body()).as(caller.name()).doesNotContain(PRIVATE_EMAIL);
+    }
+    if (!caller.granted().contains("read")) {
+      assertThat(reply.body()).as(caller.name()).doesNotContain(MESSAGE_TEXT);
+    }
+  }
+
+  private static Operation withoutMessage(Operation operation) {
+    String path = operation.path().replace("{message_id}", "1");
+    return new Operation(operation.method(), path, operation.pointer(), operation.form());
+  }
+
+  private RoomId roomWithAMessage(ApiUser owner, @Nullable ApiUser bot) {
+    ApiUser member = person(TestCaller.MEMBER);
+    RoomId room =
+        bot == null ? api.createGroup(owner, member) : api.createGroup(owner, member, bot);
+    appendMessage(room);
+    return room;
+  }
+
+  @Test
+  void shouldNotActForDeactivatedOrDeletedUser() {
+    ApiUser deactivated = api.createUser();
+    ApiUser former = api.createUser();
+    api.updateUser(deactivated, "deactivated", true);
+    api.admin().delete("/admin/users/" + former.id());
+
+    for (ApiUser user : List.of(deactivated, former)) {
+      Map<String, String> headers = ValidatingApiClient.onBehalfOf(ApiFixture.CONFIGURED_KEY, user);
+      assertThat(api.client.exchange("GET", "/api/v1/rooms", null, headers).status())
+          .isEqualTo(422);
+    }
+  }
+
+  @Test
+  void shouldRequireReadPermissionForFilesAndMessagesInResponses() {
+    ApiUser member = person(TestCaller.MEMBER);
+    ApiUser other = api.createUser();
+    RoomId room = api.createDirectRoom(member, other);
+    appendMessage(room);
+    String path = "/api/v1/rooms/" + room;
+    String file = member.post("/rooms/" + room + "/files?name=a", new byte[] {1}).text("file_id");
+    var reader =
+        ValidatingApiClient.onBehalfOf(
+            api.createApiKey("key-" + api.newUsername(), Right.READ), member);
+    var writer =
+        ValidatingApiClient.onBehalfOf(
+            api.createApiKey("key-" + api.newUsername(), Right.WRITE), member);
+    Object direct = Map.of("room_type", "direct", "member_ids", List.of(other.id()));
+    Object staleEdit = Map.of("content", "x", "rev", 0);
+    member.patch("/rooms/" + room + "/messages/1", Map.of("content", MESSAGE_TEXT + "!"));
+
+    assertThat(api.client.headStatus("/api/v1/files/" + file, reader)).isEqualTo(200);
+    assertThat(api.client.headStatus("/api/v1/files/" + file, writer)).isEqualTo(403);
+    assertThat(member.post("/rooms", direct).body()).contains(MESSAGE_TEXT);
+    assertThat(api.client.exchange("POST", "/api/v1/rooms", direct, writer).body())
+        .contains(room.toString())
+        .doesNotContain(MESSAGE_TEXT);
+    assertThat(api.client.exchange("PATCH", path + "/messages/1", staleEdit, writer).body())
+        .contains("changed")
+        .doesNotContain(MESSAGE_TEXT);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> shouldMatchNonRoomTable() {
+    Map<String, Operation> byName =
+        operations(false).stream()
+            .collect(Collectors.toMap(o -> o.name().replace(Api.BASE, ""), o -> o));
+    return NON_ROOM
+        .lines()
+        .map(
+            row ->
+                dynamicTest(
+                    name(row),
+                    () -> {
+                      Operation operation = Objects.requireNonNull(byName.get(name(row)));
+                      String query = row.replaceFirst("[^?|]*([?][^ ]*)?.*", "$1");
+                      assertThat(elsewhere(operation, query)).containsExactly(expected(row));
+                    }));
+  }
+
+  private int[] elsewhere(Operation operation, String query) {
+    ApiUser self = api.registerUser();
+    RoomId room = api.createGroup(self, person(TestCaller.MEMBER));
+    String sessionId = self.get("/auth/sign-ins").json().at("/sign_ins/0/sign_in_id").textValue();
+    Operation asked =
+        new Operation(
+            operation.method(), operation.path() + query, operation.pointer(), operation.form());
+    List<String> tokens =
+        List.of(
+            self.token(),
+            person(TestCaller.STRANGER).token(),
+            api.admin().token(),
+            ApiFixture.CONFIGURED_KEY);
+    // The caller that may delete the resource goes last, so that it still exists for the others.
+    int first = operation.path().startsWith(Api.BASE + "/admin/") ? 0 : 1;
+    int[] statuses = new int[tokens.size()];
+    for (int turn = 0; turn < tokens.size(); turn++) {
+      int column = (first + turn) % tokens.size();
+      statuses[column] = call(asked, self, room, sessionId, tokens.get(column)).status();
+    }
+    return statuses;
+  }
+
+  /** Calls an operation with its first example, using existing IDs. */
+  private TestResponse call(
+      Operation operation, ApiUser user, RoomId room, String sessionId, @Nullable String token) {
+    return call(operation, user, room, sessionId, ValidatingApiClient.authorization(token), true);
+  }
+
+  /**
+   * Calls an operation.
+   *
+   * @param validBody false to send a body that is rejected once the permission is granted
+   */
+  private TestResponse call(
+      Operation operation,
+      ApiUser user,
+      RoomId room,
+      String sessionId,
+      Map<String, String> headers,
+      boolean validBody) {
+    String path =
+        operation
+            .path()
+            .replace("{room_id}", room.toString())
+            .replace("{user_id}", user.id())
+            .replace("{device_id}", "phone-1")
+            .replace("{file_id}", "1")
+            .replace("{upload_id}", "1")
+            .replace("{sign_in_id}", sessionId)
+            .replace("{credential_id}", sessionId)
+            .replace("{identity_id}", "1")
+            .replace("{passkey_id}", "1")
+            .replace("{hold_id}", "0")
+            .replace("{import_id}", "1")
+            .replace("{export_id}", "1")
+            .replace("{assistant_id}", "1")
+            .replace("{webhook_id}", "1")
+            .replace("{listener_id}", "1")
+            .replace("{name}", "hanami")
+            .replace("{button_id}", "x")
+            .replace("{seq}", "1")
+            .replace("{reaction}", "x")
+            .replace("{message_id}", message(operation, room))
+            .replace("{invite}", invite(operation, user));
+    String body = api.description().exampleBody(operation);
+    if (body != null) {
+      body =
+          body.replace("18236051738700", room.toString())
+              .replace("18236051738624", user.id())
+              .replace("18236051738625", person(TestCaller.OTHER_MEMBER).id());
+    } else if (operation.name().equals("POST " + Api.BASE + ROOM + "/files")) {
+      body = "a file";
+    }
+    return api.client.exchange(
+        operation.method(), path, validBody || body == null ? body : "{", headers);
+  }
+
+  /** Creates an invitation and returns its code, or its ID for a deletion. */
+  private static String invite(Operation operation, ApiUser user) {
+    if (!operation.path().contains("{invite}")) {
+      return "";
+    }
+    TestResponse created = user.post("/invites", Map.of());
+    return created.text(operation.method().equals("DELETE") ? "invite_id" : "code");
+  }
+
+  /** Returns the ID of a new message in the user's room. */
+  private String message(Operation operation, RoomId room) {
+    return operation.path().contains("{message_id}")
+        ? appendMessage(room).messageId().toString()
+        : "";
+  }
+
+  private ApiUser person(TestCaller who) {
+    return Objects.requireNonNull(users.get(who));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> shouldMatchGroupTable() {
+    return rows(GROUP, () -> fill(api.createGroup(person(TestCaller.OWNER), insiders())));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> shouldMatchChannelTable() {
+    return rows(
+        CHANNEL, () -> fill(api.createChannel("channel", person(TestCaller.OWNER), insiders())));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> shouldMatchDirectRoomTable() {
+    RoomId room = api.createDirectRoom(person(TestCaller.MEMBER), person(TestCaller.OTHER_MEMBER));
+    return rows(DIRECT, () -> room);
+  }
+
+  private ApiUser[] insiders() {
+    return Stream.of(
+            TestCaller.ADMIN,
+            TestCaller.MEMBER,
+            TestCaller.FORMER,
+            TestCaller.OTHER_ADMIN,
+            TestCaller.OTHER_MEMBER)
+        .map(this::person)
+        .toArray(ApiUser[]::new);
+  }
+
+  private RoomId fill(RoomId room) {
+    for (TestCaller who : List.of(TestCaller.ADMIN, TestCaller.OTHER_ADMIN)) {
+      api.rooms.putMember(room, person(who).userId(), Role.ADMIN, ApiFixture.now());
+    }
+    api.rooms.removeMember(room, person(TestCaller.FORMER).userId(), ApiFixture.now());
+    return room;
+  }
+
+  private Stream<DynamicTest> rows(String table, Supplier<RoomId> rooms) {
+    return table
+        .lines()
+        .map(
+            row -> {
+              List<String> call = List.of(row.split("[|]", 2)[0].strip().split(" +"));
+              return dynamicTest(String.join(" ", call), () -> check(call, expected(row), rooms));
+            });
+  }
+
+  private static int[] expected(String row) {
+    String statuses = row.split("[|]", 2)[1].strip();
+    return Arrays.stream(statuses.split(" ")).mapToInt(Integer::parseInt).toArray();
+  }
+
+  private void check(List<String> call, int[] expected, Supplier<RoomId> rooms) {
+    int[] actual = new int[expected.length];
+    for (int column = 0; column < expected.length; column++) {
+      RoomId room = rooms.get();
+      ApiUser caller = person(TestCaller.values()[column]);
+      String path = "/rooms/" + room + (call.get(1).equals("/") ? "" : call.get(1));
+      for (TestCaller who : TestCaller.values()) {
+        path = path.replaceFirst("/" + who.name() + "$", "/" + person(who).id());
+      }
+      if (path.contains("{seq}")) {
+        path = path.replace("{seq}", "" + appendMessage(room).seq()).replace("{reaction}", "x");
+      }
+      path = path.replaceAll("\\{(upload|webhook|listener|button)_id}", "1");
+      actual[column] = caller.client().call(caller.token(), call.get(0), path, body(call)).status();
+    }
+    assertThat(actual).containsExactly(expected);
+  }
+
+  /** Appends a message from the member. */
+  private Message appendMessage(RoomId room) {
+    Draft draft =
+        new Draft(
+            room,
+            person(TestCaller.MEMBER).userId(),
+            UUID.randomUUID(),
+            "text",
+            MESSAGE_TEXT,
+            ApiFixture.now(),
+            null);
+    api.messages.append(List.of(draft));
+    return api.messages.readRange(room, 1, Long.MAX_VALUE, 1_000).getLast();
+  }
+
+  private static Object body(List<String> call) {
+    return switch (call.get(0) + call.get(1)) {
+      case "PATCH/" -> Map.of("name", "renamed");
+      case "PATCH/messages/{seq}" -> Map.of("content", "hello again");
+      case "POST/messages" -> ApiFixture.newMessage("hello");
+      case "POST/read", "POST/unread", "POST/messages/{seq}/thread/read" -> Map.of("seq", 0);
+      case "POST/mentions/read" -> Map.of("all", true);
+      case "POST/webhooks" -> Map.of("name", "Builds");
+      case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
+      case "POST/listeners" -> Map.of("url", "https://archive.example/chat");
+      case "PUT/notifications" -> Map.of("level", "mentions");
+      case "PUT/retention" -> Map.of("retention_days", 30);
+      default -> call.size() > 2 ? Map.of("role", call.get(2)) : "";
+    };
+  }
+}

@@ -1,0 +1,67 @@
+package io.kodama.app.api;
+
+import io.kodama.core.delivery.ConnectionDirective;
+import io.kodama.core.delivery.DeliveryInbox;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Records the notifications that the gateways would have received. Thread-safe. */
+public final class RecordingDeliveryReceiver implements DeliveryInbox.Receiver {
+
+  private final List<RoomChange> changes = new CopyOnWriteArrayList<>();
+  private final List<RoomSignal> signals = new CopyOnWriteArrayList<>();
+  private final List<StateChange> states = new CopyOnWriteArrayList<>();
+
+  public List<StateChange> stateChangesOf(UserId user) {
+    return states.stream().filter(change -> change.userId().equals(user)).toList();
+  }
+
+  public List<RoomChange> changesOf(RoomId room) {
+    return changes.stream().filter(change -> change.roomId().equals(room)).toList();
+  }
+
+  /** Returns the room's membership changes, without the room updates for the other members. */
+  public List<RoomChange> membershipChangesOf(RoomId room) {
+    return changesOf(room).stream()
+        .filter(change -> !(change instanceof RoomChange.Updated))
+        .toList();
+  }
+
+  public List<RoomSignal> signalsOf(RoomId room) {
+    return signals.stream().filter(signal -> signal.roomId().equals(room)).toList();
+  }
+
+  @Override
+  public void onMessages(List<Message> messages, Instant committedAt) {}
+
+  @Override
+  public void onSignal(RoomSignal signal) {
+    signals.add(signal);
+  }
+
+  @Override
+  public CompletionStage<Void> onChange(RoomChange change) {
+    changes.add(change);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public void onStateChange(StateChange change) {
+    states.add(change);
+  }
+
+  @Override
+  public void onDirective(ConnectionDirective directive) {}
+
+  @Override
+  public void onPossibleLoss() {}
+}

@@ -1,0 +1,83 @@
+package io.kodama.e2e;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Injects the running deployment that a test class declares in its constructor. All classes of a
+ * run share one deployment of each kind, because a cluster takes longer to start than most tests
+ * take to run. It stops at the end of the run or when the JVM exits.
+ */
+final class DeploymentResolver implements ParameterResolver {
+
+  /** The {@link Order} of classes that start their own cluster: after all lighter tests. */
+  static final int OWN_CLUSTER = Order.DEFAULT + 1;
+
+  /**
+   * The {@link Order} of classes that share a cluster: last, because it runs until the JVM exits.
+   */
+  static final int SHARED_CLUSTER = Order.DEFAULT + 2;
+
+  private static final Namespace NAMESPACE = Namespace.create(DeploymentResolver.class);
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    Class<?> type = parameter.getParameter().getType();
+    return type == Deployment.Cluster.class || type == Deployment.Embedded.class;
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    Class<?> type = parameter.getParameter().getType();
+    return context
+        .getRoot()
+        .getStore(NAMESPACE)
+        .computeIfAbsent(type, DeploymentResolver::start, RunningDeployment.class)
+        .deployment();
+  }
+
+  private static RunningDeployment start(Class<?> type) {
+    try {
+      Path folder = Files.createTempDirectory("kodama-e2e-");
+      Deployment deployment =
+          type == Deployment.Cluster.class
+              ? Deployment.cluster(folder, 1)
+              : Deployment.embedded(folder);
+      Thread atExit = Thread.ofPlatform().unstarted(deployment::close);
+      Runtime.getRuntime().addShutdownHook(atExit);
+      return new RunningDeployment(deployment, folder, atExit);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * @param atExit the shutdown hook that stops the deployment if the run is aborted
+   */
+  private record RunningDeployment(Deployment deployment, Path folder, Thread atExit)
+      implements AutoCloseable {
+
+    @Override
+    public void close() throws IOException {
+      deployment.close();
+      Runtime.getRuntime().removeShutdownHook(atExit);
+      List<Path> files;
+      try (Stream<Path> all = Files.walk(folder)) {
+        files = all.sorted(Comparator.reverseOrder()).toList();
+      }
+      for (Path file : files) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+}

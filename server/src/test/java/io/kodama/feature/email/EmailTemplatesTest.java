@@ -1,0 +1,60 @@
+package io.kodama.feature.email;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.feature.email.EmailOutbox.Recipient;
+import io.kodama.feature.invitations.InviteStore.Addressee;
+import io.kodama.platform.mail.Email;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EmailTemplatesTest {
+
+  private static final String TO = "ann@office.example";
+  private static final String URL = "https://chat.example/invite/code";
+  private static final Instant EXPIRY =
+      LocalDate.of(2026, 12, 6).atStartOfDay(ZoneId.systemDefault()).toInstant();
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://pay.invalid/now, ://",
+    "http://pay.invalid/now, pay.invalid",
+    "pay。invalid, pay。invalid",
+    "boss@pay.invalid, boss@pay",
+    "=?UTF-8?B?cGF5LmludmFsaWQ?=, =?"
+  })
+  void shouldDefuseLinksInNamesInHeadersAndBody(String name, String active) {
+    for (EmailTemplates templates : EmailTemplates.values()) {
+      List<Email> emails =
+          List.of(
+              templates.invite(new Addressee(TO, name, EXPIRY), name, URL),
+              templates.invite(new Addressee(TO, null, EXPIRY), name, URL),
+              templates.reset(new Recipient("ann", name, TO), name, URL));
+      for (Email email : emails) {
+        assertThat(email.text()).contains(URL);
+        assertThat(List.of(email.from(), email.subject(), email.text().replace(URL, "")))
+            .allSatisfy(
+                text -> {
+                  assertThat(text).doesNotContain(active);
+                  assertThat(text.replace("\u200C", "")).contains(name);
+                });
+      }
+    }
+  }
+
+  @Test
+  void shouldWriteOrdinaryNamesAndDatesInEachLanguage() {
+    Addressee to = new Addressee(TO, "Dr. Ann", EXPIRY);
+
+    Email english = EmailTemplates.EN.invite(to, "Morino", URL);
+
+    assertThat(english.subject()).isEqualTo("Dr. Ann invites you to Morino");
+    assertThat(english.text()).contains("until 6 December 2026.");
+    assertThat(EmailTemplates.JA.invite(to, "Morino", URL).text()).contains("2026年12月6日まで");
+  }
+}

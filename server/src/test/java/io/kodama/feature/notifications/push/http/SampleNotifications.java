@@ -1,0 +1,43 @@
+package io.kodama.feature.notifications.push.http;
+
+import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+
+/** Sample notifications for tests of push services. */
+public final class SampleNotifications {
+
+  public static final PushNotification NOTIFICATION =
+      new PushNotification(
+          new UserId(7),
+          new DeviceId("phone"),
+          new RoomId(5),
+          12,
+          3,
+          "花見",
+          "3 new messages, Ann: on my way",
+          true,
+          Duration.ofHours(2));
+
+  /** The largest possible notification, with names and excerpt in four-byte characters. */
+  public static final PushNotification LARGEST =
+      new PushNotification(
+          new UserId(Long.MAX_VALUE),
+          new DeviceId("phone"),
+          new RoomId(Long.MAX_VALUE),
+          Long.MAX_VALUE,
+          100,
+          "𠮷".repeat(100),
+          "新着100件 " + "𠮷".repeat(64) + ": " + "𠮷".repeat(200) + "…",
+          true,
+          Duration.ofDays(28),
+          "50件の会話に新着メッセージ計5000件",
+          Long.MAX_VALUE);
+
+  /** The payload limit of Apple, Google and browsers, in bytes. */
+  public static final int MAX_PAYLOAD_BYTES = 4096;
+
+  private SampleNotifications() {}
+}

@@ -1,0 +1,34 @@
+package io.kodama.platform.slack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Test;
+
+class SlackButtonTest {
+
+  private static final String MESSAGE =
+      """
+      {"blocks": [
+        {"type": "section", "text": {"type": "mrkdwn", "text": "Disk full"}},
+        {"type": "actions", "elements": [
+          {"type": "button", "action_id": "take", "value": "db1", "style": "primary",
+            "text": {"type": "plain_text", "text": "Take it"}},
+          {"type": "button", "value": "db1", "text": {"type": "plain_text", "text": "Later"}},
+          {"type": "button", "url": "https://grafana.example/", "text": {"text": "Look"}},
+          {"type": "datepicker", "action_id": "day"}]}],
+       "attachments": [{"actions": [
+          {"type": "button", "name": "game", "value": "chess", "text": "Chess"},
+          {"type": "button", "name": "game", "value": "db1", "text": "Maze", "style": "danger"}]}]}""";
+
+  @Test
+  void shouldFindInteractiveButtonsWithDistinctIds() throws JsonProcessingException {
+    assertThat(SlackButton.findAll(new ObjectMapper().readTree(MESSAGE)))
+        .containsExactly(
+            new SlackButton("take", "Take it", "primary"),
+            new SlackButton("db1", "Later", ""),
+            new SlackButton("chess", "Chess", ""),
+            new SlackButton("game", "Maze", "danger"));
+  }
+}

@@ -1,0 +1,91 @@
+package io.kodama.verify.check;
+
+import io.kodama.verify.check.LiveEventIndex.Published;
+import io.kodama.verify.check.LiveEventIndex.Slot;
+import io.kodama.verify.history.Event;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Checks that the live events that one connection publishes in a room reach every other connection
+ * in order. Events may be missing. A connection that watches a room again receives its retained
+ * values again, which may be older than the last event it received.
+ */
+final class LiveEventOrderCheck implements GuaranteeCheck {
+
+  private record Last(long n, long line) {}
+
+  private record Origin(int from, int room) {}
+
+  /** The events that one connection has received. */
+  private static final class ReceiverState {
+    final Map<Origin, Last> last = new HashMap<>();
+
+    /** For each slot, how many received values could have been part of a snapshot. */
+    final Map<Slot, Integer> snapshotCounts = new HashMap<>();
+
+    /** The number of watch requests. Each allows every retained value to be sent once more. */
+    int watchRequests;
+
+    /**
+     * Returns whether a value can be part of a snapshot instead of a new event.
+     *
+     * @param isOutOfOrder whether a newer event of the same publisher was received before
+     */
+    boolean isSnapshotValue(Slot slot, boolean isOutOfOrder) {
+      boolean can = isOutOfOrder || !snapshotCounts.containsKey(slot);
+      return can && snapshotCounts.merge(slot, 1, Integer::sum) <= watchRequests;
+    }
+  }
+
+  private final ViolationCollector findings = new ViolationCollector("Events in order");
+  private final Map<Integer, ReceiverState> receivers = new HashMap<>();
+  private final LiveEventIndex values;
+  private long missed;
+
+  LiveEventOrderCheck(LiveEventIndex values) {
+    this.values = values;
+  }
+
+  @Override
+  public void accept(Event event, long line) {
+    switch (event) {
+      case Event.Watch watch ->
+          receivers.computeIfAbsent(watch.conn(), any -> new ReceiverState()).watchRequests++;
+      case Event.LiveEventReceived received -> {
+        missed += received.missed();
+        Published value = values.find(received.n());
+        if (value != null) {
+          onReceived(received, value, line);
+        }
+      }
+      case Event.Closed closed -> receivers.remove(closed.conn());
+      default -> {}
+    }
+  }
+
+  private void onReceived(Event.LiveEventReceived received, Published value, long line) {
+    findings.countCase();
+    ReceiverState receiver = receivers.computeIfAbsent(received.conn(), any -> new ReceiverState());
+    Origin origin = new Origin(value.event.conn(), received.room());
+    Last last = receiver.last.get(origin);
+    boolean isOutOfOrder = last != null && received.n() <= last.n();
+    boolean isSnapshotValue =
+        value.isRetained() && receiver.isSnapshotValue(value.slot(), isOutOfOrder);
+    if (last == null || !isOutOfOrder) {
+      receiver.last.put(origin, new Last(received.n(), line));
+    } else if (!isSnapshotValue) {
+      findings.addViolation(
+          "connection %d heard event %d of connection %d in room %d after %d"
+              .formatted(received.conn(), received.n(), origin.from(), origin.room(), last.n()),
+          last.line(),
+          line);
+    }
+  }
+
+  @Override
+  public Verdict verdict() {
+    return findings.verdict(
+        missed == 0 ? "" : "%,d passing events were left out for slow readers".formatted(missed));
+  }
+}

@@ -1,0 +1,209 @@
+package io.kodama.verify.run;
+
+import com.datastax.oss.driver.api.core.DriverException;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.verify.check.HistoryChecker;
+import io.kodama.verify.check.Verdict;
+import io.kodama.verify.fault.FaultResult;
+import io.kodama.verify.history.Event;
+import io.kodama.verify.history.EventCodec;
+import io.kodama.verify.history.EventLog;
+import io.kodama.verify.history.History;
+import io.kodama.verify.people.Canaries;
+import io.kodama.verify.people.DeviceSupervisor;
+import io.kodama.verify.people.FileWorkload;
+import io.kodama.verify.people.GuestWorkload;
+import io.kodama.verify.people.HttpWorkload;
+import io.kodama.verify.people.LiveEventWorkload;
+import io.kodama.verify.people.MessageChangeWorkload;
+import io.kodama.verify.people.MessageNumbers;
+import io.kodama.verify.people.MessageWorkload;
+import io.kodama.verify.people.Population;
+import io.kodama.verify.people.RunContext;
+import io.kodama.verify.people.ServerEndpoint;
+import io.kodama.verify.people.SimulatedDevice;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/**
+ * Drives all workloads against a server, from the first connection to the verdicts. Not
+ * thread-safe. The caller injects faults between {@link #start} and {@link #finish}.
+ */
+final class RunHarness implements AutoCloseable {
+
+  private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(2);
+
+  private final Path log;
+  private final Path historyFile;
+  private final EventLog journal;
+  private final RunContext world;
+  private final Population population;
+  private final List<SimulatedDevice> userDevices = new ArrayList<>();
+  private final List<SimulatedDevice> devices = new ArrayList<>();
+  private final Canaries canaries;
+  private final MessageWorkload messages;
+  private final LiveEventWorkload liveEvents;
+  private final HttpWorkload http;
+  private final GuestWorkload guests;
+  private final MessageChangeWorkload changes;
+  private final FileWorkload files;
+  private final KodamaApi api;
+  private final List<String> problems = new ArrayList<>();
+  private long began;
+
+  RunHarness(RunConfig plan, URI server, String apiKey, List<ServerEndpoint> entries)
+      throws IOException {
+    this.log = plan.out().resolve("log.jsonl");
+    this.historyFile = plan.out().resolve("history.jsonl");
+    Files.createDirectories(plan.out());
+    Files.deleteIfExists(historyFile);
+    this.journal = EventLog.create(log);
+    UUID run = UUID.randomUUID();
+    MessageNumbers numbers = new MessageNumbers(run);
+    this.world = new RunContext(journal, numbers);
+    this.api = KodamaApi.at(server);
+    SplittableRandom random = new SplittableRandom(plan.seed());
+    journal.write(at -> new Event.Run(at, Instant.now().toString(), plan.seed(), numbers.prefix()));
+    String name = "v" + run.toString().substring(0, 8);
+    this.population =
+        Population.create(
+            api.as(apiKey).admin(), world, name, plan.users(), entries.size(), random.split());
+    Map<Integer, List<SimulatedDevice>> byUser = population.devices(world, entries);
+    byUser.values().forEach(userDevices::addAll);
+    devices.addAll(userDevices);
+    this.http = new HttpWorkload(world, population, api, random.split());
+    this.canaries =
+        new Canaries(world, population.canary().number(), population.canaries(), entries, http);
+    devices.addAll(canaries.devices());
+    this.messages = new MessageWorkload(byUser, population.rooms(), plan.rate(), random.split());
+    this.liveEvents = new LiveEventWorkload(world, byUser, population.rooms(), random.split());
+    this.guests = new GuestWorkload(world, population, byUser, api, http, random.split());
+    this.changes =
+        new MessageChangeWorkload(
+            world, api.as(apiKey).admin(), server, name, entries, random.split());
+    this.files = new FileWorkload(world, api.as(apiKey), name, plan.seed(), random.split());
+  }
+
+  Canaries canaries() {
+    return canaries;
+  }
+
+  EventLog journal() {
+    return journal;
+  }
+
+  RunContext context() {
+    return world;
+  }
+
+  /**
+   * Connects all devices, waits until messages flow on every endpoint, and starts the workloads.
+   */
+  void start() throws InterruptedException {
+    userDevices.forEach(SimulatedDevice::start);
+    canaries.start();
+    DeviceSupervisor.supervise(world, devices);
+    if (canaries.awaitRecovery(SETTLE_TIMEOUT).isEmpty()) {
+      throw new IllegalStateException("messages never flowed, not even before any trouble");
+    }
+    began = System.nanoTime();
+    messages.start();
+    liveEvents.start();
+    http.start();
+    guests.start();
+    changes.start();
+    files.start();
+  }
+
+  /**
+   * Stops the workloads, waits for the system to settle, reads the history, and checks it.
+   *
+   * @param storage the file storage; its database is scanned for deleted texts
+   * @param cassandraScanners additional stores to scan for deleted texts
+   */
+  RunResult finish(
+      List<FaultResult> outcomes,
+      LocalFileStorageInspector storage,
+      List<CassandraTextScanner> cassandraScanners)
+      throws InterruptedException {
+    messages.stop();
+    double seconds = (System.nanoTime() - began) / 1e9;
+    DeviceSupervisor supervisor = new DeviceSupervisor(world, population, api, devices);
+    expect(guests.stop(SETTLE_TIMEOUT.toSeconds()), "a guest could not be added again");
+    expect(http.stop(SETTLE_TIMEOUT.toSeconds()), "a message over HTTP was never accepted");
+    liveEvents.stop();
+    canaries.stop();
+    expect(supervisor.awaitAcks(SETTLE_TIMEOUT), "not every message was answered");
+    supervisor.readHistory(historyFile, SETTLE_TIMEOUT);
+    History history = History.read(historyFile);
+    supervisor.awaitCaughtUp(history, SETTLE_TIMEOUT);
+    expect(
+        liveEvents.awaitConvergence(SETTLE_TIMEOUT),
+        "rooms never stood the same for all who watch");
+    expect(changes.finish(SETTLE_TIMEOUT), "not every change was answered, or reached everybody");
+    checkFiles(storage);
+    scanStores(storage.store(), cassandraScanners);
+    journal.write(Event.End::new);
+    long lines = journal.written();
+    journal.close();
+    List<Verdict> verdicts = HistoryChecker.check(history, sink -> EventCodec.read(log, sink));
+    return new RunResult(
+        world.numbers().count(),
+        history.messageCount(),
+        messages.skipped(),
+        lines,
+        seconds,
+        verdicts,
+        outcomes,
+        problems);
+  }
+
+  private void checkFiles(LocalFileStorageInspector storage) throws InterruptedException {
+    try {
+      expect(files.finish(SETTLE_TIMEOUT, storage), "not every file was answered for");
+    } catch (IOException e) {
+      problems.add("the files could not be looked through: " + e.getMessage());
+    }
+  }
+
+  private void scanStores(PostgresTextScanner store, List<CassandraTextScanner> cassandraScanners)
+      throws InterruptedException {
+    try {
+      store.scan(changes.wordings(), journal);
+      for (CassandraTextScanner other : cassandraScanners) {
+        other.scan(changes.wordings(), journal);
+      }
+    } catch (SQLException | DriverException e) {
+      problems.add("the store could not be searched: " + e.getMessage());
+    }
+  }
+
+  private void expect(boolean ok, String problem) {
+    if (!ok) {
+      problems.add(problem);
+    }
+  }
+
+  Path log() {
+    return log;
+  }
+
+  @Override
+  public void close() {
+    devices.forEach(SimulatedDevice::stop);
+    changes.close();
+    files.close();
+    world.close();
+    journal.close();
+  }
+}
