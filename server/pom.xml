@@ -392,6 +392,13 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
+      <!-- SQL files are next to the classes that use them. -->
+      <resource>
+        <directory>src/main/java</directory>
+        <includes>
+          <include>**/*.sql</include>
+        </includes>
+      </resource>
       <!-- served at /openapi.yaml -->
       <resource>
         <directory>../docs</directory>

@@ -23,6 +23,9 @@ public record Attachment(
     @Nullable Long durationMs,
     List<Integer> previews) {
 
+  /** How long a file may remain unattached to a message. */
+  public static final Duration MAX_UNATTACHED_AGE = Duration.ofDays(1);
+
   /** The maximum number of files per message. */
   public static final int MAX_PER_MESSAGE = 10;
 
@@ -43,7 +46,4 @@ public record Attachment(
         ? Message.DELETED_CONTENT
         : String.join("\n", files.stream().map(Attachment::name).toList());
   }
-
-  /** How long a file may remain unattached to a message. */
-  public static final Duration MAX_UNATTACHED_AGE = Duration.ofDays(1);
 }

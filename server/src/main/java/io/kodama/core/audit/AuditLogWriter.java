@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditLogWriter {
 
-  private static final Sql INSERT_AUDIT_ENTRIES = Sql.of("audit", "add_entries");
+  private static final Sql INSERT_AUDIT_ENTRIES =
+      Sql.of(AuditLogWriter.class, "insert_audit_entries");
 
   /**
    * These actions create a way to access the server, so they commit only if the actor's credential

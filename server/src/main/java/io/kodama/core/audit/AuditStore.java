@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditStore {
 
-  private static final Sql LIST_AUDIT_ENTRIES = Sql.of("audit", "entries");
+  private static final Sql LIST_AUDIT_ENTRIES = Sql.of(AuditStore.class, "list_audit_entries");
 
   /** Time bounds that include all entries. */
   private static final Instant MIN_TIME = Instant.EPOCH;

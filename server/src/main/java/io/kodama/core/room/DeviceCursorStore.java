@@ -12,8 +12,9 @@ import java.util.Map;
 /** The delivery position that each device has acknowledged in each room. */
 public final class DeviceCursorStore {
 
-  private static final Sql LIST_DEVICE_CURSORS = Sql.of("cursors", "device_cursors");
-  private static final Sql ADVANCE = Sql.of("cursors", "advance_cursors");
+  private static final Sql LIST_DEVICE_CURSORS =
+      Sql.of(DeviceCursorStore.class, "list_device_cursors");
+  private static final Sql ADVANCE = Sql.of(DeviceCursorStore.class, "advance_cursors");
 
   private final ChatDatabase database;
 

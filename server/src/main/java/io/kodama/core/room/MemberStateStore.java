@@ -23,15 +23,16 @@ import org.jspecify.annotations.Nullable;
 public final class MemberStateStore {
 
   // Member state on PostgreSQL. Unread mentions are derived from the table of mentions and two
-  // columns of the member's row, so sending {@code @all} writes one row regardless of the room's
+  // columns of the member's row, so sending @all writes one row regardless of the room's
   // size.
 
   /** The maximum number of unread mentions that are returned for one room. */
   public static final int MAX_MENTIONS = 100;
 
-  private static final Sql FIND_MEMBER_STATES = Sql.of("member_state", "member_states");
-  private static final Sql LOCK = Sql.of("member_state", "lock_member");
-  private static final Sql UPDATE = Sql.of("member_state", "update_mentions");
+  private static final Sql FIND_MEMBER_STATES =
+      Sql.of(MemberStateStore.class, "find_member_states");
+  private static final Sql LOCK = Sql.of(MemberStateStore.class, "lock_member");
+  private static final Sql UPDATE = Sql.of(MemberStateStore.class, "update_mentions");
 
   private static final long NO_MESSAGE = Long.MAX_VALUE;
 

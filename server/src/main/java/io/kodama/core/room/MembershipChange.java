@@ -19,14 +19,15 @@ import java.util.Optional;
 /** Changes one user's membership in one room, in a transaction that holds the room's row lock. */
 public final class MembershipChange {
 
-  private static final Sql LOCK_ROOM = Sql.of("rooms", "lock_room");
-  private static final Sql FIND_USERS_BY_IDS = Sql.of("users", "users_by_ids");
-  private static final Sql LOCK_MEMBERSHIP = Sql.of("rooms", "member_role");
-  private static final Sql UPSERT_MEMBER = Sql.of("rooms", "put_member");
-  private static final Sql SET_ROLE = Sql.of("rooms", "set_role");
-  private static final Sql REMOVE_MEMBER = Sql.of("rooms", "remove_member");
-  private static final Sql ADJUST_MEMBER_COUNT = Sql.of("rooms", "count_members");
-  private static final Sql PROMOTE_SUCCESSOR = Sql.of("rooms", "pass_ownership");
+  private static final Sql LOCK_ROOM = Sql.of(MembershipChange.class, "lock_room");
+  private static final Sql FIND_USERS_BY_IDS = Sql.of(UserStore.class, "find_users_by_ids");
+  private static final Sql LOCK_MEMBERSHIP = Sql.of(MembershipChange.class, "lock_membership");
+  private static final Sql UPSERT_MEMBER = Sql.of(MembershipChange.class, "upsert_member");
+  private static final Sql SET_ROLE = Sql.of(MembershipChange.class, "set_role");
+  private static final Sql REMOVE_MEMBER = Sql.of(MembershipChange.class, "remove_member");
+  private static final Sql ADJUST_MEMBER_COUNT =
+      Sql.of(MembershipChange.class, "adjust_member_count");
+  private static final Sql PROMOTE_SUCCESSOR = Sql.of(MembershipChange.class, "promote_successor");
 
   private final Connection connection;
   private final RoomId room;

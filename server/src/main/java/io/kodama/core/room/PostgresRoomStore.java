@@ -46,28 +46,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresRoomStore implements RoomStore {
 
-  private static final Sql FIND_ROOM = Sql.of("rooms", "find_room");
-  private static final Sql FIND_MEMBERSHIP = Sql.of("rooms", "find_membership");
-  private static final Sql LIST_USER_ROOMS = Sql.of("rooms", "rooms_of_user");
-  private static final Sql LIST_USER_POSITIONS = Sql.of("rooms", "positions_of_users");
-  private static final Sql FIND_POSITIONS_IN_ROOMS = Sql.of("rooms", "positions_among");
-  private static final Sql LIST_CHANNELS = Sql.of("rooms", "all_channels");
-  private static final Sql SEARCH_CHANNELS = Sql.of("rooms", "channels_by_name");
-  private static final Sql LIST_MEMBERS = Sql.of("rooms", "members_of_room");
-  private static final Sql FILTER_MEMBERS = Sql.of("rooms", "members_among");
+  private static final Sql FIND_ROOM = Sql.of(PostgresRoomStore.class, "find_room");
+  private static final Sql FIND_MEMBERSHIP = Sql.of(PostgresRoomStore.class, "find_membership");
+  private static final Sql LIST_USER_ROOMS = Sql.of(PostgresRoomStore.class, "list_user_rooms");
+  private static final Sql LIST_USER_POSITIONS =
+      Sql.of(PostgresRoomStore.class, "list_user_positions");
+  private static final Sql FIND_POSITIONS_IN_ROOMS =
+      Sql.of(PostgresRoomStore.class, "find_positions_in_rooms");
+  private static final Sql LIST_CHANNELS = Sql.of(PostgresRoomStore.class, "list_channels");
+  private static final Sql SEARCH_CHANNELS = Sql.of(PostgresRoomStore.class, "search_channels");
+  private static final Sql LIST_MEMBERS = Sql.of(PostgresRoomStore.class, "list_members");
+  private static final Sql FILTER_MEMBERS = Sql.of(PostgresRoomStore.class, "filter_members");
   private static final int MAX_DEPARTURES = 10_000;
-  private static final Sql LIST_DEPARTURES = Sql.of("rooms", "departed_since");
-  private static final Sql RENAME = Sql.of("rooms", "rename_room");
-  private static final Sql DELETE = Sql.of("rooms", "delete_room");
-  private static final Sql DELETE_MEMBERS = Sql.of("rooms", "delete_members");
-  private static final Sql DELETE_CURSORS = Sql.of("rooms", "delete_cursors");
-  private static final Sql FIND_PUBLISHERS = Sql.of("rooms", "publishers_chosen");
-  private static final Sql FIND_LIVE_EVENT_ACCESS = Sql.of("rooms", "live_terms");
-  private static final Sql UPDATE_PUBLISHERS = Sql.of("rooms", "choose_publishers");
-  private static final Sql LIST_ARCHIVED_ROOMS = Sql.of("rooms", "archived_rooms");
-  private static final Sql ADVANCE_READ_MARKERS = Sql.of("rooms", "advance_reads");
-  private static final Sql MARK_UNREAD = Sql.of("rooms", "mark_unread");
-  private static final Sql GET_TOTALS = Sql.of("rooms", "totals");
+  private static final Sql LIST_DEPARTURES = Sql.of(PostgresRoomStore.class, "list_departures");
+  private static final Sql RENAME = Sql.of(PostgresRoomStore.class, "rename_room");
+  private static final Sql DELETE = Sql.of(PostgresRoomStore.class, "delete_room");
+  private static final Sql DELETE_MEMBERS = Sql.of(PostgresRoomStore.class, "delete_members");
+  private static final Sql DELETE_CURSORS = Sql.of(PostgresRoomStore.class, "delete_cursors");
+  private static final Sql FIND_PUBLISHERS = Sql.of(PostgresRoomStore.class, "find_publishers");
+  private static final Sql FIND_LIVE_EVENT_ACCESS =
+      Sql.of(PostgresRoomStore.class, "find_live_event_access");
+  private static final Sql UPDATE_PUBLISHERS = Sql.of(PostgresRoomStore.class, "update_publishers");
+  private static final Sql LIST_ARCHIVED_ROOMS =
+      Sql.of(PostgresRoomStore.class, "list_archived_rooms");
+  private static final Sql ADVANCE_READ_MARKERS =
+      Sql.of(PostgresRoomStore.class, "advance_read_markers");
+  private static final Sql MARK_UNREAD = Sql.of(PostgresRoomStore.class, "mark_unread");
+  private static final Sql GET_TOTALS = Sql.of(PostgresRoomStore.class, "get_totals");
 
   /**
    * The column of the direct peer in {@link #LIST_USER_ROOMS}, after the room, the membership and
@@ -212,7 +217,7 @@ public final class PostgresRoomStore implements RoomStore {
                 .toString());
   }
 
-  private static ActiveRoom readActiveRoom(java.sql.ResultSet row) throws SQLException {
+  private static ActiveRoom readActiveRoom(ResultSet row) throws SQLException {
     row.getLong(12);
     boolean empty = row.wasNull();
     long peer = row.getLong(PEER_COLUMN);
@@ -233,8 +238,7 @@ public final class PostgresRoomStore implements RoomStore {
    * Returns the number of messages after the read marker, excluding those that do not count as
    * unread. The room's columns must come first.
    */
-  private static long readUnreadCount(java.sql.ResultSet row, int readSeq, int skipped)
-      throws SQLException {
+  private static long readUnreadCount(ResultSet row, int readSeq, int skipped) throws SQLException {
     return Math.max(0, row.getLong(5) - row.getLong(readSeq) - row.getLong(skipped));
   }
 
@@ -269,7 +273,7 @@ public final class PostgresRoomStore implements RoomStore {
         });
   }
 
-  private static RoomPosition readPosition(java.sql.ResultSet row) throws SQLException {
+  private static RoomPosition readPosition(ResultSet row) throws SQLException {
     return new RoomPosition(
         new RoomId(row.getLong(1)),
         new RoomHead(row.getLong(2), row.getLong(3)),

@@ -37,10 +37,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoomCreationBatch {
 
-  private static final Sql FILTER_EXISTING_USERS = Sql.of("rooms", "existing_users");
-  private static final Sql INSERT_ROOMS = Sql.of("rooms", "insert_rooms");
-  private static final Sql INSERT_MEMBERS = Sql.of("rooms", "insert_members");
-  private static final Sql FIND_DIRECT = Sql.of("rooms", "find_direct_rooms");
+  private static final Sql FILTER_EXISTING_USERS =
+      Sql.of(RoomCreationBatch.class, "filter_existing_users");
+  private static final Sql INSERT_ROOMS = Sql.of(RoomCreationBatch.class, "insert_rooms");
+  private static final Sql INSERT_MEMBERS = Sql.of(RoomCreationBatch.class, "insert_members");
+  private static final Sql FIND_DIRECT = Sql.of(RoomCreationBatch.class, "find_direct_rooms");
 
   private final Connection connection;
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoomEventLog {
 
-  private static final Sql INSERT_EVENT = Sql.of("room_events", "add_event");
-  private static final Sql LIST_EVENTS = Sql.of("room_events", "events_between");
+  private static final Sql INSERT_EVENT = Sql.of(RoomEventLog.class, "insert_event");
+  private static final Sql LIST_EVENTS = Sql.of(RoomEventLog.class, "list_events");
 
   private final Connection connection;
   private final RoomId room;

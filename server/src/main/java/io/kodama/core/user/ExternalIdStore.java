@@ -18,8 +18,8 @@ import java.util.Map.Entry;
  */
 public final class ExternalIdStore {
 
-  private static final Sql CLAIM = Sql.of("external_ids", "claim_external_ids");
-  private static final Sql FIND = Sql.of("external_ids", "find_external_ids");
+  private static final Sql CLAIM = Sql.of(ExternalIdStore.class, "claim_external_ids");
+  private static final Sql FIND = Sql.of(ExternalIdStore.class, "find_external_ids");
 
   private final ChatDatabase database;
 

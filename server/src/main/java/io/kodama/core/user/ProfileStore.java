@@ -29,13 +29,14 @@ import org.jspecify.annotations.Nullable;
 /** User profiles and avatars. Each write is one transaction. */
 public final class ProfileStore {
 
-  private static final Sql FIND_PROFILES = Sql.of("profiles", "profiles_of_users");
-  private static final Sql LOCK = Sql.of("profiles", "lock_profile");
-  private static final Sql UPSERT_PROFILE = Sql.of("profiles", "write_profile");
-  private static final Sql DELETE_AVATAR = Sql.of("profiles", "delete_picture");
-  private static final Sql INSERT_AVATAR = Sql.of("profiles", "write_picture");
-  private static final Sql FIND_AVATAR = Sql.of("profiles", "find_picture");
-  private static final Sql LIST_RECENT_PROFILE_CHANGES = Sql.of("profiles", "shown_lately");
+  private static final Sql FIND_PROFILES = Sql.of(ProfileStore.class, "find_profiles");
+  private static final Sql LOCK = Sql.of(ProfileStore.class, "lock_profile");
+  private static final Sql UPSERT_PROFILE = Sql.of(ProfileStore.class, "upsert_profile");
+  private static final Sql DELETE_AVATAR = Sql.of(ProfileStore.class, "delete_avatar");
+  private static final Sql INSERT_AVATAR = Sql.of(ProfileStore.class, "insert_avatar");
+  private static final Sql FIND_AVATAR = Sql.of(ProfileStore.class, "find_avatar");
+  private static final Sql LIST_RECENT_PROFILE_CHANGES =
+      Sql.of(ProfileStore.class, "list_recent_profile_changes");
   private static final int MAX_RECENT_CHANGES = 10_000;
 
   private final ChatDatabase database;

@@ -24,12 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefreshTokenRotation {
 
-  private static final Sql INSERT_TOKEN = Sql.of("sign_ins", "insert_refresh_token");
-  private static final Sql LOCK_TOKEN = Sql.of("sign_ins", "lock_refresh_token");
-  private static final Sql USE_TOKEN = Sql.of("sign_ins", "use_refresh_token");
-  private static final Sql GET_LAST_REFRESH = Sql.of("sign_ins", "last_refresh");
-  private static final Sql REVOKE_FAMILY = Sql.of("sign_ins", "revoke_family");
-  private static final Sql DELETE_EXPIRED = Sql.of("sign_ins", "delete_expired_tokens");
+  private static final Sql INSERT_TOKEN =
+      Sql.of(RefreshTokenRotation.class, "insert_refresh_token");
+  private static final Sql LOCK_TOKEN = Sql.of(RefreshTokenRotation.class, "lock_refresh_token");
+  private static final Sql USE_TOKEN = Sql.of(RefreshTokenRotation.class, "use_refresh_token");
+  private static final Sql GET_LAST_REFRESH =
+      Sql.of(RefreshTokenRotation.class, "get_last_refresh");
+  private static final Sql REVOKE_FAMILY = Sql.of(RefreshTokenRotation.class, "revoke_family");
+  private static final Sql DELETE_EXPIRED =
+      Sql.of(RefreshTokenRotation.class, "delete_expired_tokens");
 
   private RefreshTokenRotation() {}
 

@@ -27,11 +27,12 @@ public final class TeamSettingsStore {
 
   // Stores the server-wide settings in a single-row PostgreSQL table.
 
-  private static final Sql READ = Sql.of("team_settings", "read_settings");
-  private static final Sql LOCK = Sql.of("team_settings", "lock_settings");
-  private static final Sql UPDATE_SETTINGS = Sql.of("team_settings", "set_settings");
+  private static final Sql READ = Sql.of(TeamSettingsStore.class, "read_settings");
+  private static final Sql LOCK = Sql.of(TeamSettingsStore.class, "lock_settings");
+  private static final Sql UPDATE_SETTINGS = Sql.of(TeamSettingsStore.class, "update_settings");
 
-  private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("team_settings", "end_requests");
+  private static final Sql REVOKE_SELF_REGISTRATIONS =
+      Sql.of(TeamSettingsStore.class, "revoke_self_registrations");
 
   private final ChatDatabase database;
 

@@ -26,19 +26,20 @@ import org.jspecify.annotations.Nullable;
 /** Refresh tokens and API keys. Only their hashes are stored. */
 public final class TokenStore {
 
-  private static final Sql INSERT_SESSION = Sql.of("sign_ins", "insert_family");
-  private static final Sql REVOKE_FAMILY_BY_TOKEN = Sql.of("sign_ins", "revoke_family_of_token");
-  private static final Sql LIST_SESSIONS = Sql.of("sign_ins", "sign_ins_of_user");
-  private static final Sql REVOKE_SESSION = Sql.of("sign_ins", "revoke_sign_in");
-  private static final Sql GET_USER_EPOCH = Sql.of("credentials", "epoch_of_user");
-  private static final Sql SIGNED_IN_FROM = Sql.of("sign_ins", "has_signed_in_from");
-  private static final Sql SIGNED_IN_ON = Sql.of("sign_ins", "has_signed_in_on");
-  private static final Sql LIST_REVOKED_SINCE = Sql.of("sign_ins", "revoked_since");
-  private static final Sql CONSUME_TICKET = Sql.of("sign_ins", "spend_ticket");
-  private static final Sql INSERT_KEY = Sql.of("api_keys", "insert_api_key");
-  private static final Sql FIND_KEY = Sql.of("api_keys", "find_api_key");
-  private static final Sql LIST_KEYS = Sql.of("api_keys", "list_api_keys");
-  private static final Sql REVOKE_KEY = Sql.of("api_keys", "revoke_api_key");
+  private static final Sql INSERT_SESSION = Sql.of(TokenStore.class, "insert_session");
+  private static final Sql REVOKE_FAMILY_BY_TOKEN =
+      Sql.of(TokenStore.class, "revoke_family_by_token");
+  private static final Sql LIST_SESSIONS = Sql.of(TokenStore.class, "list_sessions");
+  private static final Sql REVOKE_SESSION = Sql.of(TokenStore.class, "revoke_session");
+  private static final Sql GET_USER_EPOCH = Sql.of(TokenStore.class, "get_user_epoch");
+  private static final Sql SIGNED_IN_FROM = Sql.of(TokenStore.class, "has_signed_in_from");
+  private static final Sql SIGNED_IN_ON = Sql.of(TokenStore.class, "has_signed_in_on");
+  private static final Sql LIST_REVOKED_SINCE = Sql.of(TokenStore.class, "list_revoked_since");
+  private static final Sql CONSUME_TICKET = Sql.of(TokenStore.class, "consume_ticket");
+  private static final Sql INSERT_KEY = Sql.of(TokenStore.class, "insert_api_key");
+  private static final Sql FIND_KEY = Sql.of(TokenStore.class, "find_api_key");
+  private static final Sql LIST_KEYS = Sql.of(TokenStore.class, "list_api_keys");
+  private static final Sql REVOKE_KEY = Sql.of(TokenStore.class, "revoke_api_key");
 
   private final ChatDatabase database;
 

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates users and assigns their external ids in one transaction: all of them or none. */
 final class UserProvisioning {
 
-  private static final Sql LOCK = Sql.of("external_ids", "lock_user_ids");
-  private static final Sql FIND_UNASSIGNABLE_USERS = Sql.of("external_ids", "claims_on_users");
+  private static final Sql LOCK = Sql.of(UserProvisioning.class, "lock_user_ids");
+  private static final Sql FIND_UNASSIGNABLE_USERS =
+      Sql.of(UserProvisioning.class, "find_unassignable_users");
 
   private final Connection connection;
   private final boolean rejectExisting;

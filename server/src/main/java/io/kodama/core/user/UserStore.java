@@ -35,23 +35,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UserStore {
 
-  private static final Sql INSERT = Sql.of("users", "insert_user");
+  private static final Sql INSERT = Sql.of(UserStore.class, "insert_user");
 
-  private static final Sql INSERT_ALL = Sql.of("users", "insert_users");
-  private static final Sql FIND_USERS_BY_NAMES = Sql.of("users", "users_by_names");
-  private static final Sql FIND_USERS_BY_IDS = Sql.of("users", "users_by_ids");
-  private static final Sql CREDENTIALS = Sql.of("users", "find_credentials");
-  private static final Sql SEARCH_USERS_BY_PREFIX = Sql.of("users", "users_beginning");
-  private static final Sql SEARCH_USERS_BY_SUBSTRING = Sql.of("users", "users_containing");
-  private static final Sql FIND_NAME_READING = Sql.of("profiles", "reading_of_user");
-  private static final Sql RENAME = Sql.of("users", "rename_user");
-  private static final Sql SET_PASSWORD = Sql.of("users", "set_password");
-  private static final Sql REPLACE_HASH = Sql.of("users", "replace_password_hash");
-  private static final Sql DISABLE_USER = Sql.of("users", "switch_off_user");
-  private static final Sql FIND_DISABLED_USERS = Sql.of("users", "switched_off_users");
-  private static final Sql LIST_STATUS_CHANGES = Sql.of("people", "standings_since");
-  private static final Sql FIND_ACCOUNT_STATUSES = Sql.of("credentials", "read_standings");
-  private static final Sql PROMOTE_TO_ADMIN = Sql.of("users", "make_admins");
+  private static final Sql INSERT_ALL = Sql.of(UserStore.class, "insert_users");
+  private static final Sql FIND_USERS_BY_NAMES = Sql.of(UserStore.class, "find_users_by_names");
+  private static final Sql FIND_USERS_BY_IDS = Sql.of(UserStore.class, "find_users_by_ids");
+  private static final Sql CREDENTIALS = Sql.of(UserStore.class, "find_credentials");
+  private static final Sql SEARCH_USERS_BY_PREFIX =
+      Sql.of(UserStore.class, "search_users_by_prefix");
+  private static final Sql SEARCH_USERS_BY_SUBSTRING =
+      Sql.of(UserStore.class, "search_users_by_substring");
+  private static final Sql FIND_NAME_READING = Sql.of(UserStore.class, "find_name_reading");
+  private static final Sql RENAME = Sql.of(UserStore.class, "rename_user");
+  private static final Sql SET_PASSWORD = Sql.of(UserStore.class, "set_password");
+  private static final Sql REPLACE_HASH = Sql.of(UserStore.class, "replace_password_hash");
+  private static final Sql DISABLE_USER = Sql.of(UserStore.class, "disable_user");
+  private static final Sql FIND_DISABLED_USERS = Sql.of(UserStore.class, "find_disabled_users");
+  private static final Sql LIST_STATUS_CHANGES = Sql.of(UserStore.class, "list_status_changes");
+  private static final Sql FIND_ACCOUNT_STATUSES =
+      Sql.of(CredentialRevocation.class, "find_account_statuses");
+  private static final Sql PROMOTE_TO_ADMIN = Sql.of(UserStore.class, "promote_to_admin");
 
   private final ChatDatabase database;
 

@@ -27,17 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileStore {
 
-  private static final Sql INSERT_FILE = Sql.of("files", "add_file");
-  private static final Sql REGISTER_PENDING_FILE = Sql.of("files", "expect_file");
-  private static final Sql FIND = Sql.of("files", "find_file");
-  private static final Sql FIND_VISIBLE_FILES = Sql.of("files", "visible_files");
-  private static final Sql DELETE_FILE = Sql.of("files", "remove_file");
-  private static final Sql LIST_ROOM_FILES = Sql.of("files", "files_of_room");
-  private static final Sql LIST_ALL_FILES = Sql.of("files", "all_files");
-  private static final Sql COUNT = Sql.of("files", "count_files");
-  private static final Sql DELETE_UNATTACHED_FILES = Sql.of("files", "drop_waiting_files");
-  private static final Sql LIST_DELETED_FILES = Sql.of("files", "removed_files");
-  private static final Sql MARK_FILES_PURGED = Sql.of("files", "forget_removed_files");
+  private static final Sql INSERT_FILE = Sql.of(FileStore.class, "insert_file");
+  private static final Sql REGISTER_PENDING_FILE = Sql.of(FileStore.class, "register_pending_file");
+  private static final Sql FIND = Sql.of(FileStore.class, "find_file");
+  private static final Sql FIND_VISIBLE_FILES = Sql.of(FileStore.class, "find_visible_files");
+  private static final Sql DELETE_FILE = Sql.of(FileStore.class, "delete_file");
+  private static final Sql LIST_ROOM_FILES = Sql.of(FileStore.class, "list_room_files");
+  private static final Sql LIST_ALL_FILES = Sql.of(FileStore.class, "list_all_files");
+  private static final Sql COUNT = Sql.of(FileStore.class, "count_files");
+  private static final Sql DELETE_UNATTACHED_FILES =
+      Sql.of(FileStore.class, "delete_unattached_files");
+  private static final Sql LIST_DELETED_FILES = Sql.of(FileStore.class, "list_deleted_files");
+  private static final Sql MARK_FILES_PURGED = Sql.of(FileStore.class, "mark_files_purged");
 
   private final ChatDatabase database;
 

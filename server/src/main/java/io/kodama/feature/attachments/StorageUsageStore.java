@@ -20,12 +20,15 @@ public final class StorageUsageStore {
 
   // Tracks storage usage in PostgreSQL, where triggers record every added or deleted file.
 
-  private static final Sql GET_USAGE = Sql.of("file_figures", "figures");
-  private static final Sql AGGREGATE_USAGE = Sql.of("file_figures", "add_up");
-  private static final Sql DELETE_EMPTY_USAGE = Sql.of("file_figures", "forget_empty");
-  private static final Sql DELETE_EXPIRED_RESERVATIONS = Sql.of("file_figures", "forget_late");
-  private static final Sql RESERVE_STORAGE = Sql.of("file_figures", "hold_room");
-  private static final Sql RELEASE_RESERVATION = Sql.of("file_figures", "release_room");
+  private static final Sql GET_USAGE = Sql.of(StorageUsageStore.class, "get_usage");
+  private static final Sql AGGREGATE_USAGE = Sql.of(StorageUsageStore.class, "aggregate_usage");
+  private static final Sql DELETE_EMPTY_USAGE =
+      Sql.of(StorageUsageStore.class, "delete_empty_usage");
+  private static final Sql DELETE_EXPIRED_RESERVATIONS =
+      Sql.of(StorageUsageStore.class, "delete_expired_reservations");
+  private static final Sql RESERVE_STORAGE = Sql.of(StorageUsageStore.class, "reserve_storage");
+  private static final Sql RELEASE_RESERVATION =
+      Sql.of(StorageUsageStore.class, "release_reservation");
   private static final int BATCH_SIZE = 10_000;
 
   private final ChatDatabase database;

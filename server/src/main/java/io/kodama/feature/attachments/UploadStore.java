@@ -24,16 +24,18 @@ public final class UploadStore {
   /** The maximum number of uploads per user. Another one evicts the least recently used. */
   public static final int MAX_UPLOADS_PER_USER = 200;
 
-  private static final Sql INSERT_UPLOAD = Sql.of("uploads", "add_upload");
-  private static final Sql EXPIRE_EXCESS_UPLOADS = Sql.of("uploads", "expire_uploads");
-  private static final Sql FIND = Sql.of("uploads", "find_upload");
-  private static final Sql SUM_UNFINISHED_BYTES = Sql.of("uploads", "unfinished_bytes");
-  private static final Sql ACQUIRE_FENCING_TOKEN = Sql.of("uploads", "take_turn");
-  private static final Sql INSERT_PART = Sql.of("uploads", "add_part");
-  private static final Sql LIST_PARTS = Sql.of("uploads", "parts");
-  private static final Sql COMPLETE = Sql.of("uploads", "complete_upload");
-  private static final Sql LIST_EXPIRED_UPLOADS = Sql.of("uploads", "expired_uploads");
-  private static final Sql DELETE_UPLOAD = Sql.of("uploads", "remove_upload");
+  private static final Sql INSERT_UPLOAD = Sql.of(UploadStore.class, "insert_upload");
+  private static final Sql EXPIRE_EXCESS_UPLOADS =
+      Sql.of(UploadStore.class, "expire_excess_uploads");
+  private static final Sql FIND = Sql.of(UploadStore.class, "find_upload");
+  private static final Sql SUM_UNFINISHED_BYTES = Sql.of(UploadStore.class, "sum_unfinished_bytes");
+  private static final Sql ACQUIRE_FENCING_TOKEN =
+      Sql.of(UploadStore.class, "acquire_fencing_token");
+  private static final Sql INSERT_PART = Sql.of(UploadStore.class, "insert_part");
+  private static final Sql LIST_PARTS = Sql.of(UploadStore.class, "list_parts");
+  private static final Sql COMPLETE = Sql.of(UploadStore.class, "complete_upload");
+  private static final Sql LIST_EXPIRED_UPLOADS = Sql.of(UploadStore.class, "list_expired_uploads");
+  private static final Sql DELETE_UPLOAD = Sql.of(UploadStore.class, "delete_upload");
 
   private final ChatDatabase database;
 

@@ -37,14 +37,17 @@ public final class DataExportStore {
   /** The cursor of the first chunk. */
   public static final long START = 0;
 
-  private static final Sql FIND_USER_EMAIL = Sql.of("archive", "address_of_user");
-  private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("archive", "rooms_of_person");
-  private static final Sql LIST_MESSAGES_FOR_EXPORT = Sql.of("archive", "written_messages");
-  private static final Sql LIST_USER_REACTIONS = Sql.of("archive", "reactions_of_person");
-  private static final Sql LIST_ROOM_AUTHORS = Sql.of("archive", "people_of_room");
-  private static final Sql FIND_HELD_USER = Sql.of("archive", "held_person");
-  private static final Sql LIST_HELD_VERSIONS = Sql.of("archive", "earlier_wordings");
-  private static final Sql LIST_HELD_FILES = Sql.of("archive", "held_files");
+  private static final Sql FIND_USER_EMAIL = Sql.of(DataExportStore.class, "find_user_email");
+  private static final Sql LIST_USER_MEMBERSHIPS =
+      Sql.of(DataExportStore.class, "list_user_memberships");
+  private static final Sql LIST_MESSAGES_FOR_EXPORT =
+      Sql.of(DataExportStore.class, "list_messages_for_export");
+  private static final Sql LIST_USER_REACTIONS =
+      Sql.of(DataExportStore.class, "list_user_reactions");
+  private static final Sql LIST_ROOM_AUTHORS = Sql.of(DataExportStore.class, "list_room_authors");
+  private static final Sql FIND_HELD_USER = Sql.of(DataExportStore.class, "find_held_user");
+  private static final Sql LIST_HELD_VERSIONS = Sql.of(DataExportStore.class, "list_held_versions");
+  private static final Sql LIST_HELD_FILES = Sql.of(DataExportStore.class, "list_held_files");
 
   /** The number of items per chunk. */
   private static final int CHUNK_SIZE = 500;

@@ -27,16 +27,18 @@ public final class LegalHoldStore {
   // Legal holds in PostgreSQL. Triggers preserve the held data, regardless of which statement or
   // server would remove it.
 
-  private static final Sql FIND_ROOM_NAME = Sql.of("holds", "name_of_room");
-  private static final Sql FIND_USER_NAME = Sql.of("holds", "name_of_user");
-  private static final Sql INSERT_HOLD = Sql.of("holds", "add_hold");
-  private static final Sql LIST = Sql.of("holds", "list_holds");
-  private static final Sql FIND = Sql.of("holds", "find_hold");
-  private static final Sql RELEASE = Sql.of("holds", "release_hold");
-  private static final Sql LOCK_NEXT_RELEASED_HOLD = Sql.of("holds", "next_released");
-  private static final Sql DELETE_HELD_MESSAGES = Sql.of("holds", "forget_some");
-  private static final Sql DELETE_HELD_FILES = Sql.of("holds", "forget_files");
-  private static final Sql DELETE_HOLD = Sql.of("holds", "forget_hold");
+  private static final Sql FIND_ROOM_NAME = Sql.of(LegalHoldStore.class, "find_room_name");
+  private static final Sql FIND_USER_NAME = Sql.of(LegalHoldStore.class, "find_user_name");
+  private static final Sql INSERT_HOLD = Sql.of(LegalHoldStore.class, "insert_hold");
+  private static final Sql LIST = Sql.of(LegalHoldStore.class, "list_holds");
+  private static final Sql FIND = Sql.of(LegalHoldStore.class, "find_hold");
+  private static final Sql RELEASE = Sql.of(LegalHoldStore.class, "release_hold");
+  private static final Sql LOCK_NEXT_RELEASED_HOLD =
+      Sql.of(LegalHoldStore.class, "lock_next_released_hold");
+  private static final Sql DELETE_HELD_MESSAGES =
+      Sql.of(LegalHoldStore.class, "delete_held_messages");
+  private static final Sql DELETE_HELD_FILES = Sql.of(LegalHoldStore.class, "delete_held_files");
+  private static final Sql DELETE_HOLD = Sql.of(LegalHoldStore.class, "delete_hold");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int BATCH_SIZE = 2_000;

@@ -27,15 +27,24 @@ import java.util.OptionalInt;
 /** The PostgreSQL implementation of {@link RetentionStore}. */
 public final class PostgresRetentionStore implements RetentionStore {
 
-  private static final Sql FIND_RETENTION_DAYS = Sql.of("retention", "rule_of_room");
-  private static final Sql UPSERT_RETENTION_DAYS = Sql.of("retention", "set_rule");
-  private static final Sql DELETE_RETENTION_DAYS = Sql.of("retention", "delete_rule");
-  private static final Sql LIST_OVERDUE_ROOMS = Sql.of("retention", "overdue_rooms");
-  private static final Sql TRY_RETENTION_LOCK = Sql.of("retention", "take_turn");
-  private static final Sql LIST_OLDEST_MESSAGES = Sql.of("retention", "oldest_messages");
-  private static final Sql FIND_ROOM_EXPIRY = Sql.of("remote", "expiry_of_room");
-  private static final Sql UPDATE_OLDEST_AT = Sql.of("remote", "note_oldest");
-  private static final Sql ADVANCE_EXPIRED_SEQ = Sql.of("retention", "pass_messages");
+  private static final Sql FIND_RETENTION_DAYS =
+      Sql.of(PostgresRetentionStore.class, "find_retention_days");
+  private static final Sql UPSERT_RETENTION_DAYS =
+      Sql.of(PostgresRetentionStore.class, "upsert_retention_days");
+  private static final Sql DELETE_RETENTION_DAYS =
+      Sql.of(PostgresRetentionStore.class, "delete_retention_days");
+  private static final Sql LIST_OVERDUE_ROOMS =
+      Sql.of(PostgresRetentionStore.class, "list_overdue_rooms");
+  private static final Sql TRY_RETENTION_LOCK =
+      Sql.of(PostgresRetentionStore.class, "try_retention_lock");
+  private static final Sql LIST_OLDEST_MESSAGES =
+      Sql.of(PostgresRetentionStore.class, "list_oldest_messages");
+  private static final Sql FIND_ROOM_EXPIRY =
+      Sql.of(PostgresRetentionStore.class, "find_room_expiry");
+  private static final Sql UPDATE_OLDEST_AT =
+      Sql.of(PostgresRetentionStore.class, "update_oldest_at");
+  private static final Sql ADVANCE_EXPIRED_SEQ =
+      Sql.of(PostgresRetentionStore.class, "advance_expired_seq");
 
   /** Small enough that writers in the room wait a few hundredths of a second at most. */
   private static final int BATCH_SIZE = 200;

@@ -37,16 +37,19 @@ public final class EmailOutbox {
   /** Password reset emails that unauthenticated requests can cause for one account in any hour. */
   public static final int MAX_RESETS_PER_HOUR = 3;
 
-  private static final Sql ENQUEUE_EMAIL = Sql.of("letters", "add_letter");
-  private static final Sql ENQUEUE_INVITE_EMAILS = Sql.of("letters", "add_invite_letters");
-  private static final Sql LEASE_NEXT_EMAIL = Sql.of("letters", "take_letter");
-  private static final Sql FIND_RESET_RECIPIENTS = Sql.of("letters", "who_forgot");
-  private static final Sql INSERT_SELF_REGISTRATION = Sql.of("letters", "asked_to_join");
-  private static final Sql FIND_RECIPIENT = Sql.of("letters", "receiver");
-  private static final Sql RESCHEDULE_EMAIL = Sql.of("letters", "postpone_letter");
-  private static final Sql DELETE_EMAIL = Sql.of("letters", "delete_letter");
-  private static final Sql MARK_UNDELIVERABLE = Sql.of("letters", "note_undeliverable");
-  private static final Sql FIND_USER_LANGUAGE = Sql.of("letters", "language_of_user");
+  private static final Sql ENQUEUE_EMAIL = Sql.of(EmailOutbox.class, "enqueue_email");
+  private static final Sql ENQUEUE_INVITE_EMAILS =
+      Sql.of(EmailOutbox.class, "enqueue_invite_emails");
+  private static final Sql LEASE_NEXT_EMAIL = Sql.of(EmailOutbox.class, "lease_next_email");
+  private static final Sql FIND_RESET_RECIPIENTS =
+      Sql.of(EmailOutbox.class, "find_reset_recipients");
+  private static final Sql INSERT_SELF_REGISTRATION =
+      Sql.of(EmailOutbox.class, "insert_self_registration");
+  private static final Sql FIND_RECIPIENT = Sql.of(EmailOutbox.class, "find_recipient");
+  private static final Sql RESCHEDULE_EMAIL = Sql.of(EmailOutbox.class, "reschedule_email");
+  private static final Sql DELETE_EMAIL = Sql.of(EmailOutbox.class, "delete_email");
+  private static final Sql MARK_UNDELIVERABLE = Sql.of(EmailOutbox.class, "mark_undeliverable");
+  private static final Sql FIND_USER_LANGUAGE = Sql.of(EmailOutbox.class, "find_user_language");
 
   /**
    * The maximum number of accounts with the same address that get an email for one password reset

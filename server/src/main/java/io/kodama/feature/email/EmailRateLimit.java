@@ -19,9 +19,9 @@ enum EmailRateLimit {
   INVITATIONS("invite", EmailOutbox.MAX_INVITATIONS_PER_DAY, Duration.ofDays(1)),
   RESETS("reset", EmailOutbox.MAX_RESETS_PER_HOUR, Duration.ofHours(1));
 
-  private static final Sql LOCK = Sql.of("letters", "lock_email_usage");
-  private static final Sql LIST_EMAIL_USAGE = Sql.of("letters", "email_usage");
-  private static final Sql INSERT_EMAIL_USAGE = Sql.of("letters", "add_email_usage");
+  private static final Sql LOCK = Sql.of(EmailRateLimit.class, "lock_email_usage");
+  private static final Sql LIST_EMAIL_USAGE = Sql.of(EmailRateLimit.class, "list_email_usage");
+  private static final Sql INSERT_EMAIL_USAGE = Sql.of(EmailRateLimit.class, "insert_email_usage");
 
   private final String kind;
   private final int limit;

@@ -21,12 +21,12 @@ public final class CustomEmojiStore {
   /** The maximum number of custom emoji. */
   public static final int MAX_EMOJI = 2_000;
 
-  private static final Sql LIST = Sql.of("emoji", "list_emoji");
-  private static final Sql FIND = Sql.of("emoji", "find_emoji");
-  private static final Sql COUNT = Sql.of("emoji", "count_emoji");
-  private static final Sql UPSERT_EMOJI = Sql.of("emoji", "write_emoji");
-  private static final Sql DELETE = Sql.of("emoji", "delete_emoji");
-  private static final Sql FIND_EMOJI_IMAGE = Sql.of("emoji", "emoji_picture");
+  private static final Sql LIST = Sql.of(CustomEmojiStore.class, "list_emoji");
+  private static final Sql FIND = Sql.of(CustomEmojiStore.class, "find_emoji");
+  private static final Sql COUNT = Sql.of(CustomEmojiStore.class, "count_emoji");
+  private static final Sql UPSERT_EMOJI = Sql.of(CustomEmojiStore.class, "upsert_emoji");
+  private static final Sql DELETE = Sql.of(CustomEmojiStore.class, "delete_emoji");
+  private static final Sql FIND_EMOJI_IMAGE = Sql.of(CustomEmojiStore.class, "find_emoji_image");
 
   private final ChatDatabase database;
 

@@ -13,9 +13,9 @@ import java.util.Optional;
 /** The state of server-wide exports, shared by all API servers and kept for a week. */
 public final class ExportRunStore {
 
-  private static final Sql SAVE = Sql.of("export_runs", "save_export_run");
-  private static final Sql FIND = Sql.of("export_runs", "find_export_run");
-  private static final Sql CLAIM = Sql.of("export_runs", "claim_export_run");
+  private static final Sql SAVE = Sql.of(ExportRunStore.class, "save_export_run");
+  private static final Sql FIND = Sql.of(ExportRunStore.class, "find_export_run");
+  private static final Sql CLAIM = Sql.of(ExportRunStore.class, "claim_export_run");
   private static final Duration RETENTION = Duration.ofDays(7);
 
   private final ChatDatabase database;

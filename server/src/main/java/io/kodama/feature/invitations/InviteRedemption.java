@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InviteRedemption {
 
-  private static final Sql FIND = Sql.of("invites", "find_invite");
-  private static final Sql LOCK = Sql.of("invites", "lock_invite");
-  private static final Sql LIST_INVITE_ROOMS = Sql.of("invites", "rooms_of_invite");
-  private static final Sql HAS_USED_INVITE = Sql.of("invites", "has_used");
-  private static final Sql RECORD_INVITE_USE = Sql.of("invites", "use_invite");
+  private static final Sql FIND = Sql.of(InviteRedemption.class, "find_invite");
+  private static final Sql LOCK = Sql.of(InviteRedemption.class, "lock_invite");
+  private static final Sql LIST_INVITE_ROOMS = Sql.of(InviteRedemption.class, "list_invite_rooms");
+  private static final Sql HAS_USED_INVITE = Sql.of(InviteRedemption.class, "has_used_invite");
+  private static final Sql RECORD_INVITE_USE = Sql.of(InviteRedemption.class, "record_invite_use");
 
   private final Connection connection;
   private final Row row;

@@ -25,10 +25,10 @@ public final class InviteStore {
   /** The maximum number of active invitations per user. */
   public static final int MAX_ACTIVE_PER_USER = 1_000;
 
-  private static final Sql INSERT = Sql.of("invites", "insert_invite");
-  private static final Sql LIST = Sql.of("invites", "list_invites");
-  private static final Sql REPLACE_INVITE_CODE = Sql.of("invites", "renew_invite");
-  private static final Sql REVOKE_INVITE = Sql.of("invites", "end_invite");
+  private static final Sql INSERT = Sql.of(InviteStore.class, "insert_invite");
+  private static final Sql LIST = Sql.of(InviteStore.class, "list_invites");
+  private static final Sql REPLACE_INVITE_CODE = Sql.of(InviteStore.class, "replace_invite_code");
+  private static final Sql REVOKE_INVITE = Sql.of(InviteStore.class, "revoke_invite");
 
   private final ChatDatabase database;
 

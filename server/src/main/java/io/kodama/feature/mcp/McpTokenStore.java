@@ -23,11 +23,12 @@ public final class McpTokenStore {
   /** The maximum number of tokens per user. */
   public static final int MAX_TOKENS_PER_USER = 20;
 
-  private static final Sql INSERT_MCP_TOKEN = Sql.of("assistants", "insert_assistant");
-  private static final Sql LIST_MCP_TOKENS = Sql.of("assistants", "list_assistants");
-  private static final Sql FIND_MCP_TOKEN = Sql.of("assistants", "find_assistant");
-  private static final Sql RECORD_MCP_TOKEN_USE = Sql.of("assistants", "use_assistant");
-  private static final Sql DELETE_MCP_TOKEN = Sql.of("assistants", "delete_assistant");
+  private static final Sql INSERT_MCP_TOKEN = Sql.of(McpTokenStore.class, "insert_mcp_token");
+  private static final Sql LIST_MCP_TOKENS = Sql.of(McpTokenStore.class, "list_mcp_tokens");
+  private static final Sql FIND_MCP_TOKEN = Sql.of(McpTokenStore.class, "find_mcp_token");
+  private static final Sql RECORD_MCP_TOKEN_USE =
+      Sql.of(McpTokenStore.class, "record_mcp_token_use");
+  private static final Sql DELETE_MCP_TOKEN = Sql.of(McpTokenStore.class, "delete_mcp_token");
 
   private final ChatDatabase database;
 

@@ -34,15 +34,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoomAdminStore {
 
-  private static final Sql LIST = Sql.of("room_care", "list_rooms");
-  private static final Sql LIST_LARGEST_ROOMS = Sql.of("room_care", "largest_rooms");
-  private static final Sql FIND = Sql.of("room_care", "find_room");
-  private static final Sql LIST_OWNER_CANDIDATES = Sql.of("room_care", "successors");
-  private static final Sql HAS_ELIGIBLE_MEMBERS = Sql.of("room_care", "is_left");
-  private static final Sql FIND_OWNER_CANDIDATE = Sql.of("room_care", "heir");
-  private static final Sql DEMOTE_OWNER = Sql.of("room_care", "end_ownership");
-  private static final Sql SET_OWNER = Sql.of("room_care", "own");
-  private static final Sql ARCHIVE = Sql.of("room_care", "archive_room");
+  private static final Sql LIST = Sql.of(RoomAdminStore.class, "list_rooms");
+  private static final Sql LIST_LARGEST_ROOMS = Sql.of(RoomAdminStore.class, "list_largest_rooms");
+  private static final Sql FIND = Sql.of(RoomAdminStore.class, "find_room");
+  private static final Sql LIST_OWNER_CANDIDATES =
+      Sql.of(RoomAdminStore.class, "list_owner_candidates");
+  private static final Sql HAS_ELIGIBLE_MEMBERS =
+      Sql.of(RoomAdminStore.class, "has_eligible_members");
+  private static final Sql FIND_OWNER_CANDIDATE =
+      Sql.of(RoomAdminStore.class, "find_owner_candidate");
+  private static final Sql DEMOTE_OWNER = Sql.of(RoomAdminStore.class, "demote_owner");
+  private static final Sql SET_OWNER = Sql.of(RoomAdminStore.class, "set_owner");
+  private static final Sql ARCHIVE = Sql.of(RoomAdminStore.class, "archive_room");
 
   private final ChatDatabase database;
 

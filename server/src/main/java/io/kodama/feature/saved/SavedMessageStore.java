@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SavedMessageStore {
 
-  private static final Sql SAVE = Sql.of("saved", "save_message");
-  private static final Sql DELETE_SAVED_MESSAGE = Sql.of("saved", "unsave_message");
-  private static final Sql LIST_SAVED_MESSAGES = Sql.of("saved", "saved_messages");
+  private static final Sql SAVE = Sql.of(SavedMessageStore.class, "save_message");
+  private static final Sql DELETE_SAVED_MESSAGE =
+      Sql.of(SavedMessageStore.class, "delete_saved_message");
+  private static final Sql LIST_SAVED_MESSAGES =
+      Sql.of(SavedMessageStore.class, "list_saved_messages");
 
   private final ChatDatabase database;
 

@@ -27,16 +27,25 @@ import org.jspecify.annotations.Nullable;
 /** The PostgreSQL implementation of {@link SearchStore}. */
 public final class PostgresSearchStore implements SearchStore {
 
-  private static final Sql GET_INDEX_GENERATION = Sql.of("search", "index_edition");
-  private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("search", "renew_indexes");
-  private static final Sql LIST_ACTIVE_ROOMS = Sql.of("search", "moved_rooms");
-  private static final Sql LIST_NEW_MESSAGES = Sql.of("search", "new_messages");
-  private static final Sql LIST_CHANGED_MESSAGES = Sql.of("search", "changed_messages");
-  private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("search", "rooms_of_searcher");
-  private static final Sql FIND_USERS_BY_NAME = Sql.of("search", "called_users");
-  private static final Sql FIND_VISIBLE_MESSAGES = Sql.of("search", "visible_messages");
+  private static final Sql GET_INDEX_GENERATION =
+      Sql.of(PostgresSearchStore.class, "get_index_generation");
+  private static final Sql INCREMENT_INDEX_GENERATION =
+      Sql.of(PostgresSearchStore.class, "increment_index_generation");
+  private static final Sql LIST_ACTIVE_ROOMS =
+      Sql.of(PostgresSearchStore.class, "list_active_rooms");
+  private static final Sql LIST_NEW_MESSAGES =
+      Sql.of(PostgresSearchStore.class, "list_new_messages");
+  private static final Sql LIST_CHANGED_MESSAGES =
+      Sql.of(PostgresSearchStore.class, "list_changed_messages");
+  private static final Sql LIST_SEARCHABLE_ROOMS =
+      Sql.of(PostgresSearchStore.class, "list_searchable_rooms");
+  private static final Sql FIND_USERS_BY_NAME =
+      Sql.of(PostgresSearchStore.class, "find_users_by_name");
+  private static final Sql FIND_VISIBLE_MESSAGES =
+      Sql.of(PostgresSearchStore.class, "find_visible_messages");
 
-  private static final Sql FILTER_MEMBER_ROOMS = Sql.of("remote", "rooms_of_member");
+  private static final Sql FILTER_MEMBER_ROOMS =
+      Sql.of(PostgresSearchStore.class, "filter_member_rooms");
 
   /** Must match the limit in the SQL statements. */
   private static final int MAX_MESSAGES_PER_RANGE = 10_000;

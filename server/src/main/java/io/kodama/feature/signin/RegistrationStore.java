@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Creates an account together with its first sign-in method and its invitation, in one transaction.
  */
 public final class RegistrationStore {
-  private static final Sql LOCK_FIRST = Sql.of("users", "lock_first_user");
+  private static final Sql LOCK_FIRST = Sql.of(RegistrationStore.class, "lock_first_user");
 
-  private static final Sql HAS_NO_ADMIN = Sql.of("users", "is_unclaimed");
+  private static final Sql HAS_NO_ADMIN = Sql.of(RegistrationStore.class, "has_no_admin");
 
-  private static final Sql SET_EMAIL = Sql.of("users", "set_email");
+  private static final Sql SET_EMAIL = Sql.of(RegistrationStore.class, "set_email");
 
   private final ChatDatabase database;
 

@@ -36,13 +36,14 @@ import org.jspecify.annotations.Nullable;
 /** User administration. Each write is one transaction. */
 public final class UserAdminStore {
 
-  private static final Sql LIST_USERS = Sql.of("people", "list_people");
-  private static final Sql FIND_EMAIL_STATUSES = Sql.of("people", "known_addresses");
-  private static final Sql LOCK_ADMINS = Sql.of("people", "lock_admins");
-  private static final Sql LOCK_USER_DETAILS = Sql.of("people", "lock_person");
-  private static final Sql UPDATE_USER = Sql.of("people", "change_person");
+  private static final Sql LIST_USERS = Sql.of(UserAdminStore.class, "list_users");
+  private static final Sql FIND_EMAIL_STATUSES =
+      Sql.of(UserAdminStore.class, "find_email_statuses");
+  private static final Sql LOCK_ADMINS = Sql.of(UserAdminStore.class, "lock_admins");
+  private static final Sql LOCK_USER_DETAILS = Sql.of(UserAdminStore.class, "lock_user_details");
+  private static final Sql UPDATE_USER = Sql.of(UserAdminStore.class, "update_user");
 
-  private static final Sql LOCK_USER = Sql.of("people", "lock_user");
+  private static final Sql LOCK_USER = Sql.of(UserAdminStore.class, "lock_user");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int DELETE_BATCH_SIZE = 500;

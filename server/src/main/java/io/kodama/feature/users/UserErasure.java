@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** Erases a user's data. Bound to one connection. */
 final class UserErasure {
 
-  private static final Sql LIST_ROOMS_TO_LEAVE = Sql.of("people", "rooms_to_leave");
-  private static final Sql ANONYMIZE_USER = Sql.of("people", "forget_person");
-  private static final Sql DELETE_PERSONAL_DATA = Sql.of("people", "forget_traces");
-  private static final Sql LIST_ALL_USER_ROOMS = Sql.of("people", "rooms_ever");
-  private static final Sql LIST_USER_MESSAGE_SEQS = Sql.of("people", "some_messages");
+  private static final Sql LIST_ROOMS_TO_LEAVE = Sql.of(UserErasure.class, "list_rooms_to_leave");
+  private static final Sql ANONYMIZE_USER = Sql.of(UserErasure.class, "anonymize_user");
+  private static final Sql DELETE_PERSONAL_DATA = Sql.of(UserErasure.class, "delete_personal_data");
+  private static final Sql LIST_ALL_USER_ROOMS = Sql.of(UserErasure.class, "list_all_user_rooms");
+  private static final Sql LIST_USER_MESSAGE_SEQS =
+      Sql.of(UserErasure.class, "list_user_message_seqs");
 
   private final Connection connection;
   private final @Nullable RemoteTier remote;

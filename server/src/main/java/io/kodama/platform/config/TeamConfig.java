@@ -35,6 +35,9 @@ public record TeamConfig(
     long fileQuota,
     long fileQuotaPerPerson) {
 
+  /** The longest retention period that can be set, in days. */
+  public static final int MAX_RETENTION_DAYS = 36_500;
+
   /** The default settings. */
   public static final TeamConfig DEFAULT =
       new TeamConfig(
@@ -105,7 +108,4 @@ public record TeamConfig(
     return emailDomains.contains(
         email.substring(email.lastIndexOf('@') + 1).toLowerCase(Locale.ROOT));
   }
-
-  /** The longest retention period that can be set, in days. */
-  public static final int MAX_RETENTION_DAYS = 36_500;
 }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-  private static final Sql GET_WAL_POSITION = Sql.of("database", "written_position");
+  private static final Sql GET_WAL_POSITION = Sql.of(Database.class, "get_wal_position");
   private static final int MAX_ATTEMPTS = 5;
   private static final Set<String> RETRYABLE_SQL_STATES = Set.of("40001", "40P01");
   private static final Set<String> RETRYABLE_CONSTRAINTS =
@@ -140,7 +140,7 @@ public class Database implements AutoCloseable {
     return autocommit(
         "rights on the schema",
         connection -> {
-          try (Query statement = Sql.of("database", "may_change_schema").on(connection)) {
+          try (Query statement = Sql.of(Database.class, "may_change_schema").on(connection)) {
             return statement.one(row -> row.getBoolean(1)).orElseThrow();
           }
         });
@@ -160,7 +160,8 @@ public class Database implements AutoCloseable {
     return autocommit(
         "installation fact",
         connection -> {
-          try (Query statement = Sql.of("database", "installation_fact").on(connection)) {
+          try (Query statement =
+              Sql.of(Database.class, "get_or_set_installation_value").on(connection)) {
             statement.set("key", key);
             statement.set("value", value);
             return statement.one(row -> row.getString(1)).orElseThrow();

@@ -81,7 +81,7 @@ public final class Query implements AutoCloseable {
     set(name, index -> statement.setBytes(index, bytes));
   }
 
-  // The driver sends {@code Long[]} and {@code String[]} in binary, but {@code Object[]} as text
+  // The driver sends Long[] and String[] in binary, but Object[] as text
   // that both sides must parse.
 
   public <T> void setLongs(String name, Collection<T> items, Function<T, @Nullable Long> value)

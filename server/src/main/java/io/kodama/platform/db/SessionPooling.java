@@ -23,9 +23,9 @@ public final class SessionPooling {
           + " guaranteed. Set pool_mode = session for Kodama's database or user, or connect to"
           + " PostgreSQL directly";
 
-  private static final Sql GET_BACKEND_PID = Sql.of("database", "backend_pid");
-  private static final Sql MARK = Sql.of("database", "mark_session");
-  private static final Sql GET_SESSION_MARK = Sql.of("database", "session_mark");
+  private static final Sql GET_BACKEND_PID = Sql.of(SessionPooling.class, "get_backend_pid");
+  private static final Sql MARK = Sql.of(SessionPooling.class, "mark_session");
+  private static final Sql GET_SESSION_MARK = Sql.of(SessionPooling.class, "get_session_mark");
 
   /** An idle pooler fails the first round; a busy one may return the same session by chance. */
   private static final int ROUNDS = 16;

@@ -16,7 +16,7 @@ public final class SessionSettings {
    */
   public static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Sql CONFIGURE = Sql.of("database", "configure_session");
+  private static final Sql CONFIGURE = Sql.of(SessionSettings.class, "configure_session");
 
   private SessionSettings() {}
 

@@ -26,21 +26,22 @@ public record Sql(String text, Map<String, List<Integer>> places) {
 
   private static final String NAME_PREFIX = "-- name: ";
 
-  private static final Map<String, String> FRAGMENTS = loadAll("fragments");
+  private static final Map<String, String> FRAGMENTS = loadAll(Sql.class);
 
   /** Matches {@code :name}, but not the cast {@code ::type}. */
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
 
   /**
-   * Loads a statement.
+   * Loads a statement from the file that is next to a class and has its name, such as {@code
+   * UserStore.sql}.
    *
    * @throws IllegalStateException if it does not exist; statements are constants, so this happens
    *     at startup
    */
-  public static Sql of(String file, String name) {
-    String text = loadAll(file).get(name);
+  public static Sql of(Class<?> owner, String name) {
+    String text = loadAll(owner).get(name);
     if (text == null) {
-      throw new IllegalStateException("no statement " + name + " in sql/" + file + ".sql");
+      throw new IllegalStateException("no statement " + name + " in " + fileName(owner));
     }
     return parse(expand(text));
   }
@@ -66,14 +67,14 @@ public record Sql(String text, Map<String, List<Integer>> places) {
   }
 
   /** Returns the statements of a file by name, with their named parameters. */
-  static Map<String, String> loadAll(String file) {
+  static Map<String, String> loadAll(Class<?> owner) {
     Map<String, String> statements = new LinkedHashMap<>();
     String name = "";
-    for (String line : read("/sql/" + file + ".sql").lines().toList()) {
+    for (String line : read(owner).lines().toList()) {
       if (line.startsWith(NAME_PREFIX)) {
         name = line.substring(NAME_PREFIX.length());
         if (statements.put(name, "") != null) {
-          throw new IllegalStateException("two statements " + name + " in sql/" + file + ".sql");
+          throw new IllegalStateException("two statements " + name + " in " + fileName(owner));
         }
       } else if (!line.isBlank() && !line.startsWith("--")) {
         statements.merge(name, line, (above, next) -> above.isEmpty() ? next : above + "\n" + next);
@@ -83,8 +84,7 @@ public record Sql(String text, Map<String, List<Integer>> places) {
     return statements;
   }
 
-  public
-  /** Replaces each <code>{name}</code> with that column list from {@code fragments.sql}. */
+  /** Replaces each <code>{name}</code> with that column list from {@code Sql.sql}. */
   static String expand(String text) {
     for (Map.Entry<String, String> fragment : FRAGMENTS.entrySet()) {
       text = text.replace("{" + fragment.getKey() + "}", fragment.getValue());
@@ -101,8 +101,13 @@ public record Sql(String text, Map<String, List<Integer>> places) {
     return new Sql(parameters.replaceAll("?"), parameterIndexes);
   }
 
-  private static String read(String path) {
-    try (InputStream in = Sql.class.getResourceAsStream(path)) {
+  private static String fileName(Class<?> owner) {
+    return owner.getSimpleName() + ".sql";
+  }
+
+  private static String read(Class<?> owner) {
+    String path = fileName(owner);
+    try (InputStream in = owner.getResourceAsStream(path)) {
       if (in == null) {
         throw new IllegalStateException("no file " + path);
       }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class Standby implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
-  private static final Sql GET_REPLAYED_POSITION = Sql.of("database", "replayed_position");
+  private static final Sql GET_REPLAYED_POSITION = Sql.of(Standby.class, "get_replayed_position");
 
   /** The maximum wait for a connection or a result before falling back to the primary. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);

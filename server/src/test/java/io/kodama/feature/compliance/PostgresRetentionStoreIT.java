@@ -244,7 +244,8 @@ class PostgresRetentionStoreIT {
         store.database.transact(
             "have the turn",
             connection -> {
-              try (Query turn = Sql.of("retention", "take_turn").on(connection)) {
+              try (Query turn =
+                  Sql.of(PostgresRetentionStore.class, "try_retention_lock").on(connection)) {
                 turn.one(row -> row.getBoolean(1));
               }
               return retention.expire(room, DAYS, LATER);

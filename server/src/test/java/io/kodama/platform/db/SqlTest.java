@@ -28,9 +28,9 @@ class SqlTest {
 
   @Test
   void shouldReportMissingStatement() {
-    assertThatThrownBy(() -> Sql.of("rooms", "no_such_statement"))
+    assertThatThrownBy(() -> Sql.of(Database.class, "no_such_statement"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no_such_statement")
-        .hasMessageContaining("sql/rooms.sql");
+        .hasMessageContaining("Database.sql");
   }
 }

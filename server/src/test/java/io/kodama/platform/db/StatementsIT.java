@@ -15,22 +15,14 @@ import org.junit.jupiter.api.Test;
 /** Checks the SQL statement files against the schema and against the code that references them. */
 class StatementsIT {
 
-  private static final Path FILES = Path.of("src", "main", "resources", "sql");
-  private static final Path CODE =
-      Path.of("src", "main", "java", "io", "kodama", "store", "postgres");
-
-  private static List<String> files() throws IOException {
-    try (Stream<Path> files = Files.list(FILES)) {
-      return files.map(file -> file.getFileName().toString().replace(".sql", "")).sorted().toList();
-    }
-  }
+  private static final Path SOURCES = Path.of("src", "main", "java");
 
   @Test
-  void shouldPrepareEveryStatement() throws IOException {
+  void shouldPrepareEveryStatement() throws Exception {
     List<String> wrong = new ArrayList<>();
     try (ChatDatabase database = TestPostgres.migrated()) {
-      for (String file : files()) {
-        Sql.loadAll(file)
+      for (Class<?> owner : owners()) {
+        Sql.loadAll(owner)
             .forEach(
                 (name, text) -> {
                   try {
@@ -40,12 +32,12 @@ class StatementsIT {
                           // To return parameter metadata, the driver has the server parse the
                           // statement.
                           try (var statement =
-                              connection.prepareStatement(Sql.parse(text).text())) {
+                              connection.prepareStatement(Sql.parse(Sql.expand(text)).text())) {
                             return statement.getParameterMetaData().getParameterCount();
                           }
                         });
                   } catch (RuntimeException e) {
-                    wrong.add(file + "." + name + ": " + e.getMessage());
+                    wrong.add(owner.getSimpleName() + "." + name + ": " + e.getMessage());
                   }
                 });
       }
@@ -54,16 +46,33 @@ class StatementsIT {
   }
 
   @Test
-  void shouldUseEveryStatement() throws IOException {
+  void shouldUseEveryStatement() throws Exception {
     StringBuilder code = new StringBuilder();
-    try (Stream<Path> sources = Files.list(CODE)) {
-      for (Path source : sources.toList()) {
-        code.append(Files.readString(source).replaceAll("\\s+", ""));
-      }
+    for (Path source : files(".java")) {
+      code.append(Files.readString(source).replaceAll("\\s+", ""));
     }
-    for (String file : files()) {
-      assertThat(Sql.loadAll(file).keySet())
-          .allMatch(name -> code.indexOf("(\"" + file + "\",\"" + name + "\")") >= 0);
+    for (Class<?> owner : owners()) {
+      assertThat(Sql.loadAll(owner).keySet())
+          .allMatch(
+              name ->
+                  code.indexOf("(%s.class,\"%s\")".formatted(owner.getSimpleName(), name)) >= 0);
+    }
+  }
+
+  /** Returns the classes that have an SQL file. The file of {@link Sql} holds only fragments. */
+  private static List<Class<?>> owners() throws Exception {
+    List<Class<?>> owners = new ArrayList<>();
+    for (Path file : files(".sql")) {
+      String name = SOURCES.relativize(file).toString().replace(".sql", "").replace('/', '.');
+      owners.add(Class.forName(name));
+    }
+    assertThat(owners.remove(Sql.class)).isTrue();
+    return owners;
+  }
+
+  private static List<Path> files(String extension) throws IOException {
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      return files.filter(file -> file.toString().endsWith(extension)).toList();
     }
   }
 }

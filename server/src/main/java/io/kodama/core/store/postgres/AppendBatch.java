@@ -33,11 +33,15 @@ import java.util.stream.Collectors;
  */
 final class AppendBatch {
 
-  private static final Sql SET_SHORT_LOCK_TIMEOUT = Sql.of("messages", "wait_hardly");
-  private static final Sql APPEND = Sql.of("messages", "append_messages");
+  private static final Sql SET_SHORT_LOCK_TIMEOUT =
+      Sql.of(RemoteAppendBatch.class, "set_short_lock_timeout");
+  private static final Sql APPEND = Sql.of(AppendBatch.class, "append_messages");
 
   private static final Sql APPEND_PLAIN =
-      Sql.combine(Sql.of("messages", "lock_rooms"), APPEND, Sql.of("messages", "commit"));
+      Sql.combine(
+          Sql.of(RemoteAppendBatch.class, "lock_rooms"),
+          APPEND,
+          Sql.of(ChangeBatch.class, "commit"));
 
   /** Fails entirely if a room stays locked beyond the short lock timeout. */
   private static final Sql APPEND_PLAIN_UNLESS_LOCKED =
@@ -47,7 +51,7 @@ final class AppendBatch {
   private static final Sql APPEND_WITH_DETAILS_UNLESS_LOCKED =
       Sql.combine(SET_SHORT_LOCK_TIMEOUT, APPEND_WITH_DETAILS);
 
-  private static final Sql FIND_MESSAGES_AT = Sql.of("messages", "messages_at");
+  private static final Sql FIND_MESSAGES_AT = Sql.of(ChangeBatch.class, "find_messages_at");
 
   private final Connection connection;
   private final LongSupplier ids;

@@ -24,10 +24,13 @@ import java.util.Set;
  */
 public final class AttachmentBatch {
 
-  public static final Sql LOCK_UNATTACHED_FILES = Sql.of("files", "files_to_take");
+  public static final Sql LOCK_UNATTACHED_FILES =
+      Sql.of(AttachmentBatch.class, "lock_unattached_files");
 
   private static final Sql WRITE =
-      Sql.combine(Sql.of("files", "take_files"), Sql.of("files", "name_files"));
+      Sql.combine(
+          Sql.of(AttachmentBatch.class, "attach_files"),
+          Sql.of(AttachmentBatch.class, "set_file_names_as_content"));
 
   private record UnattachedFile(Attachment file, RoomId room, UserId sender) {}
 

@@ -37,33 +37,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeBatch {
 
-  private static final Sql FIND_MESSAGES_AT = Sql.of("messages", "messages_at");
+  private static final Sql FIND_MESSAGES_AT = Sql.of(ChangeBatch.class, "find_messages_at");
 
   private static final Sql READ =
       Sql.combine(
-          Sql.of("changes", "lock_rooms"),
+          Sql.of(ChangeBatch.class, "lock_rooms"),
           FIND_MESSAGES_AT,
-          Sql.of("changes", "reactions_to_change"),
-          Sql.of("changes", "count_pins"),
+          Sql.of(ChangeBatch.class, "find_active_reactions"),
+          Sql.of(ChangeBatch.class, "count_pins"),
           MentionResolver.RESOLVE_MENTIONS);
 
   private static final Sql WRITE =
       Sql.combine(
-          Sql.of("changes", "write_revs"),
-          Sql.of("changes", "write_changes"),
-          Sql.of("changes", "write_texts"),
-          Sql.of("changes", "write_reactions"),
-          Sql.of("changes", "forget_reactions"),
-          Sql.of("messages", "commit"));
+          Sql.of(ChangeBatch.class, "update_room_revs"),
+          Sql.of(ChangeBatch.class, "upsert_changes"),
+          Sql.of(ChangeBatch.class, "update_contents"),
+          Sql.of(ChangeBatch.class, "upsert_reactions"),
+          Sql.of(ChangeBatch.class, "delete_reactions"),
+          Sql.of(ChangeBatch.class, "commit"));
 
-  private static final Sql LIST_NEWEST_REPLIES = Sql.of("details", "newest_answers");
+  private static final Sql LIST_NEWEST_REPLIES = Sql.of(ChangeBatch.class, "list_newest_replies");
 
   /** The number of newest replies that are scanned for recent authors. */
   private static final int MAX_SCANNED_REPLIES = 200;
 
   private record Reply(long seq, UserId user, Instant at) {}
 
-  private static final Sql LIST_NEWEST_REACTORS = Sql.of("changes", "newest_reactors");
+  private static final Sql LIST_NEWEST_REACTORS = Sql.of(ChangeBatch.class, "list_newest_reactors");
 
   private record ReactionKey(MessageRowKey position, UserId user, String reaction) {}
 

@@ -71,7 +71,7 @@ public final class ChatDatabase extends Database {
     return autocommit(
         "look whether messages lie elsewhere",
         connection -> {
-          try (Query statement = Sql.of("remote", "is_used").on(connection)) {
+          try (Query statement = Sql.of(ChatDatabase.class, "is_store_used").on(connection)) {
             return statement.one(row -> row.getBoolean(1)).orElseThrow();
           }
         });

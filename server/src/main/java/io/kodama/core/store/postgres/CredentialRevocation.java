@@ -21,12 +21,14 @@ public final class CredentialRevocation {
 
   private static final Sql REVOKE_ALL =
       Sql.combine(
-          Sql.of("credentials", "next_epoch"),
-          Sql.of("credentials", "revoke_stored"),
-          Sql.of("credentials", "unsubscribe_devices"));
-  private static final Sql LOCK_ACCOUNT_STATUSES = Sql.of("credentials", "lock_standings");
-  private static final Sql FIND_ACCOUNT_STATUSES = Sql.of("credentials", "read_standings");
-  private static final Sql IS_REVOKED = Sql.of("credentials", "is_revoked");
+          Sql.of(CredentialRevocation.class, "increment_epoch"),
+          Sql.of(CredentialRevocation.class, "revoke_stored_credentials"),
+          Sql.of(CredentialRevocation.class, "unsubscribe_devices"));
+  private static final Sql LOCK_ACCOUNT_STATUSES =
+      Sql.of(CredentialRevocation.class, "lock_account_statuses");
+  private static final Sql FIND_ACCOUNT_STATUSES =
+      Sql.of(CredentialRevocation.class, "find_account_statuses");
+  private static final Sql IS_REVOKED = Sql.of(CredentialRevocation.class, "is_revoked");
 
   private CredentialRevocation() {}
 

@@ -23,19 +23,23 @@ import java.util.concurrent.TimeUnit;
  */
 final class DatabaseSweeper implements AutoCloseable {
 
-  private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("messages", "next_deleted_room");
-  private static final Sql DELETE_MESSAGE_BATCH = Sql.of("messages", "delete_some_messages");
-  private static final Sql FINISH_ROOM_DELETION = Sql.of("messages", "forget_deleted_room");
-  private static final Sql DELETE_EXPIRED_SESSIONS = Sql.of("sign_ins", "delete_expired_families");
+  private static final Sql LOCK_NEXT_DELETED_ROOM =
+      Sql.of(DatabaseSweeper.class, "lock_next_deleted_room");
+  private static final Sql DELETE_MESSAGE_BATCH =
+      Sql.of(DatabaseSweeper.class, "delete_message_batch");
+  private static final Sql FINISH_ROOM_DELETION =
+      Sql.of(DatabaseSweeper.class, "finish_room_deletion");
+  private static final Sql DELETE_EXPIRED_SESSIONS =
+      Sql.of(DatabaseSweeper.class, "delete_expired_sessions");
 
   private static final Sql DELETE_OLD =
       Sql.combine(
-          Sql.of("people", "delete_old_codes"),
-          Sql.of("credentials", "delete_expired_tokens"),
-          Sql.of("audit", "delete_old_refusals"),
-          Sql.of("profiles", "end_statuses"));
+          Sql.of(DatabaseSweeper.class, "delete_old_codes"),
+          Sql.of(DatabaseSweeper.class, "delete_expired_tokens"),
+          Sql.of(DatabaseSweeper.class, "delete_old_rejected_sign_ins"),
+          Sql.of(DatabaseSweeper.class, "clear_expired_statuses"));
 
-  private static final Sql DELETE_TICKETS = Sql.of("sign_ins", "delete_spent_tickets");
+  private static final Sql DELETE_TICKETS = Sql.of(DatabaseSweeper.class, "delete_spent_tickets");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int MESSAGE_BATCH_SIZE = 2_000;

@@ -15,10 +15,14 @@ import java.util.List;
 /** Reads pages of a subset of a room's messages, so their {@code seq} has gaps. */
 final class FilteredPageReader {
 
-  private static final Sql LIST_REPLIES_AFTER = Sql.of("details", "thread_after");
-  private static final Sql LIST_REPLIES_BEFORE = Sql.of("details", "thread_before");
-  private static final Sql LIST_TIMELINE_AFTER = Sql.of("details", "shown_after");
-  private static final Sql LIST_TIMELINE_BEFORE = Sql.of("details", "shown_before");
+  private static final Sql LIST_REPLIES_AFTER =
+      Sql.of(FilteredPageReader.class, "list_replies_after");
+  private static final Sql LIST_REPLIES_BEFORE =
+      Sql.of(FilteredPageReader.class, "list_replies_before");
+  private static final Sql LIST_TIMELINE_AFTER =
+      Sql.of(FilteredPageReader.class, "list_timeline_after");
+  private static final Sql LIST_TIMELINE_BEFORE =
+      Sql.of(FilteredPageReader.class, "list_timeline_before");
 
   private final ChatDatabase database;
 

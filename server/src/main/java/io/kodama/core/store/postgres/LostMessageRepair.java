@@ -27,8 +27,9 @@ import java.util.function.LongSupplier;
  */
 final class LostMessageRepair {
 
-  private static final Sql GET_ROOM_START_TIME = Sql.of("remote_moves", "beginning_of_room");
-  private static final Sql MARK_DELETED = Sql.of("remote_moves", "mark_deleted");
+  private static final Sql GET_ROOM_START_TIME =
+      Sql.of(LostMessageRepair.class, "get_room_start_time");
+  private static final Sql MARK_DELETED = Sql.of(LostMessageRepair.class, "mark_deleted");
 
   private static final UserId PLACEHOLDER_AUTHOR = new UserId(Long.MAX_VALUE);
 

@@ -24,7 +24,7 @@ import java.util.Set;
 final class MentionResolver {
 
   /** The lookup. {@link #bind} binds its parameters and {@link #read} consumes its result. */
-  static final Sql RESOLVE_MENTIONS = Sql.of("details", "named_users");
+  static final Sql RESOLVE_MENTIONS = Sql.of(MentionResolver.class, "resolve_mentions");
 
   /** An author in a room. Not every author may mention all members. */
   private record Author(RoomId room, UserId user) {}

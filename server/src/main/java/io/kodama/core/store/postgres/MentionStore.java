@@ -18,7 +18,7 @@ public final class MentionStore {
   // for all members. A page therefore costs a few lookups regardless of the length of the history
   // and is never stale. Messages without mentions cost nothing.
 
-  private static final Sql LIST_USER_MENTIONS = Sql.of("mentions", "mentions_of_user");
+  private static final Sql LIST_USER_MENTIONS = Sql.of(MentionStore.class, "list_user_mentions");
 
   private final ChatDatabase database;
 

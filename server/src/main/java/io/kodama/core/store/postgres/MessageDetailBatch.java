@@ -36,19 +36,19 @@ final class MessageDetailBatch {
    */
   static final Sql READ =
       Sql.combine(
-          Sql.of("changes", "lock_rooms"),
+          Sql.of(ChangeBatch.class, "lock_rooms"),
           MentionResolver.RESOLVE_MENTIONS,
-          Sql.of("details", "answered_messages"),
-          Sql.of("details", "room_ends"),
+          Sql.of(MessageDetailBatch.class, "find_reply_targets"),
+          Sql.of(MessageDetailBatch.class, "find_room_tails"),
           AttachmentBatch.LOCK_UNATTACHED_FILES);
 
   private static final Sql WRITE =
       Sql.combine(
-          Sql.of("details", "write_details"),
-          Sql.of("details", "write_replies"),
-          Sql.of("details", "follow_threads"),
-          Sql.of("changes", "write_revs"),
-          Sql.of("messages", "commit"));
+          Sql.of(MessageDetailBatch.class, "insert_details"),
+          Sql.of(MessageDetailBatch.class, "upsert_thread_summaries"),
+          Sql.of(MessageDetailBatch.class, "follow_threads"),
+          Sql.of(ChangeBatch.class, "update_room_revs"),
+          Sql.of(ChangeBatch.class, "commit"));
 
   /** A message that is quoted or replied to. */
   private record ReplyTarget(boolean deleted, MessageRowKey thread) {}

@@ -27,12 +27,18 @@ import org.jspecify.annotations.Nullable;
 /** The PostgreSQL implementation of {@link MessageChangeStore}. */
 public final class PostgresMessageChangeStore implements MessageChangeStore {
 
-  private static final Sql LIST_CHANGES_AFTER = Sql.of("changes", "changes_after");
-  private static final Sql LIST_REACTION_CHANGES = Sql.of("changes", "own_reactions");
-  private static final Sql LIST_MESSAGE_REACTIONS = Sql.of("changes", "reactions_to_messages");
-  private static final Sql LIST_READER_REACTIONS = Sql.of("changes", "reactions_of_reader");
-  private static final Sql LIST_PINNED_MESSAGES = Sql.of("changes", "pinned_messages");
-  private static final Sql LIST_REACTORS = Sql.of("changes", "reactors");
+  private static final Sql LIST_CHANGES_AFTER =
+      Sql.of(PostgresMessageChangeStore.class, "list_changes_after");
+  private static final Sql LIST_REACTION_CHANGES =
+      Sql.of(PostgresMessageChangeStore.class, "list_reaction_changes");
+  private static final Sql LIST_MESSAGE_REACTIONS =
+      Sql.of(PostgresMessageChangeStore.class, "list_message_reactions");
+  private static final Sql LIST_READER_REACTIONS =
+      Sql.of(PostgresMessageChangeStore.class, "list_reader_reactions");
+  private static final Sql LIST_PINNED_MESSAGES =
+      Sql.of(PostgresMessageChangeStore.class, "list_pinned_messages");
+  private static final Sql LIST_REACTORS =
+      Sql.of(PostgresMessageChangeStore.class, "list_reactors");
 
   private final ChatDatabase database;
 

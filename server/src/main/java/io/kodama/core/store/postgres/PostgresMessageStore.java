@@ -37,11 +37,15 @@ import java.util.stream.Collectors;
 /** The PostgreSQL implementation of {@link MessageStore}. */
 public final class PostgresMessageStore implements MessageStore {
 
-  private static final Sql COUNT_UNATTACHED_FILES = Sql.of("files", "waiting_files");
-  private static final Sql LIST_MESSAGES_AFTER = Sql.of("messages", "messages_after");
-  private static final Sql LIST_MESSAGES_BEFORE = Sql.of("messages", "messages_before");
-  private static final Sql FIND_ROOM_HEADS = Sql.of("messages", "room_heads");
-  private static final Sql FIND_STORED_KEYS = Sql.of("messages", "stored_messages");
+  private static final Sql COUNT_UNATTACHED_FILES =
+      Sql.of(PostgresMessageStore.class, "count_unattached_files");
+  private static final Sql LIST_MESSAGES_AFTER =
+      Sql.of(PostgresMessageStore.class, "list_messages_after");
+  private static final Sql LIST_MESSAGES_BEFORE =
+      Sql.of(PostgresMessageStore.class, "list_messages_before");
+  private static final Sql FIND_ROOM_HEADS = Sql.of(PostgresMessageStore.class, "find_room_heads");
+  private static final Sql FIND_STORED_KEYS =
+      Sql.of(PostgresMessageStore.class, "find_stored_keys");
 
   private final ChatDatabase database;
   private final LongSupplier ids;

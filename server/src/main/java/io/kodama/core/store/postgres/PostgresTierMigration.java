@@ -23,17 +23,24 @@ import java.util.function.LongSupplier;
 /** Migrates messages between PostgreSQL and the external message store. */
 public final class PostgresTierMigration implements TierMigration {
 
-  private static final Sql FIND_NEXT_LOCAL_MESSAGE = Sql.of("remote_moves", "next_row");
-  private static final Sql LIST_UNSCHEDULED_MESSAGES = Sql.of("remote_moves", "unexpected_rows");
-  private static final Sql FIND_NEXT_POSITION = Sql.of("remote_moves", "next_place");
-  private static final Sql LIST_LOCAL_SEQS = Sql.of("remote_moves", "seqs_here");
-  private static final Sql COUNT_LOCAL_REMAINING = Sql.of("remote_moves", "left_here");
-  private static final Sql COUNT_REMOTE_REMAINING = Sql.of("remote_moves", "left_there");
-  private static final Sql DETACH_STORE = Sql.of("remote_moves", "end_use");
-  private static final Sql ATTACH_STORE = Sql.of("remote_moves", "begin_use");
-  private static final Sql BEGIN_MOVE_BACK = Sql.of("remote_moves", "begin_return");
-  private static final Sql GET_NEWEST_TRANSACTION = Sql.of("remote_moves", "newest_transaction");
-  private static final Sql ARE_OLDER_TRANSACTIONS_FINISHED = Sql.of("remote_moves", "are_all_over");
+  private static final Sql FIND_NEXT_LOCAL_MESSAGE =
+      Sql.of(PostgresTierMigration.class, "find_next_local_message");
+  private static final Sql LIST_UNSCHEDULED_MESSAGES =
+      Sql.of(PostgresTierMigration.class, "list_unscheduled_messages");
+  private static final Sql FIND_NEXT_POSITION =
+      Sql.of(PostgresTierMigration.class, "find_next_position");
+  private static final Sql LIST_LOCAL_SEQS = Sql.of(PostgresTierMigration.class, "list_local_seqs");
+  private static final Sql COUNT_LOCAL_REMAINING =
+      Sql.of(PostgresTierMigration.class, "count_local_remaining");
+  private static final Sql COUNT_REMOTE_REMAINING =
+      Sql.of(PostgresTierMigration.class, "count_remote_remaining");
+  private static final Sql DETACH_STORE = Sql.of(PostgresTierMigration.class, "detach_store");
+  private static final Sql ATTACH_STORE = Sql.of(PostgresTierMigration.class, "attach_store");
+  private static final Sql BEGIN_MOVE_BACK = Sql.of(PostgresTierMigration.class, "begin_move_back");
+  private static final Sql GET_NEWEST_TRANSACTION =
+      Sql.of(PostgresTierMigration.class, "get_newest_transaction");
+  private static final Sql ARE_OLDER_TRANSACTIONS_FINISHED =
+      Sql.of(PostgresTierMigration.class, "are_older_transactions_finished");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 

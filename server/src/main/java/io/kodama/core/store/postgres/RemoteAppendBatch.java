@@ -37,22 +37,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteAppendBatch {
 
-  private static final Sql SET_SHORT_LOCK_TIMEOUT = Sql.of("messages", "wait_hardly");
+  private static final Sql SET_SHORT_LOCK_TIMEOUT =
+      Sql.of(RemoteAppendBatch.class, "set_short_lock_timeout");
 
   private static final Sql STATES =
-      Sql.combine(Sql.of("remote", "append_number"), Sql.of("remote", "draft_states"));
+      Sql.combine(
+          Sql.of(RemoteAppendBatch.class, "allocate_append_number"),
+          Sql.of(RemoteAppendBatch.class, "find_draft_states"));
 
-  private static final Sql READ_PLAIN = Sql.combine(Sql.of("messages", "lock_rooms"), STATES);
+  private static final Sql READ_PLAIN =
+      Sql.combine(Sql.of(RemoteAppendBatch.class, "lock_rooms"), STATES);
   private static final Sql READ_PLAIN_UNLESS_LOCKED =
       Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_PLAIN);
   private static final Sql READ_WITH_DETAILS = Sql.combine(MessageDetailBatch.READ, STATES);
   private static final Sql READ_WITH_DETAILS_UNLESS_LOCKED =
       Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_WITH_DETAILS);
-  private static final Sql ADVANCE = Sql.of("remote", "advance_rooms");
-  private static final Sql STORE = Sql.combine(Sql.of("remote_moves", "store_rows"), ADVANCE);
+  private static final Sql ADVANCE = Sql.of(RemoteAppendBatch.class, "advance_rooms");
+  private static final Sql STORE =
+      Sql.combine(Sql.of(RemoteAppendBatch.class, "insert_messages"), ADVANCE);
   private static final Sql STORE_AND_SCHEDULE_OFFLOAD =
-      Sql.combine(STORE, Sql.of("remote_moves", "expect_departures"));
-  private static final Sql ADVANCE_AND_COMMIT = Sql.combine(ADVANCE, Sql.of("messages", "commit"));
+      Sql.combine(STORE, Sql.of(RemoteAppendBatch.class, "schedule_offload"));
+  private static final Sql ADVANCE_AND_COMMIT =
+      Sql.combine(ADVANCE, Sql.of(ChangeBatch.class, "commit"));
 
   private final Connection connection;
   private final RemoteTier remote;

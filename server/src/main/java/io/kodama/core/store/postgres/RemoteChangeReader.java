@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteChangeReader {
 
-  private static final Sql FIND_REMOTE_REVS = Sql.of("remote", "remote_revs");
-  private static final Sql LIST_LOCAL_CHANGES = Sql.of("remote", "changes_here");
+  private static final Sql FIND_REMOTE_REVS = Sql.of(RemoteChangeReader.class, "find_remote_revs");
+  private static final Sql LIST_LOCAL_CHANGES =
+      Sql.of(RemoteChangeReader.class, "list_local_changes");
 
   private static final int MAX_WINDOW_SIZE = 10_000;
   private static final int MIN_READ_SIZE = 100;

@@ -22,13 +22,16 @@ import java.util.stream.Collectors;
  */
 public final class RemoteMessageLoader {
 
-  private static final Sql LOCK = Sql.of("messages", "lock_rooms");
-  private static final Sql FIND_MISSING_MESSAGES = Sql.of("remote_moves", "absent");
-  private static final Sql INSERT_MESSAGES = Sql.of("remote_moves", "store_rows");
-  private static final Sql SCHEDULE_OFFLOAD = Sql.of("remote_moves", "expect_departures");
+  private static final Sql LOCK = Sql.of(RemoteAppendBatch.class, "lock_rooms");
+  private static final Sql FIND_MISSING_MESSAGES =
+      Sql.of(RemoteMessageLoader.class, "find_missing_messages");
+  private static final Sql INSERT_MESSAGES = Sql.of(RemoteAppendBatch.class, "insert_messages");
+  private static final Sql SCHEDULE_OFFLOAD = Sql.of(RemoteAppendBatch.class, "schedule_offload");
 
   private static final Sql DETAILS =
-      Sql.combine(Sql.of("remote_moves", "store_details"), Sql.of("changes", "write_reactions"));
+      Sql.combine(
+          Sql.of(RemoteMessageLoader.class, "insert_details"),
+          Sql.of(ChangeBatch.class, "upsert_reactions"));
 
   private final RemoteMessageStore store;
 

@@ -25,8 +25,10 @@ import java.util.Optional;
  */
 public final class RemoteMessageLocator {
 
-  private static final Sql FIND_MESSAGE_POSITION = Sql.of("remote", "place_of_message");
-  private static final Sql LIST_ROOMS_WITH_MESSAGES = Sql.of("remote", "rooms_with_messages");
+  private static final Sql FIND_MESSAGE_POSITION =
+      Sql.of(RemoteMessageLocator.class, "find_message_position");
+  private static final Sql LIST_ROOMS_WITH_MESSAGES =
+      Sql.of(RemoteMessageLocator.class, "list_rooms_with_messages");
 
   /**
    * The maximum difference between the IDs of two out-of-order messages in a room: one minute in

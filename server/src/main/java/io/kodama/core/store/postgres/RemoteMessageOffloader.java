@@ -35,19 +35,23 @@ import java.util.stream.Gatherers;
  */
 final class RemoteMessageOffloader {
 
-  private static final Sql CLAIM_DUE_OFFLOADS = Sql.of("remote_moves", "take_due");
-  private static final Sql ANNOUNCE_MOVE = Sql.of("remote_moves", "announce");
-  private static final Sql IS_ACCEPTING_WRITES = Sql.of("remote_moves", "is_taking");
-  private static final Sql CLAIM_ANNOUNCED_MESSAGES = Sql.of("remote_moves", "take_announced");
-  private static final Sql POSTPONE_OFFLOAD = Sql.of("remote_moves", "put_off");
+  private static final Sql CLAIM_DUE_OFFLOADS =
+      Sql.of(RemoteMessageOffloader.class, "claim_due_offloads");
+  private static final Sql ANNOUNCE_MOVE = Sql.of(RemoteMessageOffloader.class, "announce_move");
+  private static final Sql IS_ACCEPTING_WRITES =
+      Sql.of(RemoteMessageOffloader.class, "is_accepting_writes");
+  private static final Sql CLAIM_ANNOUNCED_MESSAGES =
+      Sql.of(RemoteMessageOffloader.class, "claim_announced_messages");
+  private static final Sql POSTPONE_OFFLOAD =
+      Sql.of(RemoteMessageOffloader.class, "postpone_offload");
 
   private static final Sql DELETE =
       Sql.combine(
-          Sql.of("remote_moves", "begin_move"),
-          Sql.of("remote_moves", "note_moved"),
-          Sql.of("remote_moves", "keep_details"),
-          Sql.of("remote_moves", "delete_details"),
-          Sql.of("remote_moves", "delete_moved"));
+          Sql.of(RemoteMessageOffloader.class, "begin_move"),
+          Sql.of(RemoteMessageOffloader.class, "record_move"),
+          Sql.of(RemoteMessageOffloader.class, "retain_details"),
+          Sql.of(RemoteMessageOffloader.class, "delete_details"),
+          Sql.of(RemoteMessageOffloader.class, "delete_moved_messages"));
 
   /** Small enough that writers in the rooms wait only a few hundredths of a second. */
   static final int BATCH_SIZE = 1_000;

@@ -25,7 +25,8 @@ import java.util.Set;
  */
 public final class RemoteReactionReader {
 
-  private static final Sql LIST_LOCAL_REACTIONS = Sql.of("remote", "reactions_here");
+  private static final Sql LIST_LOCAL_REACTIONS =
+      Sql.of(RemoteReactionReader.class, "list_local_reactions");
 
   /**
    * Selects the reactions of a range of users that were added or removed after one {@code rev}, up

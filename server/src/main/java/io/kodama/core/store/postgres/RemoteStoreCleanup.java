@@ -20,20 +20,25 @@ import java.util.Optional;
  */
 final class RemoteStoreCleanup {
 
-  private static final Sql LIST_ABANDONED_MOVES = Sql.of("remote", "left_announcements");
-  private static final Sql SCHEDULE_ABANDONED_ERASURES = Sql.of("remote", "number_announcements");
-  private static final Sql CLAIM_ERASURES = Sql.of("remote", "take_erasures");
-  private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("remote", "next_deleted_room");
-  private static final Sql FIND_LAST_SEQS = Sql.of("remote", "ends_of_rooms");
-  private static final Sql PRESERVE_HELD_MESSAGES = Sql.of("remote", "hold_removed");
-  private static final Sql DELETE_THREAD_FOLLOWERS = Sql.of("remote", "forget_followers");
+  private static final Sql LIST_ABANDONED_MOVES =
+      Sql.of(RemoteStoreCleanup.class, "list_abandoned_moves");
+  private static final Sql SCHEDULE_ABANDONED_ERASURES =
+      Sql.of(RemoteStoreCleanup.class, "schedule_abandoned_erasures");
+  private static final Sql CLAIM_ERASURES = Sql.of(RemoteStoreCleanup.class, "claim_erasures");
+  private static final Sql LOCK_NEXT_DELETED_ROOM =
+      Sql.of(RemoteStoreCleanup.class, "lock_next_deleted_room");
+  private static final Sql FIND_LAST_SEQS = Sql.of(RemoteStoreCleanup.class, "find_last_seqs");
+  private static final Sql PRESERVE_HELD_MESSAGES =
+      Sql.of(RemoteStoreCleanup.class, "preserve_held_messages");
+  private static final Sql DELETE_THREAD_FOLLOWERS =
+      Sql.of(RemoteStoreCleanup.class, "delete_thread_followers");
 
   /** Delete the database's remaining data about messages in the external store. */
   private static final List<Sql> DELETE_STATEMENTS =
       List.of(
-          Sql.of("remote", "forget_details"),
-          Sql.of("remote", "forget_mentions"),
-          Sql.of("remote", "forget_imported"));
+          Sql.of(RemoteStoreCleanup.class, "delete_details"),
+          Sql.of(RemoteStoreCleanup.class, "delete_mentions"),
+          Sql.of(RemoteStoreCleanup.class, "delete_imported_messages"));
 
   /** Small enough that each transaction finishes well before the idle-in-transaction timeout. */
   private static final int BATCH_SIZE = 1_000;

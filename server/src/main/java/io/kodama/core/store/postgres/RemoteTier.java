@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *       later ({@link RemoteMessageOffloader}).
  *   <li>Those that read a list (threads and mentions) are also the same, but may return positions
  *       without messages ({@link MessageReference}).
- *   <li>Those that access arbitrary messages have a counterpart in {@code remote.sql}: appending
- *       ({@link RemoteAppendBatch}), pages ({@link RemotePageReader}), changes ({@link
+ *   <li>Those that access arbitrary messages have a counterpart for this tier: appending ({@link
+ *       RemoteAppendBatch}), pages ({@link RemotePageReader}), changes ({@link
  *       RemoteChangeReader}), reactions ({@link RemoteReactionReader}), notifications ({@link
  *       RemoteNotificationReader}), deleted rooms ({@link RemoteStoreCleanup}), and each room's
  *       newest message, search, data export and retention (all read through {@link

@@ -18,10 +18,12 @@ import java.util.List;
  */
 public final class SearchKeyRepair {
 
-  private static final Sql LIST_USER_NAMES = Sql.of("users", "names_of_users");
-  private static final Sql UPDATE_USER_SEARCH_KEYS = Sql.of("users", "set_search_keys");
-  private static final Sql LIST_ROOM_NAMES = Sql.of("rooms", "names_of_rooms");
-  private static final Sql UPDATE_ROOM_SEARCH_KEYS = Sql.of("rooms", "set_search_keys");
+  private static final Sql LIST_USER_NAMES = Sql.of(SearchKeyRepair.class, "list_user_names");
+  private static final Sql UPDATE_USER_SEARCH_KEYS =
+      Sql.of(SearchKeyRepair.class, "update_user_search_keys");
+  private static final Sql LIST_ROOM_NAMES = Sql.of(SearchKeyRepair.class, "list_room_names");
+  private static final Sql UPDATE_ROOM_SEARCH_KEYS =
+      Sql.of(SearchKeyRepair.class, "update_room_search_keys");
   private static final int BATCH_SIZE = 500;
   private static final Duration INTERVAL = Duration.ofHours(1);
 

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadStore {
 
-  private static final Sql LIST_FOLLOWED_THREADS = Sql.of("details", "threads_of_user");
-  private static final Sql FOLLOW = Sql.of("details", "follow_thread");
-  private static final Sql MARK_THREAD_READ = Sql.of("details", "read_thread");
+  private static final Sql LIST_FOLLOWED_THREADS =
+      Sql.of(ThreadStore.class, "list_followed_threads");
+  private static final Sql FOLLOW = Sql.of(ThreadStore.class, "follow_thread");
+  private static final Sql MARK_THREAD_READ = Sql.of(ThreadStore.class, "mark_thread_read");
 
   private final ChatDatabase database;
 

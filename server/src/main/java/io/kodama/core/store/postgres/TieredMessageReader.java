@@ -32,7 +32,8 @@ import java.util.stream.IntStream;
  */
 public final class TieredMessageReader {
 
-  private static final Sql READ_LOCAL_RANGES = Sql.of("remote", "parts_of_rooms");
+  private static final Sql READ_LOCAL_RANGES =
+      Sql.of(TieredMessageReader.class, "read_local_ranges");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 3;
 
   /** A few attempts are enough, because a message moves rarely. */

@@ -21,9 +21,11 @@ import org.postgresql.PGConnection;
  */
 public final class WriteNumberAllocator {
 
-  private static final Sql BEGIN = Sql.of("remote", "begin_epoch");
-  private static final Sql BEGIN_USE = Sql.combine(BEGIN, Sql.of("remote", "note_use"));
-  private static final Sql ALLOCATE_WRITE_NUMBER = Sql.of("remote", "write_number");
+  private static final Sql BEGIN = Sql.of(WriteNumberAllocator.class, "begin_epoch");
+  private static final Sql BEGIN_USE =
+      Sql.combine(BEGIN, Sql.of(WriteNumberAllocator.class, "mark_store_used"));
+  private static final Sql ALLOCATE_WRITE_NUMBER =
+      Sql.of(WriteNumberAllocator.class, "allocate_write_number");
 
   private final Set<PGConnection> initializedSessions =
       Collections.newSetFromMap(Collections.synchronizedMap(new WeakHashMap<>()));

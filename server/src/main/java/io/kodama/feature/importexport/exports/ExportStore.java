@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rooms and users for exports to other systems. Thread-safe; calls block. */
 public final class ExportStore {
 
-  private static final Sql LIST_ROOMS_TO_EXPORT = Sql.of("exports", "rooms_to_export");
-  private static final Sql FIND_ROOMS_BY_NAME_OR_ID = Sql.of("exports", "rooms_called");
-  private static final Sql LIST_USERS_TO_EXPORT = Sql.of("exports", "users_to_export");
-  private static final Sql FIND_ACCOUNTS_TO_EXPORT = Sql.of("exports", "accounts_to_export");
+  private static final Sql LIST_ROOMS_TO_EXPORT = Sql.of(ExportStore.class, "list_rooms_to_export");
+  private static final Sql FIND_ROOMS_BY_NAME_OR_ID =
+      Sql.of(ExportStore.class, "find_rooms_by_name_or_id");
+  private static final Sql LIST_USERS_TO_EXPORT = Sql.of(ExportStore.class, "list_users_to_export");
+  private static final Sql FIND_ACCOUNTS_TO_EXPORT =
+      Sql.of(ExportStore.class, "find_accounts_to_export");
 
   private final ChatDatabase database;
 

@@ -2,6 +2,7 @@ package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.store.postgres.AttachmentBatch;
 import io.kodama.core.store.postgres.AttachmentColumns;
+import io.kodama.core.store.postgres.ChangeBatch;
 import io.kodama.core.store.postgres.MessageRowKey;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.FileId;
@@ -18,15 +19,15 @@ final class AttachmentBackfill {
 
   private static final Sql READ =
       Sql.combine(
-          Sql.of("changes", "lock_rooms"),
-          Sql.of("messages", "messages_at"),
+          Sql.of(ChangeBatch.class, "lock_rooms"),
+          Sql.of(ChangeBatch.class, "find_messages_at"),
           AttachmentBatch.LOCK_UNATTACHED_FILES);
 
   private static final Sql WRITE =
       Sql.combine(
-          Sql.of("changes", "write_revs"),
-          Sql.of("imports", "write_files"),
-          Sql.of("changes", "write_texts"));
+          Sql.of(ChangeBatch.class, "update_room_revs"),
+          Sql.of(AttachmentBackfill.class, "upsert_message_files"),
+          Sql.of(ChangeBatch.class, "update_contents"));
 
   private AttachmentBackfill() {}
 

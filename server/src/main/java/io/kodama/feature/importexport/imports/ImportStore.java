@@ -39,38 +39,40 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImportStore {
 
-  private static final Sql FIND_MAPPINGS = Sql.of("imports", "find_imported");
-  private static final Sql UPSERT_MAPPINGS = Sql.of("imports", "remember_imported");
-  private static final Sql FIND_MESSAGES = Sql.of("imports", "find_imported_messages");
+  private static final Sql FIND_MAPPINGS = Sql.of(ImportStore.class, "find_mappings");
+  private static final Sql UPSERT_MAPPINGS = Sql.of(ImportStore.class, "upsert_mappings");
+  private static final Sql FIND_MESSAGES = Sql.of(ImportStore.class, "find_imported_messages");
   private static final Sql INSERT_IMPORTED_MESSAGES =
-      Sql.of("imports", "remember_imported_messages");
-  private static final Sql FIND_FILES = Sql.of("imports", "find_imported_files");
-  private static final Sql INSERT_IMPORTED_FILE = Sql.of("imports", "remember_imported_file");
-  private static final Sql COUNT_MESSAGE_FILES = Sql.of("imports", "count_files_of_messages");
-  private static final Sql FIND_USERS_BY_EMAIL = Sql.of("imports", "accounts_by_email");
-  private static final Sql FIND_USERS_BY_USERNAME = Sql.of("imports", "taken_names");
+      Sql.of(ImportStore.class, "insert_imported_messages");
+  private static final Sql FIND_FILES = Sql.of(ImportStore.class, "find_imported_files");
+  private static final Sql INSERT_IMPORTED_FILE = Sql.of(ImportStore.class, "insert_imported_file");
+  private static final Sql COUNT_MESSAGE_FILES = Sql.of(ImportStore.class, "count_message_files");
+  private static final Sql FIND_USERS_BY_EMAIL = Sql.of(ImportStore.class, "find_users_by_email");
+  private static final Sql FIND_USERS_BY_USERNAME =
+      Sql.of(ImportStore.class, "find_users_by_username");
   private static final Sql UPDATE_IMPORTED_ACCOUNTS =
-      Sql.of("imports", "describe_imported_accounts");
-  private static final Sql INSERT_EMPTY_ROOM = Sql.of("imports", "make_quiet_room");
-  private static final Sql FIND_DIRECT_ROOM = Sql.of("imports", "room_of_pair");
-  private static final Sql INSERT_AUTHORS = Sql.of("imports", "admit_writers");
-  private static final Sql UPSERT_IMPORTED_MEMBERS = Sql.of("imports", "open_room");
-  private static final Sql UPDATE_MEMBER_COUNT = Sql.of("imports", "count_imported_members");
-  private static final Sql FINISH_ROOM_IMPORT = Sql.of("imports", "finish_room");
-  private static final Sql BEGIN_ROOM_IMPORT = Sql.of("imports", "begin_room");
-  private static final Sql IS_ROOM_COMPLETE = Sql.of("imports", "is_open");
-  private static final Sql HAS_MEMBERS = Sql.of("imports", "is_in_use");
-  private static final Sql INSERT_NEW_MEMBERS = Sql.of("imports", "join_room_of_import");
-  private static final Sql HAS_OTHERS = Sql.of("imports", "has_messages_outside");
-  private static final Sql SET_REFERENCES = Sql.of("imports", "set_references");
-  private static final Sql ADVANCE_READ_MARKERS = Sql.of("imports", "read_on");
+      Sql.of(ImportStore.class, "update_imported_accounts");
+  private static final Sql INSERT_EMPTY_ROOM = Sql.of(ImportStore.class, "insert_empty_room");
+  private static final Sql FIND_DIRECT_ROOM = Sql.of(ImportStore.class, "find_direct_room");
+  private static final Sql INSERT_AUTHORS = Sql.of(ImportStore.class, "insert_authors");
+  private static final Sql UPSERT_IMPORTED_MEMBERS =
+      Sql.of(ImportStore.class, "upsert_imported_members");
+  private static final Sql UPDATE_MEMBER_COUNT = Sql.of(ImportStore.class, "update_member_count");
+  private static final Sql FINISH_ROOM_IMPORT = Sql.of(ImportStore.class, "finish_room_import");
+  private static final Sql BEGIN_ROOM_IMPORT = Sql.of(ImportStore.class, "begin_room_import");
+  private static final Sql IS_ROOM_COMPLETE = Sql.of(ImportStore.class, "is_room_complete");
+  private static final Sql HAS_MEMBERS = Sql.of(ImportStore.class, "has_members");
+  private static final Sql INSERT_NEW_MEMBERS = Sql.of(ImportStore.class, "insert_new_members");
+  private static final Sql HAS_OTHERS = Sql.of(ImportStore.class, "has_messages_outside");
+  private static final Sql SET_REFERENCES = Sql.of(ImportStore.class, "set_references");
+  private static final Sql ADVANCE_READ_MARKERS = Sql.of(ImportStore.class, "advance_read_markers");
   private static final Sql MARK_IMPORTED_MENTIONS_READ =
-      Sql.of("imports", "read_imported_mentions");
-  private static final Sql UPSERT_RUN = Sql.of("imports", "note_run");
-  private static final Sql FIND_RUN = Sql.of("imports", "find_run");
-  private static final Sql DELETE_OLD_RUNS = Sql.of("imports", "forget_runs");
+      Sql.of(ImportStore.class, "mark_imported_mentions_read");
+  private static final Sql UPSERT_RUN = Sql.of(ImportStore.class, "upsert_run");
+  private static final Sql FIND_RUN = Sql.of(ImportStore.class, "find_run");
+  private static final Sql DELETE_OLD_RUNS = Sql.of(ImportStore.class, "delete_old_runs");
   private static final Duration RUN_RETENTION = Duration.ofDays(7);
-  private static final Sql MARK_EDITED = Sql.of("imports", "mark_edited");
+  private static final Sql MARK_EDITED = Sql.of(ImportStore.class, "mark_edited");
 
   private final ChatDatabase database;
 

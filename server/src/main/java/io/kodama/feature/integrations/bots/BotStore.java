@@ -28,18 +28,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BotStore {
 
-  private static final Sql INSERT = Sql.of("bots", "insert_bot");
-  private static final Sql LIST = Sql.of("bots", "list_bots");
-  private static final Sql FIND = Sql.of("bots", "find_bot");
-  private static final Sql LIST_BOTS_IN_ROOM = Sql.of("bots", "bots_in_room");
-  private static final Sql UPDATE_BOT = Sql.of("bots", "change_bot");
-  private static final Sql UPDATE_BOT_ENDPOINT = Sql.of("bots", "set_program");
-  private static final Sql RECORD_BOT_USE = Sql.of("bots", "use_bot");
-  private static final Sql REVOKE_BOT_TOKENS = Sql.of("bots", "end_bot_tokens");
-  private static final Sql INSERT_TOKEN = Sql.of("bots", "insert_bot_token");
-  private static final Sql FIND_BOT_BY_TOKEN = Sql.of("bots", "holder_of_token");
-  private static final Sql DELETE = Sql.of("bots", "delete_bot");
-  private static final Sql RELEASE_BOT_USERNAME = Sql.of("bots", "free_name");
+  private static final Sql INSERT = Sql.of(BotStore.class, "insert_bot");
+  private static final Sql LIST = Sql.of(BotStore.class, "list_bots");
+  private static final Sql FIND = Sql.of(BotStore.class, "find_bot");
+  private static final Sql LIST_BOTS_IN_ROOM = Sql.of(BotStore.class, "list_bots_in_room");
+  private static final Sql UPDATE_BOT = Sql.of(BotStore.class, "update_bot");
+  private static final Sql UPDATE_BOT_ENDPOINT = Sql.of(BotStore.class, "update_bot_endpoint");
+  private static final Sql RECORD_BOT_USE = Sql.of(BotStore.class, "record_bot_use");
+  private static final Sql REVOKE_BOT_TOKENS = Sql.of(BotStore.class, "revoke_bot_tokens");
+  private static final Sql INSERT_TOKEN = Sql.of(BotStore.class, "insert_bot_token");
+  private static final Sql FIND_BOT_BY_TOKEN = Sql.of(BotStore.class, "find_bot_by_token");
+  private static final Sql DELETE = Sql.of(BotStore.class, "delete_bot");
+  private static final Sql RELEASE_BOT_USERNAME = Sql.of(BotStore.class, "release_bot_username");
 
   private final ChatDatabase database;
 

@@ -32,15 +32,19 @@ public final class IncomingWebhookStore {
   /** The maximum number of webhooks per room. */
   public static final int MAX_WEBHOOKS_PER_ROOM = 50;
 
-  private static final Sql INSERT = Sql.of("webhooks", "insert_webhook");
-  private static final Sql LIST = Sql.of("webhooks", "list_webhooks");
-  private static final Sql LOCK = Sql.of("webhooks", "lock_webhook");
-  private static final Sql FIND = Sql.of("webhooks", "find_webhook");
-  private static final Sql FIND_WEBHOOK_BY_BOT_ACCOUNT = Sql.of("webhooks", "webhook_of_writer");
-  private static final Sql RECORD_WEBHOOK_USE = Sql.of("webhooks", "use_webhook");
-  private static final Sql DELETE = Sql.of("webhooks", "delete_webhook");
-  private static final Sql LIST_BOT_ACCOUNTS = Sql.of("webhooks", "writers_of_webhook");
-  private static final Sql INSERT_BOT_ACCOUNT = Sql.of("webhooks", "add_writer");
+  private static final Sql INSERT = Sql.of(IncomingWebhookStore.class, "insert_webhook");
+  private static final Sql LIST = Sql.of(IncomingWebhookStore.class, "list_webhooks");
+  private static final Sql LOCK = Sql.of(IncomingWebhookStore.class, "lock_webhook");
+  private static final Sql FIND = Sql.of(IncomingWebhookStore.class, "find_webhook");
+  private static final Sql FIND_WEBHOOK_BY_BOT_ACCOUNT =
+      Sql.of(IncomingWebhookStore.class, "find_webhook_by_bot_account");
+  private static final Sql RECORD_WEBHOOK_USE =
+      Sql.of(IncomingWebhookStore.class, "record_webhook_use");
+  private static final Sql DELETE = Sql.of(IncomingWebhookStore.class, "delete_webhook");
+  private static final Sql LIST_BOT_ACCOUNTS =
+      Sql.of(IncomingWebhookStore.class, "list_bot_accounts");
+  private static final Sql INSERT_BOT_ACCOUNT =
+      Sql.of(IncomingWebhookStore.class, "insert_bot_account");
 
   private final ChatDatabase database;
 

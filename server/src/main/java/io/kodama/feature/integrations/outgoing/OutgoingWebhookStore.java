@@ -35,23 +35,32 @@ public final class OutgoingWebhookStore {
 
   private static final int MAX_LISTED_FAILURES = 1_000;
 
-  private static final Sql INSERT_WEBHOOK = Sql.of("listeners", "insert_listener");
-  private static final Sql LIST_WEBHOOKS = Sql.of("listeners", "list_listeners");
-  private static final Sql DELETE_WEBHOOK = Sql.of("listeners", "delete_listener");
-  private static final Sql LEASE_NEXT_WEBHOOK = Sql.of("listeners", "take_listener");
-  private static final Sql ADVANCE_CHECKPOINT = Sql.of("listeners", "advance_listener");
-  private static final Sql RELEASE_LEASE = Sql.of("listeners", "release_listener");
-  private static final Sql LOCK_ADMIN = Sql.of("listeners", "lock_admin");
-  private static final Sql CONFIRM_WEBHOOK = Sql.of("listeners", "confirm_listener");
-  private static final Sql CHECK_LEASE = Sql.of("listeners", "holds_lease");
-  private static final Sql DISABLE_WEBHOOK = Sql.of("listeners", "disable_listener");
-  private static final Sql RECORD_FAILED_ATTEMPT = Sql.of("listeners", "note_failure");
-  private static final Sql FIND_CHANGE_TIME = Sql.of("listeners", "change_time");
-  private static final Sql UPSERT_FAILED_DELIVERY = Sql.of("listeners", "give_up");
-  private static final Sql LIST_FAILED_DELIVERIES = Sql.of("listeners", "list_untold");
-  private static final Sql LIST_REDELIVERIES = Sql.of("listeners", "untold_again");
-  private static final Sql MARK_FOR_REDELIVERY = Sql.of("listeners", "tell_again");
-  private static final Sql DELETE_FAILED_DELIVERY = Sql.of("listeners", "forget_untold");
+  private static final Sql INSERT_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "insert_webhook");
+  private static final Sql LIST_WEBHOOKS = Sql.of(OutgoingWebhookStore.class, "list_webhooks");
+  private static final Sql DELETE_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "delete_webhook");
+  private static final Sql LEASE_NEXT_WEBHOOK =
+      Sql.of(OutgoingWebhookStore.class, "lease_next_webhook");
+  private static final Sql ADVANCE_CHECKPOINT =
+      Sql.of(OutgoingWebhookStore.class, "advance_checkpoint");
+  private static final Sql RELEASE_LEASE = Sql.of(OutgoingWebhookStore.class, "release_lease");
+  private static final Sql LOCK_ADMIN = Sql.of(OutgoingWebhookStore.class, "lock_admin");
+  private static final Sql CONFIRM_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "confirm_webhook");
+  private static final Sql CHECK_LEASE = Sql.of(OutgoingWebhookStore.class, "check_lease");
+  private static final Sql DISABLE_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "disable_webhook");
+  private static final Sql RECORD_FAILED_ATTEMPT =
+      Sql.of(OutgoingWebhookStore.class, "record_failed_attempt");
+  private static final Sql FIND_CHANGE_TIME =
+      Sql.of(OutgoingWebhookStore.class, "find_change_time");
+  private static final Sql UPSERT_FAILED_DELIVERY =
+      Sql.of(OutgoingWebhookStore.class, "upsert_failed_delivery");
+  private static final Sql LIST_FAILED_DELIVERIES =
+      Sql.of(OutgoingWebhookStore.class, "list_failed_deliveries");
+  private static final Sql LIST_REDELIVERIES =
+      Sql.of(OutgoingWebhookStore.class, "list_redeliveries");
+  private static final Sql MARK_FOR_REDELIVERY =
+      Sql.of(OutgoingWebhookStore.class, "mark_for_redelivery");
+  private static final Sql DELETE_FAILED_DELIVERY =
+      Sql.of(OutgoingWebhookStore.class, "delete_failed_delivery");
 
   private final ChatDatabase database;
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Users' devices, push subscriptions and notification preferences. */
 public final class DeviceStore {
 
-  // The PostgreSQL implementation of {@link DeviceStore}.
+  // The PostgreSQL implementation of DeviceStore.
 
   /**
    * The maximum number of push subscriptions per user. Each message costs one request per
@@ -36,18 +36,22 @@ public final class DeviceStore {
    */
   public static final int MAX_SUBSCRIPTIONS = 20;
 
-  private static final Sql LIST_DEVICES = Sql.of("devices", "devices_of_user");
-  private static final Sql FREE_ADDRESS = Sql.of("devices", "delete_push_address");
-  private static final Sql UPSERT_PUSH_DEVICE = Sql.of("devices", "put_push_device");
-  private static final Sql TRIM = Sql.of("devices", "trim_push_devices");
-  private static final Sql INSERT_PUSH_CHECKPOINTS = Sql.of("devices", "watch_rooms_of_user");
-  private static final Sql UNSUBSCRIBE = Sql.of("devices", "delete_push_device");
-  private static final Sql DELETE_INVALID_PUSH_DEVICE = Sql.of("devices", "forget_push_device");
-  private static final Sql WISHES = Sql.of("devices", "find_notification_settings");
+  private static final Sql LIST_DEVICES = Sql.of(DeviceStore.class, "list_devices");
+  private static final Sql FREE_ADDRESS = Sql.of(DeviceStore.class, "delete_push_address");
+  private static final Sql UPSERT_PUSH_DEVICE = Sql.of(DeviceStore.class, "upsert_push_device");
+  private static final Sql TRIM = Sql.of(DeviceStore.class, "trim_push_devices");
+  private static final Sql INSERT_PUSH_CHECKPOINTS =
+      Sql.of(DeviceStore.class, "insert_push_checkpoints");
+  private static final Sql UNSUBSCRIBE = Sql.of(DeviceStore.class, "delete_push_device");
+  private static final Sql DELETE_INVALID_PUSH_DEVICE =
+      Sql.of(DeviceStore.class, "delete_invalid_push_device");
+  private static final Sql WISHES = Sql.of(DeviceStore.class, "find_notification_settings");
   private static final Sql UPSERT_NOTIFICATION_SETTINGS =
-      Sql.of("devices", "put_notification_settings");
-  private static final Sql FIND_ROOM_PREFERENCES = Sql.of("devices", "find_room_notify");
-  private static final Sql UPDATE_ROOM_PREFERENCES = Sql.of("devices", "set_room_notify");
+      Sql.of(DeviceStore.class, "upsert_notification_settings");
+  private static final Sql FIND_ROOM_PREFERENCES =
+      Sql.of(DeviceStore.class, "find_room_preferences");
+  private static final Sql UPDATE_ROOM_PREFERENCES =
+      Sql.of(DeviceStore.class, "update_room_preferences");
 
   private final ChatDatabase database;
 

@@ -25,12 +25,13 @@ import java.util.TreeMap;
 public final class MessageConsumer {
 
   // A message consumer with its checkpoints in PostgreSQL. Only relevant rooms have a row, and each
-  // purpose determines when the row is created. For {@link Purpose#PUSH}, a room gets one as soon
+  // purpose determines when the row is created. For Purpose#PUSH, a room gets one as soon
   // as it has a member to notify.
 
-  private static final Sql LIST_BACKLOGS = Sql.of("followers", "rooms_behind");
-  private static final Sql LEASE_ROOMS = Sql.of("followers", "take_rooms");
-  private static final Sql ADVANCE_CHECKPOINTS = Sql.of("followers", "advance_follower");
+  private static final Sql LIST_BACKLOGS = Sql.of(MessageConsumer.class, "list_backlogs");
+  private static final Sql LEASE_ROOMS = Sql.of(MessageConsumer.class, "lease_rooms");
+  private static final Sql ADVANCE_CHECKPOINTS =
+      Sql.of(MessageConsumer.class, "advance_checkpoints");
 
   private final ChatDatabase database;
   private final String name;

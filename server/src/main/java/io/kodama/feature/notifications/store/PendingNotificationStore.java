@@ -39,18 +39,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingNotificationStore {
 
-  private static final Sql LIST_PUSH_CANDIDATES = Sql.of("notices", "push_candidates");
-  private static final Sql LIST_NEWEST_MESSAGES = Sql.of("notices", "newest_messages");
+  private static final Sql LIST_PUSH_CANDIDATES =
+      Sql.of(PendingNotificationStore.class, "list_push_candidates");
+  private static final Sql LIST_NEWEST_MESSAGES =
+      Sql.of(PendingNotificationStore.class, "list_newest_messages");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
-  private static final Sql LIST_THREAD_FOLLOWERS = Sql.of("notices", "followers_of_threads");
-  private static final Sql FIND_KNOWN_NAMES = Sql.of("notices", "known_names");
-  private static final Sql UPSERT_NOTIFICATIONS = Sql.of("notices", "put_notices");
-  private static final Sql UPSERT_MENTION_NOTIFICATIONS = Sql.of("notices", "put_namings");
-  private static final Sql DELETE_SENT_NOTIFICATIONS = Sql.of("notices", "delete_told_notices");
-  private static final Sql LEASE_DUE_NOTIFICATIONS = Sql.of("notices", "take_due_notices");
-  private static final Sql FIND_NOTIFICATION_DETAILS = Sql.of("notices", "find_notices");
-  private static final Sql COUNT_UNREAD = Sql.of("notices", "unread_of_users");
-  private static final Sql RELEASE_NOTIFICATIONS = Sql.of("notices", "settle_notices");
+  private static final Sql LIST_THREAD_FOLLOWERS =
+      Sql.of(PendingNotificationStore.class, "list_thread_followers");
+  private static final Sql FIND_KNOWN_NAMES =
+      Sql.of(PendingNotificationStore.class, "find_known_names");
+  private static final Sql UPSERT_NOTIFICATIONS =
+      Sql.of(PendingNotificationStore.class, "upsert_notifications");
+  private static final Sql UPSERT_MENTION_NOTIFICATIONS =
+      Sql.of(PendingNotificationStore.class, "upsert_mention_notifications");
+  private static final Sql DELETE_SENT_NOTIFICATIONS =
+      Sql.of(PendingNotificationStore.class, "delete_sent_notifications");
+  private static final Sql LEASE_DUE_NOTIFICATIONS =
+      Sql.of(PendingNotificationStore.class, "lease_due_notifications");
+  private static final Sql FIND_NOTIFICATION_DETAILS =
+      Sql.of(PendingNotificationStore.class, "find_notification_details");
+  private static final Sql COUNT_UNREAD = Sql.of(PendingNotificationStore.class, "count_unread");
+  private static final Sql RELEASE_NOTIFICATIONS =
+      Sql.of(PendingNotificationStore.class, "release_notifications");
 
   /** All batch writers use this order, which prevents deadlocks. */
   private static final Comparator<PendingNotification> LOCK_ORDER =

@@ -22,7 +22,8 @@ import java.util.Objects;
 /** Reads the messages that notifications need if there is an external store. */
 public final class RemoteNotificationReader {
 
-  private static final Sql LIST_UNREAD_ROOMS = Sql.of("remote", "unread_rooms");
+  private static final Sql LIST_UNREAD_ROOMS =
+      Sql.of(RemoteNotificationReader.class, "list_unread_rooms");
 
   /** The maximum number of unread messages that are counted per room. */
   private static final int MAX_COUNTED = 100;

@@ -30,18 +30,24 @@ public final class ExternalIdentityStore {
   /** The maximum number of identities per user. */
   public static final int MAX_IDENTITIES_PER_USER = 20;
 
-  private static final Sql FIND = Sql.of("identities", "find_identity");
-  private static final Sql INSERT = Sql.of("identities", "insert_identity");
-  private static final Sql LIST_IDENTITIES = Sql.of("identities", "identities_of_user");
-  private static final Sql RECORD_IDENTITY_USE = Sql.of("identities", "use_identity");
-  private static final Sql DELETE = Sql.of("identities", "delete_identity");
-  private static final Sql SET_EMAIL = Sql.of("identities", "set_email_if_none");
+  private static final Sql FIND = Sql.of(ExternalIdentityStore.class, "find_identity");
+  private static final Sql INSERT = Sql.of(ExternalIdentityStore.class, "insert_identity");
+  private static final Sql LIST_IDENTITIES = Sql.of(ExternalIdentityStore.class, "list_identities");
+  private static final Sql RECORD_IDENTITY_USE =
+      Sql.of(ExternalIdentityStore.class, "record_identity_use");
+  private static final Sql DELETE = Sql.of(ExternalIdentityStore.class, "delete_identity");
+  private static final Sql SET_EMAIL = Sql.of(ExternalIdentityStore.class, "set_email_if_none");
 
-  private static final Sql INSERT_PENDING_LINK = Sql.of("identities", "expect_identity");
-  private static final Sql LIST_PENDING_LINKS = Sql.of("identities", "expected_of_user");
-  private static final Sql FIND_PENDING_LINK_USER = Sql.of("identities", "who_expects");
-  private static final Sql CLAIM_PENDING_LINK = Sql.of("identities", "take_expected");
-  private static final Sql DELETE_PENDING_LINK = Sql.of("identities", "delete_expected");
+  private static final Sql INSERT_PENDING_LINK =
+      Sql.of(ExternalIdentityStore.class, "insert_pending_link");
+  private static final Sql LIST_PENDING_LINKS =
+      Sql.of(ExternalIdentityStore.class, "list_pending_links");
+  private static final Sql FIND_PENDING_LINK_USER =
+      Sql.of(ExternalIdentityStore.class, "find_pending_link_user");
+  private static final Sql CLAIM_PENDING_LINK =
+      Sql.of(ExternalIdentityStore.class, "claim_pending_link");
+  private static final Sql DELETE_PENDING_LINK =
+      Sql.of(ExternalIdentityStore.class, "delete_pending_link");
 
   private final ChatDatabase database;
 

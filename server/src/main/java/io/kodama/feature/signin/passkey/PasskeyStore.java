@@ -23,11 +23,11 @@ public final class PasskeyStore {
   /** The maximum number of passkeys per user. */
   public static final int MAX_PASSKEYS_PER_USER = 20;
 
-  private static final Sql INSERT = Sql.of("passkeys", "insert_passkey");
-  private static final Sql LIST_PASSKEYS = Sql.of("passkeys", "passkeys_of_user");
-  private static final Sql FIND = Sql.of("passkeys", "find_passkey");
-  private static final Sql RECORD_PASSKEY_USE = Sql.of("passkeys", "use_passkey");
-  private static final Sql DELETE = Sql.of("passkeys", "delete_passkey");
+  private static final Sql INSERT = Sql.of(PasskeyStore.class, "insert_passkey");
+  private static final Sql LIST_PASSKEYS = Sql.of(PasskeyStore.class, "list_passkeys");
+  private static final Sql FIND = Sql.of(PasskeyStore.class, "find_passkey");
+  private static final Sql RECORD_PASSKEY_USE = Sql.of(PasskeyStore.class, "record_passkey_use");
+  private static final Sql DELETE = Sql.of(PasskeyStore.class, "delete_passkey");
 
   private final ChatDatabase database;
 

@@ -20,9 +20,9 @@ import java.util.Optional;
 /** Password reset codes, identified by their hash. */
 public final class PasswordResetStore {
 
-  private static final Sql INSERT = Sql.of("resets", "insert_reset");
-  private static final Sql FIND_RESET = Sql.of("resets", "user_of_reset");
-  private static final Sql REDEEM_RESET = Sql.of("resets", "take_reset");
+  private static final Sql INSERT = Sql.of(PasswordResetStore.class, "insert_reset");
+  private static final Sql FIND_RESET = Sql.of(PasswordResetStore.class, "find_reset");
+  private static final Sql REDEEM_RESET = Sql.of(PasswordResetStore.class, "redeem_reset");
 
   private final ChatDatabase database;
 

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Users' long-lived credentials of all kinds. Thread-safe; calls block. */
 public final class CredentialStore {
 
-  private static final Sql INSERT = Sql.of("credentials", "insert_issued_tokens");
-  private static final Sql LIST = Sql.of("credentials", "list_credentials");
-  private static final Sql REVOKE_CREDENTIAL = Sql.of("credentials", "revoke_one");
+  private static final Sql INSERT = Sql.of(CredentialStore.class, "insert_issued_tokens");
+  private static final Sql LIST = Sql.of(CredentialStore.class, "list_credentials");
+  private static final Sql REVOKE_CREDENTIAL = Sql.of(CredentialStore.class, "revoke_credential");
 
   private final ChatDatabase database;
 

@@ -9,8 +9,10 @@ import java.sql.SQLException;
 /** Counts an account's sign-in methods: its password, external identities and passkeys. */
 public final class SignInMethods {
 
-  private static final Sql LOCK_SIGN_IN_METHODS = Sql.of("identities", "lock_ways_in");
-  private static final Sql COUNT_SIGN_IN_METHODS = Sql.of("identities", "count_ways_in");
+  private static final Sql LOCK_SIGN_IN_METHODS =
+      Sql.of(SignInMethods.class, "lock_sign_in_methods");
+  private static final Sql COUNT_SIGN_IN_METHODS =
+      Sql.of(SignInMethods.class, "count_sign_in_methods");
 
   private SignInMethods() {}
 

@@ -17,12 +17,12 @@ import java.util.Optional;
 /** Users' two-factor authentication secrets and recovery codes. */
 public final class TwoFactorStore {
 
-  private static final Sql FIND_ENROLLMENT = Sql.of("second_steps", "find_second_step");
-  private static final Sql DELETE_ENROLLMENT = Sql.of("second_steps", "delete_second_step");
-  private static final Sql INSERT_ENROLLMENT = Sql.of("second_steps", "insert_second_step");
-  private static final Sql INSERT_RECOVERY = Sql.of("second_steps", "insert_recovery_codes");
-  private static final Sql USE_CODE = Sql.of("second_steps", "use_code");
-  private static final Sql USE_RECOVERY = Sql.of("second_steps", "use_recovery_code");
+  private static final Sql FIND_ENROLLMENT = Sql.of(TwoFactorStore.class, "find_enrollment");
+  private static final Sql DELETE_ENROLLMENT = Sql.of(TwoFactorStore.class, "delete_enrollment");
+  private static final Sql INSERT_ENROLLMENT = Sql.of(TwoFactorStore.class, "insert_enrollment");
+  private static final Sql INSERT_RECOVERY = Sql.of(TwoFactorStore.class, "insert_recovery_codes");
+  private static final Sql USE_CODE = Sql.of(TwoFactorStore.class, "use_code");
+  private static final Sql USE_RECOVERY = Sql.of(TwoFactorStore.class, "use_recovery_code");
 
   private final ChatDatabase database;
 

@@ -61,9 +61,9 @@ public final class BaseBackup {
   private static final Pattern FIRST_WAL_FILE =
       Pattern.compile("START WAL LOCATION: .* \\(file (\\w+)\\)");
 
-  private static final Sql RETAIN_WAL = Sql.of("backup", "keep_log");
-  private static final Sql START_BACKUP = Sql.of("backup", "begin_backup");
-  private static final Sql STOP_BACKUP = Sql.of("backup", "end_backup");
+  private static final Sql RETAIN_WAL = Sql.of(BaseBackup.class, "retain_wal");
+  private static final Sql START_BACKUP = Sql.of(BaseBackup.class, "start_backup");
+  private static final Sql STOP_BACKUP = Sql.of(BaseBackup.class, "stop_backup");
 
   private final Path data;
   private final Target target;

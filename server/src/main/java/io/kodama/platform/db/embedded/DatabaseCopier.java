@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
 final class DatabaseCopier {
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseCopier.class);
-  private static final Sql CLEAR_TABLES = Sql.of("copy", "empty");
-  private static final Sql ENABLE_TRIGGERS = Sql.of("copy", "triggers_on");
-  private static final Sql LIST_TABLES = Sql.of("copy", "tables");
-  private static final Sql LIST_SEQUENCES = Sql.of("copy", "sequences");
-  private static final Sql SET_SEQUENCE = Sql.of("copy", "move_sequence");
+  private static final Sql CLEAR_TABLES = Sql.of(DatabaseCopier.class, "clear_tables");
+  private static final Sql ENABLE_TRIGGERS = Sql.of(DatabaseCopier.class, "enable_triggers");
+  private static final Sql LIST_TABLES = Sql.of(DatabaseCopier.class, "list_tables");
+  private static final Sql LIST_SEQUENCES = Sql.of(DatabaseCopier.class, "list_sequences");
+  private static final Sql SET_SEQUENCE = Sql.of(DatabaseCopier.class, "set_sequence");
 
   private final Connection source;
   private final Connection target;

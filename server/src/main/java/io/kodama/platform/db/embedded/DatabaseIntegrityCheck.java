@@ -15,8 +15,9 @@ public final class DatabaseIntegrityCheck {
 
   private static final String MESSAGES = "messages";
 
-  private static final Sql DISABLE_INDEX_SCANS = Sql.of("copy", "read_all");
-  private static final Sql COUNT = Sql.of("copy", "count_rows");
+  private static final Sql DISABLE_INDEX_SCANS =
+      Sql.of(DatabaseIntegrityCheck.class, "disable_index_scans");
+  private static final Sql COUNT = Sql.of(DatabaseIntegrityCheck.class, "count_rows");
 
   private DatabaseIntegrityCheck() {}
 

@@ -20,9 +20,10 @@ import java.util.function.LongConsumer;
 public final class DatabaseTransfer {
 
   private static final String INSTALLATION_ID_KEY = "installation.id";
-  private static final Sql GET_NEWEST_MESSAGE_ID = Sql.of("copy", "newest_message");
-  private static final Sql HAS_USERS = Sql.of("copy", "has_people");
-  private static final Sql OWNS_TABLES = Sql.of("copy", "owns_tables");
+  private static final Sql GET_NEWEST_MESSAGE_ID =
+      Sql.of(DatabaseTransfer.class, "get_newest_message_id");
+  private static final Sql HAS_USERS = Sql.of(DatabaseTransfer.class, "has_users");
+  private static final Sql OWNS_TABLES = Sql.of(DatabaseTransfer.class, "owns_tables");
 
   private final Database from;
   private final Database to;

@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
 final class PostgresMajorUpgrade {
 
   private static final Logger LOG = LoggerFactory.getLogger(PostgresMajorUpgrade.class);
-  private static final Sql HAS_SCHEMA = Sql.of("copy", "has_schema");
-  private static final Sql GET_SCHEMA_VERSION = Sql.of("copy", "schema_version");
+  private static final Sql HAS_SCHEMA = Sql.of(PostgresMajorUpgrade.class, "has_schema");
+  private static final Sql GET_SCHEMA_VERSION =
+      Sql.of(PostgresMajorUpgrade.class, "get_schema_version");
 
   /** Measured with small messages and all their indexes. A slow disk takes longer. */
   private static final long BYTES_PER_SECOND = 15_000_000;

@@ -5,6 +5,7 @@ import static io.kodama.core.store.postgres.StoreFixture.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessageStoreContractTest;
@@ -126,7 +127,7 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
     return store.database.transact(
         "hold the room",
         connection -> {
-          try (var statement = Sql.of("rooms", "lock_room").on(connection)) {
+          try (var statement = Sql.of(MembershipChange.class, "lock_room").on(connection)) {
             statement.set("room_id", room.value());
             statement.one(row -> row.getLong(1));
             StoreFixture.setIdleTimeout(connection, idleTimeout);

@@ -1,0 +1,30 @@
+-- name: lock_room
+SELECT room_id FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
+
+-- name: lock_membership
+SELECT role, left_at FROM room_members WHERE room_id = :room_id AND user_id = :user_id FOR UPDATE
+
+-- name: upsert_member
+-- A new member has no unread messages. A returning member keeps the previous read marker. The room must be locked.
+INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
+SELECT room_id, :user_id::bigint, :role::text, :now::timestamptz, last_seq FROM rooms WHERE room_id = :room_id
+ON CONFLICT (room_id, user_id) DO UPDATE SET role = excluded.role, joined_at = excluded.joined_at, left_at = NULL
+
+-- name: set_role
+UPDATE room_members SET role = :role WHERE room_id = :room_id AND user_id = :user_id
+
+-- name: remove_member
+-- The row remains and records the time of leaving.
+UPDATE room_members SET left_at = :now, role = 'member' WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL
+
+-- name: adjust_member_count
+UPDATE rooms SET members_count = members_count + :change WHERE room_id = :room_id
+
+-- name: promote_successor
+-- The longest-standing admin, else member, becomes owner; a deactivated user only when there is no other. Bots never inherit, so the
+-- room has no owner when only bots are left.
+UPDATE room_members SET role = 'owner' WHERE (room_id, user_id) = (
+  SELECT m.room_id, m.user_id FROM room_members m JOIN users u ON u.user_id = m.user_id
+  WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.is_bot
+  ORDER BY u.deactivated, (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT 1)
+RETURNING user_id

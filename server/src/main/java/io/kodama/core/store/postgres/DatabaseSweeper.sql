@@ -1,0 +1,36 @@
+-- name: delete_old_rejected_sign_ins
+DELETE FROM audit_log WHERE action = 'sign_in_refused' AND at < :time
+
+-- name: delete_expired_tokens
+DELETE FROM issued_tokens WHERE expires_at < :time
+
+-- name: lock_next_deleted_room
+-- A deleted room that no other server is processing. If an external store is in use, returns nothing: the servers that
+-- are configured for that store delete all of the room's messages.
+SELECT room_id FROM deleted_rooms WHERE NOT EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value <> 'ended')
+ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
+
+-- name: delete_message_batch
+-- The oldest messages of a deleted room.
+DELETE FROM messages WHERE room_id = :room_id AND seq IN (SELECT seq FROM messages WHERE room_id = :room_id
+  ORDER BY seq LIMIT :limit)
+
+-- name: finish_room_deletion
+DELETE FROM deleted_rooms WHERE room_id = :room_id
+
+-- name: delete_old_codes
+DELETE FROM codes WHERE expires_at < :time
+
+-- name: clear_expired_statuses
+UPDATE profiles SET status_emoji = NULL, status_text = NULL, status_until = NULL WHERE status_until <= now()
+
+-- name: delete_expired_sessions
+-- Deletes sessions whose tokens all expired before a time, together with those tokens.
+DELETE FROM refresh_families WHERE family_id IN (
+  SELECT t.family_id FROM refresh_tokens t
+  WHERE t.expires_at < :time
+    AND NOT EXISTS (SELECT FROM refresh_tokens s WHERE s.family_id = t.family_id AND s.expires_at > t.expires_at)
+  LIMIT :limit)
+
+-- name: delete_spent_tickets
+DELETE FROM spent_tickets WHERE expires_at < :now

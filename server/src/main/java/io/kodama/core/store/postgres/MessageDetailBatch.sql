@@ -1,0 +1,43 @@
+-- name: find_reply_targets
+-- For each referenced message: whether it is deleted, and the thread that a reply to it belongs to (its thread if it is
+-- a reply, otherwise its own), with that thread's author and reply summary.
+SELECT d.room_id, d.seq, a.message_type = 'deleted', t.seq, t.user_id, c.replies
+FROM unnest(:answered_rooms::bigint[], :answered_seqs::bigint[]) AS d (room_id, seq)
+CROSS JOIN LATERAL (SELECT message_type FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) a
+LEFT JOIN LATERAL (SELECT thread_seq FROM message_changes WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) p ON true
+CROSS JOIN LATERAL (
+  SELECT seq, user_id FROM messages WHERE room_id = d.room_id AND seq = coalesce(p.thread_seq, d.seq) LIMIT 1) t
+LEFT JOIN LATERAL (SELECT replies FROM message_changes WHERE room_id = d.room_id AND seq = t.seq LIMIT 1) c ON true
+
+-- name: find_room_tails
+-- For each room: the number of messages that never count as unread, and the newest message in the main timeline.
+SELECT r.room_id,
+  coalesce((SELECT skipped FROM message_changes WHERE room_id = r.room_id AND skipped IS NOT NULL ORDER BY seq DESC LIMIT 1), 0),
+  coalesce((SELECT shown_seq FROM message_changes WHERE room_id = r.room_id AND seq = r.last_seq), r.last_seq)
+FROM rooms r WHERE r.room_id = ANY (:ending_rooms)
+
+-- name: insert_details
+-- The details of newly stored messages.
+INSERT INTO message_changes (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, skipped,
+  shown_seq)
+SELECT room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions::bigint[], files::jsonb, buttons::jsonb, skipped, shown_seq
+FROM unnest(:room_ids::bigint[], :seqs::bigint[], :quotes::bigint[], :threads::bigint[], :in_rooms::boolean[], :quiet::boolean[],
+            :mentions::text[], :files::text[], :buttons::text[], :skipped::bigint[], :shown_seqs::bigint[])
+  AS d (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, skipped, shown_seq)
+
+-- name: upsert_thread_summaries
+-- A reply is a change of its thread's root message.
+INSERT INTO message_changes (room_id, seq, rev, replies)
+SELECT room_id, seq, rev, replies::bigint[]
+FROM unnest(:thread_rooms::bigint[], :thread_seqs::bigint[], :revs::bigint[], :replies::text[]) AS d (room_id, seq, rev, replies)
+ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, replies = excluded.replies
+
+-- name: follow_threads
+-- The author of a reply follows the thread regardless of any earlier choice, and has read the earlier replies. The
+-- author of the root message follows it from the first reply on, unless that user has chosen otherwise.
+INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq)
+SELECT user_id, room_id, thread_seq, true, read_seq
+FROM unnest(:followers::bigint[], :followed_rooms::bigint[], :followed_threads::bigint[], :read_seqs::bigint[])
+  AS d (user_id, room_id, thread_seq, read_seq)
+ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE SET follows = true, read_seq = greatest(thread_followers.read_seq, excluded.read_seq)
+WHERE excluded.read_seq > excluded.thread_seq

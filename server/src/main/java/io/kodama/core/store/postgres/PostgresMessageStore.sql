@@ -1,0 +1,36 @@
+-- name: count_unattached_files
+-- Counts the given files that the user uploaded to the room and that are still unattached.
+SELECT count(*) FROM files WHERE file_id = ANY (:file_ids) AND room_id = :room_id AND user_id = :user_id AND seq IS NULL
+  AND created_at > :since
+
+-- name: list_messages_after
+-- If there are no messages, returns one row without a message, which holds the room's head. Details are looked up only
+-- in rooms that have any.
+SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {details}, r.last_rev, r.last_seq
+FROM rooms r
+LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq > :seq ORDER BY seq LIMIT :limit) m ON true
+LEFT JOIN LATERAL (
+  SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
+WHERE r.room_id = :room_id ORDER BY m.seq
+
+-- name: list_messages_before
+-- The newest messages below a seq, newest first. Expired messages are skipped.
+SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {details}, r.last_rev, r.last_seq
+FROM rooms r
+LEFT JOIN LATERAL (
+  SELECT * FROM messages WHERE room_id = r.room_id AND seq < :seq AND seq > r.expired_seq ORDER BY seq DESC LIMIT :limit) m ON true
+LEFT JOIN LATERAL (
+  SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
+WHERE r.room_id = :room_id ORDER BY m.seq DESC
+
+-- name: find_stored_keys
+-- Returns the given keys whose messages are stored. LIMIT: see append_messages.
+SELECT d.room_id, d.user_id, d.client_id
+FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[]) AS d (room_id, user_id, client_id)
+CROSS JOIN LATERAL (
+  SELECT 1 FROM messages WHERE room_id = d.room_id AND user_id = d.user_id AND client_id = d.client_id LIMIT 1) m
+
+-- name: find_room_heads
+SELECT room_id, last_seq, last_rev FROM rooms WHERE room_id = ANY (:room_ids)

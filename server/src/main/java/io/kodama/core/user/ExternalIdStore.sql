@@ -1,0 +1,8 @@
+-- name: claim_external_ids
+-- Skips a pair if either ID is already linked. Inserts in a fixed order, so that two calls cannot deadlock.
+INSERT INTO external_ids (kind, external_id, id)
+SELECT :kind, d.external_id, d.id FROM unnest(:external_ids::text[], :ids::bigint[]) AS d (external_id, id) ORDER BY 2
+ON CONFLICT DO NOTHING
+
+-- name: find_external_ids
+SELECT external_id, id FROM external_ids WHERE kind = :kind AND external_id = ANY (:external_ids::text[])

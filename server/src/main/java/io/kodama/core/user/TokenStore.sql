@@ -1,0 +1,57 @@
+-- name: insert_api_key
+INSERT INTO api_keys (hash, name, rights, created_at) VALUES (:hash, :name, :rights::text[], :now)
+
+-- name: find_api_key
+SELECT name, rights, created_at, revoked_at, key_id FROM api_keys WHERE hash = :hash AND revoked_at IS NULL
+
+-- name: list_api_keys
+SELECT name, rights, created_at, revoked_at, key_id FROM api_keys ORDER BY created_at, name
+
+-- name: revoke_api_key
+UPDATE api_keys SET revoked_at = :now WHERE name = :name AND revoked_at IS NULL
+
+-- name: get_user_epoch
+SELECT credential_epoch FROM users WHERE user_id = :user_id
+
+-- name: insert_session
+-- Inserts nothing for a bot or a deactivated user, or if the credentials were revoked after :epoch. Waits for a
+-- transaction that is revoking them.
+INSERT INTO refresh_families (family_id, user_id, device_id, client, network, created_at)
+SELECT :family_id, user_id, :device_id, :client, :network, :now FROM users
+WHERE user_id = :user_id AND NOT deactivated AND NOT is_bot AND credential_epoch <= :epoch FOR SHARE
+
+-- name: revoke_family_by_token
+UPDATE refresh_families f SET revoked_at = coalesce(f.revoked_at, :now)
+FROM refresh_tokens t WHERE t.hash = :hash AND f.family_id = t.family_id
+
+-- name: list_sessions
+-- Sessions that can still be refreshed, most recently used first.
+SELECT f.family_id, f.device_id, f.client, f.network, f.created_at, coalesce(max(t.used_at), f.created_at) AS last_used_at
+FROM refresh_families f JOIN refresh_tokens t ON t.family_id = f.family_id
+WHERE f.user_id = :user_id AND f.revoked_at IS NULL
+GROUP BY f.family_id
+HAVING max(t.expires_at) > :now
+ORDER BY last_used_at DESC, f.family_id DESC
+LIMIT 200
+
+-- name: revoke_session
+UPDATE refresh_families SET revoked_at = :now WHERE user_id = :user_id AND family_id = :family_id AND revoked_at IS NULL
+
+-- name: list_revoked_since
+-- Sessions, bot tokens and recorded access tokens. Access tokens are returned with their expiry time until they expire.
+SELECT family_id, revoked_at FROM refresh_families WHERE revoked_at >= :time
+UNION ALL
+SELECT token_id, ended_at FROM bot_tokens WHERE ended_at >= :time
+UNION ALL
+SELECT token_id, expires_at FROM issued_tokens WHERE revoked AND expires_at >= :time
+
+-- name: has_signed_in_from
+SELECT EXISTS (SELECT FROM users u JOIN refresh_families f ON f.user_id = u.user_id
+  WHERE u.username_key = :username AND f.network = :place)
+
+-- name: has_signed_in_on
+SELECT EXISTS (SELECT FROM users u JOIN refresh_families f ON f.user_id = u.user_id
+  WHERE u.username_key = :username AND f.device_id = :place)
+
+-- name: consume_ticket
+INSERT INTO spent_tickets (hash, expires_at) VALUES (:hash, :until) ON CONFLICT DO NOTHING

@@ -1,0 +1,9 @@
+-- name: lock_user_ids
+-- Held until the transaction ends, so that concurrent calls with the same new id create one user.
+SELECT pg_advisory_xact_lock(7205759403792793642)
+
+-- name: find_unassignable_users
+-- The users that cannot receive a new external id, and whether the reason is that they are an administrator or a bot.
+SELECT u.user_id, u.is_admin OR u.is_bot FROM users u
+WHERE u.user_id = ANY (:user_ids)
+  AND (u.is_admin OR u.is_bot OR EXISTS (SELECT FROM external_ids e WHERE e.kind = 'user' AND e.id = u.user_id))

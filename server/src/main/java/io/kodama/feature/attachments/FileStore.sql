@@ -1,0 +1,71 @@
+-- name: register_pending_file
+-- The content is deleted after a day unless insert_file runs first.
+INSERT INTO removed_files (file_id, removed_at) VALUES (:file_id, now() + interval '1 day')
+
+-- name: insert_file
+WITH expected AS (DELETE FROM removed_files WHERE file_id = :file_id RETURNING file_id)
+INSERT INTO files (file_id, room_id, user_id, name, content_type, size, sha256, width, height, duration_ms, previews, created_at)
+SELECT file_id, :room_id, :user_id, :name, :content_type, :size, :sum, :width, :height, :duration_ms,
+  :previews::bigint[]::integer[], :created_at
+FROM expected
+
+-- name: find_file
+-- Visible to the members of its room. An unattached file is visible only to its uploader.
+SELECT {file}, f.sha256 FROM files f
+JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+JOIN rooms r ON r.room_id = f.room_id
+WHERE f.file_id = :file_id AND (f.seq IS NOT NULL OR f.user_id = :user_id)
+
+-- name: find_visible_files
+SELECT {file} FROM files f
+JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+JOIN rooms r ON r.room_id = f.room_id
+WHERE f.file_id = ANY (:file_ids) AND (f.seq IS NOT NULL OR f.user_id = :user_id)
+
+-- name: delete_file
+-- Deletes the file if it is unattached. Returns its uploader and whether it is attached.
+WITH found AS (
+  SELECT f.file_id, f.user_id, f.seq FROM files f
+  JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+  JOIN rooms r ON r.room_id = f.room_id
+  WHERE f.file_id = :file_id AND (f.seq IS NOT NULL OR f.user_id = :user_id)
+  FOR UPDATE OF f
+), gone AS (
+  DELETE FROM files f USING found WHERE f.file_id = found.file_id AND found.user_id = :user_id AND found.seq IS NULL
+)
+SELECT user_id, seq IS NOT NULL FROM found
+
+-- name: list_room_files
+-- Newest message first. :before_seq and :before_file come from the last row of the previous page, or are the maximum
+-- values.
+SELECT {file}, f.seq, f.user_id, m.accepted_at FROM files f
+CROSS JOIN LATERAL (
+  SELECT accepted_at FROM messages WHERE room_id = f.room_id AND seq = f.seq
+  UNION ALL
+  SELECT sent_at FROM message_changes WHERE room_id = f.room_id AND seq = f.seq AND sent_at IS NOT NULL LIMIT 1) m
+WHERE f.room_id = :room_id AND f.seq IS NOT NULL AND (f.seq, f.file_id) < (:before_seq, :before_file)
+ORDER BY f.seq DESC, f.file_id DESC LIMIT :limit
+
+-- name: list_all_files
+-- Includes deleted files under a legal hold, which have no checksum.
+SELECT {file}, f.sha256 FROM (
+  (SELECT file_id, name, content_type, size, width, height, duration_ms, previews, sha256 FROM files
+   WHERE file_id > :after ORDER BY file_id LIMIT :limit)
+  UNION ALL
+  (SELECT file_id, name, content_type, size, width, height, duration_ms, previews, NULL FROM held_files
+   WHERE file_id > :after ORDER BY file_id LIMIT :limit)
+) f ORDER BY f.file_id LIMIT :limit
+
+-- name: count_files
+SELECT (SELECT count(*) FROM files) + (SELECT count(*) FROM held_files)
+
+-- name: list_deleted_files
+-- Files that were deleted at least :millis ago, by the database's clock.
+SELECT file_id FROM removed_files WHERE removed_at <= now() - :millis * interval '1 ms' ORDER BY removed_at LIMIT :limit
+
+-- name: mark_files_purged
+DELETE FROM removed_files WHERE file_id = ANY (:file_ids)
+
+-- name: delete_unattached_files
+-- Files that were uploaded before :before and never attached.
+DELETE FROM files WHERE file_id IN (SELECT file_id FROM files WHERE seq IS NULL AND created_at < :before LIMIT :limit)

@@ -1,0 +1,46 @@
+-- name: find_user_email
+SELECT email FROM users WHERE user_id = :user_id AND NOT former
+
+-- name: list_user_memberships
+-- The rooms of which the user is or was a member.
+SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
+  m.role, m.joined_at, m.left_at, CASE WHEN f.room_id IS NULL THEN r.name ELSE f.name END
+FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+LEFT JOIN former_room_names f ON f.room_id = m.room_id AND f.user_id = m.user_id AND f.left_at = m.left_at
+WHERE m.user_id = :user_id ORDER BY m.room_id
+
+-- name: list_messages_for_export
+-- One user's messages, or all messages for null, in a range of a room, excluding deleted ones. Adding zero stops the
+-- planner from collecting all of the user's messages for each range.
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+FROM (
+  SELECT * FROM messages
+  WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND message_type <> 'deleted'
+    AND (:user_id::bigint IS NULL OR user_id + 0 = :user_id)
+  ORDER BY seq LIMIT :limit) m
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
+ORDER BY m.seq
+
+-- name: list_user_reactions
+SELECT seq, reaction FROM reactions
+WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND user_id = :user_id AND is_on ORDER BY seq, reaction
+
+-- name: list_room_authors
+-- Current and former members, with the names that they had.
+SELECT m.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.display_name), coalesce(h.email, u.email)
+FROM room_members m JOIN users u ON u.user_id = m.user_id LEFT JOIN held_people h ON h.user_id = m.user_id
+WHERE m.room_id = :room_id AND m.user_id > :after ORDER BY m.user_id LIMIT :limit
+
+-- name: find_held_user
+SELECT u.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.display_name), coalesce(h.email, u.email)
+FROM users u LEFT JOIN held_people h ON h.user_id = u.user_id WHERE u.user_id = :user_id
+
+-- name: list_held_versions
+-- The versions of held messages from before they were edited, deleted or expired.
+SELECT number, room_id, seq, message_id, user_id, message_type, content, accepted_at, replaced_at FROM held_messages
+WHERE number > :after AND (room_id = :room_id OR user_id = :user_id) ORDER BY number LIMIT :limit
+
+-- name: list_held_files
+-- The files of messages that were deleted under a hold.
+SELECT {file} FROM held_files f
+WHERE (f.room_id = :room_id OR f.user_id = :user_id) AND f.file_id > :after ORDER BY f.file_id LIMIT :limit

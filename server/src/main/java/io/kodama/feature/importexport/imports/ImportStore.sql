@@ -1,0 +1,137 @@
+-- name: find_mappings
+SELECT external_id, id FROM imported WHERE kind = :kind AND external_id = ANY (:external_ids::text[])
+
+-- name: upsert_mappings
+INSERT INTO imported (kind, external_id, id)
+SELECT :kind, d.external_id, d.id FROM unnest(:external_ids::text[], :ids::bigint[]) AS d (external_id, id)
+ON CONFLICT (kind, external_id) DO UPDATE SET id = excluded.id
+
+-- name: find_imported_messages
+SELECT client_id, seq FROM imported_messages WHERE room_id = :room_id AND client_id = ANY (:client_ids::uuid[])
+
+-- name: insert_imported_messages
+INSERT INTO imported_messages (room_id, client_id, seq)
+SELECT :room_id, d.client_id, d.seq FROM unnest(:client_ids::uuid[], :seqs::bigint[]) AS d (client_id, seq)
+ON CONFLICT DO NOTHING
+
+-- name: find_users_by_email
+SELECT lower(email), user_id FROM users WHERE lower(email) = ANY (:emails::text[]) AND NOT former
+
+-- name: find_users_by_username
+SELECT username_key, user_id FROM users WHERE username_key = ANY (:names::text[])
+
+-- name: update_imported_accounts
+-- An imported bot has no token and no URL until an administrator sets them.
+WITH d AS (
+  SELECT * FROM unnest(:ids::bigint[], :emails::text[], :deactivated::boolean[], :bots::boolean[], :managed::boolean[],
+    :created::timestamptz[]) AS d (id, email, deactivated, is_bot, is_managed, created_at)),
+  managed AS (
+    INSERT INTO bots (user_id, rights, commands, created_at) SELECT id, '{}', '[]', created_at FROM d WHERE is_managed)
+UPDATE users u SET email = d.email, deactivated = d.deactivated, is_bot = d.is_bot, created_at = d.created_at
+FROM d WHERE u.user_id = d.id
+
+-- name: has_messages_outside
+SELECT EXISTS (SELECT FROM rooms WHERE last_seq > 0 AND room_id NOT IN (SELECT unnest(:room_ids::bigint[])))
+
+-- name: insert_empty_room
+-- Inserts nothing if the two users already have a direct room.
+INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at)
+VALUES (:room_id, :type, :name, :name_key, :search_key, :low, :high, 0, :now)
+ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
+
+-- name: find_direct_room
+SELECT room_id FROM rooms WHERE room_type = 'direct' AND direct_low = :low AND direct_high = :high
+
+-- name: insert_authors
+-- Adds the authors as former members, so that no user sees the room before it is complete and no notifications are
+-- sent.
+INSERT INTO room_members (room_id, user_id, role, joined_at, left_at)
+SELECT :room_id, d.user_id, 'member', :now, :now FROM unnest(:user_ids::bigint[]) AS d (user_id)
+ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = excluded.left_at WHERE room_members.left_at IS NOT NULL
+
+-- name: begin_room_import
+INSERT INTO imported (kind, external_id, id, is_open) VALUES ('room', :external_id, :room_id, false)
+ON CONFLICT (kind, external_id) DO UPDATE SET id = excluded.id, is_open = false
+
+-- name: is_room_complete
+SELECT is_open FROM imported WHERE kind = 'room' AND id = :room_id
+
+-- name: has_members
+SELECT EXISTS (SELECT FROM room_members WHERE room_id = :room_id AND left_at IS NULL)
+
+-- name: upsert_imported_members
+-- Marks all messages as read. Current members are not changed.
+INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
+SELECT r.room_id, d.user_id, CASE WHEN r.room_type = 'direct' THEN 'member' ELSE d.role END,
+  coalesce(d.joined_at, r.created_at), r.last_seq
+FROM rooms r, unnest(:user_ids::bigint[], :roles::text[], :joined::timestamptz[]) AS d (user_id, role, joined_at) WHERE r.room_id = :room_id
+ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.role, read_seq = excluded.read_seq, joined_at = excluded.joined_at,
+  mention_floor = NULL
+WHERE room_members.left_at IS NOT NULL
+
+-- name: insert_new_members
+-- Users who have left are not added again.
+INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
+SELECT r.room_id, d.user_id, 'member', r.created_at, r.last_seq
+FROM rooms r, unnest(:user_ids::bigint[]) AS d (user_id) WHERE r.room_id = :room_id
+ON CONFLICT (room_id, user_id) DO NOTHING
+
+-- name: update_member_count
+UPDATE rooms SET members_count = (SELECT count(*) FROM room_members WHERE room_id = :room_id AND left_at IS NULL)
+WHERE room_id = :room_id
+
+-- name: finish_room_import
+WITH opened AS (UPDATE imported SET is_open = true WHERE kind = 'room' AND id = :room_id),
+  threads_read AS (
+    UPDATE thread_followers f SET read_seq = r.last_seq FROM rooms r WHERE r.room_id = :room_id AND f.room_id = r.room_id
+      AND NOT EXISTS (SELECT FROM imported i WHERE i.kind = 'room' AND i.id = r.room_id AND i.is_open))
+UPDATE rooms SET archived_at = :now WHERE room_id = :room_id AND :archived
+
+-- name: advance_read_markers
+-- Members who had read everything have read the imported messages too. Imported mentions are never unread.
+WITH imported_mentions AS (
+  UPDATE mentions SET position = 0
+  WHERE room_id = :room_id AND seq IN (SELECT seq FROM imported_messages WHERE room_id = :room_id AND seq > :before))
+UPDATE room_members m SET read_seq = r.last_seq FROM rooms r
+WHERE r.room_id = :room_id AND m.room_id = r.room_id AND m.left_at IS NULL AND m.read_seq >= :before
+
+-- name: mark_edited
+WITH room AS (
+  UPDATE rooms SET last_rev = last_rev + cardinality(:seqs::bigint[]), has_details = true WHERE room_id = :room_id RETURNING last_rev)
+INSERT INTO message_changes (room_id, seq, rev, edited_at)
+SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.edited_at
+FROM room r, unnest(:seqs::bigint[], :times::timestamptz[]) WITH ORDINALITY AS d (seq, edited_at, n)
+ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = excluded.edited_at
+
+-- name: set_references
+WITH room AS (
+  UPDATE rooms SET last_rev = last_rev + cardinality(:seqs::bigint[]), has_details = true WHERE room_id = :room_id RETURNING last_rev)
+INSERT INTO message_changes (room_id, seq, rev, mentions, quote_seq)
+SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.mentions::bigint[], d.quote_seq
+FROM room r, unnest(:seqs::bigint[], :mentions::text[], :quotes::bigint[]) WITH ORDINALITY AS d (seq, mentions, quote_seq, n)
+ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, mentions = excluded.mentions, quote_seq = excluded.quote_seq
+
+-- name: mark_imported_mentions_read
+UPDATE mentions SET position = 0 WHERE room_id = :room_id AND seq = ANY (:seqs)
+
+-- name: upsert_run
+INSERT INTO import_runs (run_id, state, told, report, updated_at) VALUES (:run_id, :state, :told, :report, :now)
+ON CONFLICT (run_id) DO UPDATE SET state = excluded.state, told = excluded.told, report = excluded.report, updated_at = excluded.updated_at
+
+-- name: find_run
+SELECT state, told, report, updated_at FROM import_runs WHERE run_id = :run_id
+
+-- name: delete_old_runs
+DELETE FROM import_runs WHERE updated_at < :before
+
+-- name: find_imported_files
+SELECT i.source_id FROM imported_files i JOIN files f ON f.file_id = i.file_id
+WHERE i.source_id = ANY (:source_ids::uuid[]) AND f.seq IS NOT NULL
+
+-- name: insert_imported_file
+INSERT INTO imported_files (file_id, source_id) VALUES (:file_id, :source_id::uuid) ON CONFLICT DO NOTHING
+
+-- name: count_message_files
+-- Excludes deleted messages.
+SELECT m.seq, (SELECT count(*) FROM files f WHERE f.room_id = m.room_id AND f.seq = m.seq)
+FROM messages m WHERE m.room_id = :room_id AND m.seq = ANY (:seqs) AND m.message_type <> 'deleted'

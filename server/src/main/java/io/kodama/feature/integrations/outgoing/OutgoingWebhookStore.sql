@@ -1,0 +1,81 @@
+-- name: lock_admin
+-- Returns a row for an active admin of the room. A concurrent loss of access waits for the locks, and then pauses the webhook.
+SELECT FROM users u JOIN room_members m ON m.user_id = u.user_id
+WHERE u.user_id = :user_id AND NOT u.deactivated AND m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'member'
+FOR SHARE OF u, m
+
+-- name: insert_webhook
+-- The webhook starts at the room's current head. Inserts nothing if the room already has :most.
+INSERT INTO listeners (listener_id, room_id, url, secret, made_by, created_at, done_seq, done_rev, due_at)
+SELECT :listener_id, room_id, :url, :secret, :made_by, :now, last_seq, last_rev, :now FROM rooms
+WHERE room_id = :room_id AND (SELECT count(*) FROM listeners WHERE room_id = :room_id) < :most
+
+-- name: list_webhooks
+SELECT l.listener_id, l.room_id, l.url, l.made_by, l.created_at, l.error, (SELECT count(*) FROM untold WHERE listener_id = l.listener_id),
+  l.paused
+FROM listeners l WHERE l.room_id = :room_id ORDER BY l.listener_id
+
+-- name: delete_webhook
+DELETE FROM listeners WHERE listener_id = :listener_id AND room_id = :room_id RETURNING url
+
+-- name: confirm_webhook
+-- An active webhook only changes its owner, and keeps its lease or backoff.
+UPDATE listeners SET made_by = :user_id, paused = NULL,
+  due_at = CASE WHEN paused IS NULL THEN due_at ELSE :now END,
+  resumed_at = CASE WHEN paused IS NULL THEN resumed_at ELSE :now END,
+  attempts = CASE WHEN paused IS NULL THEN attempts ELSE 0 END,
+  error = CASE WHEN paused IS NULL THEN error END
+WHERE listener_id = :listener_id AND room_id = :room_id
+RETURNING url
+
+-- name: lease_next_webhook
+-- Leases a webhook with pending events until :until. :room_owners and :rooms are parallel arrays.
+UPDATE listeners l SET due_at = :until FROM (
+  SELECT n.listener_id FROM listeners n JOIN rooms r ON r.room_id = n.room_id
+  WHERE n.due_at <= :now AND n.made_by <> ALL (:owners::bigint[])
+    AND (n.made_by, n.room_id) NOT IN (SELECT * FROM unnest(:room_owners::bigint[], :rooms::bigint[]))
+    AND (r.last_seq > n.done_seq OR r.last_rev > n.done_rev OR EXISTS (SELECT FROM untold WHERE listener_id = n.listener_id AND again))
+  ORDER BY n.due_at LIMIT 1 FOR UPDATE OF n SKIP LOCKED) d
+WHERE l.listener_id = d.listener_id
+RETURNING l.listener_id, l.room_id, l.made_by, l.url, l.secret, l.done_seq, l.done_rev, l.attempts, coalesce(l.resumed_at, 'epoch')
+
+-- name: check_lease
+SELECT FROM listeners WHERE listener_id = :listener_id AND due_at = :lease
+
+-- name: release_lease
+UPDATE listeners SET due_at = :due_at WHERE listener_id = :listener_id AND due_at = :lease
+
+-- name: disable_webhook
+UPDATE listeners SET paused = 'gone', error = :error WHERE listener_id = :listener_id AND due_at = :lease
+
+-- name: advance_checkpoint
+-- Never moves backward, because a delivery can finish after its lease has expired.
+UPDATE listeners SET done_seq = greatest(done_seq, :seq), done_rev = greatest(done_rev, :rev), attempts = 0, error = NULL
+WHERE listener_id = :listener_id
+
+-- name: record_failed_attempt
+UPDATE listeners SET attempts = attempts + 1, error = :error WHERE listener_id = :listener_id
+
+-- name: find_change_time
+SELECT changed_at FROM message_changes WHERE room_id = :room_id AND seq = :seq AND changed_at IS NOT NULL
+
+-- name: upsert_failed_delivery
+-- Does nothing when the webhook was deleted during the call.
+WITH old AS (DELETE FROM untold WHERE listener_id = :listener_id AND given_up_at < :forgotten AND (seq, rev) <> (:seq, :rev))
+INSERT INTO untold (listener_id, seq, rev, given_up_at, error)
+SELECT listener_id, :seq, :rev, :now, :error FROM listeners WHERE listener_id = :listener_id
+ON CONFLICT (listener_id, seq, rev) DO UPDATE SET given_up_at = excluded.given_up_at, error = excluded.error, again = false
+
+-- name: list_failed_deliveries
+SELECT u.seq, u.rev, u.given_up_at, u.error, u.again FROM untold u JOIN listeners l ON l.listener_id = u.listener_id
+WHERE u.listener_id = :listener_id AND l.room_id = :room_id ORDER BY u.seq, u.rev LIMIT :limit
+
+-- name: list_redeliveries
+SELECT seq, rev, given_up_at, error, again FROM untold WHERE listener_id = :listener_id AND again ORDER BY seq, rev LIMIT :limit
+
+-- name: mark_for_redelivery
+UPDATE untold u SET again = true FROM listeners l
+WHERE u.listener_id = :listener_id AND l.listener_id = u.listener_id AND l.room_id = :room_id
+
+-- name: delete_failed_delivery
+DELETE FROM untold WHERE listener_id = :listener_id AND seq = :seq AND rev = :rev

@@ -1,0 +1,19 @@
+-- name: insert_mcp_token
+-- Inserts nothing if the user already has :most tokens.
+INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at, issuer, expires_at)
+SELECT :token_id, :hash, :user_id, :name, :now, :issuer, :expires_at
+WHERE (SELECT count(*) FROM assistant_tokens WHERE user_id = :user_id) < :most
+
+-- name: list_mcp_tokens
+SELECT token_id, user_id, name, created_at, used_at, issuer, expires_at FROM assistant_tokens WHERE user_id = :user_id ORDER BY token_id
+
+-- name: find_mcp_token
+SELECT t.token_id, t.user_id, t.name, t.created_at, t.used_at, t.issuer, t.expires_at
+FROM assistant_tokens t JOIN users u ON u.user_id = t.user_id
+WHERE t.hash = :hash AND NOT u.deactivated AND NOT u.former
+
+-- name: record_mcp_token_use
+UPDATE assistant_tokens SET used_at = :now WHERE token_id = :token_id
+
+-- name: delete_mcp_token
+DELETE FROM assistant_tokens WHERE token_id = :token_id AND user_id = :user_id

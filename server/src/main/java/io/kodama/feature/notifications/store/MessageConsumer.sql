@@ -1,0 +1,19 @@
+-- name: list_backlogs
+-- Rooms with messages or changes that a consumer has not processed.
+SELECT f.room_id, f.seq, coalesce(f.rev, r.last_rev), r.last_seq, r.last_rev
+FROM followers f JOIN rooms r ON r.room_id = f.room_id
+WHERE f.name = :name AND (r.last_seq > f.seq OR r.last_rev > f.rev) LIMIT 10000
+
+-- name: lease_rooms
+-- Leases the given rooms that no other server has leased and whose checkpoint has not moved since they were listed.
+UPDATE followers SET taken_until = :until WHERE name = :name AND room_id IN (
+  SELECT f.room_id FROM followers f
+  JOIN unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[]) AS d (room_id, seq, rev) ON d.room_id = f.room_id
+  WHERE f.name = :name AND f.seq = d.seq AND coalesce(f.rev, d.rev) = d.rev AND (f.taken_until IS NULL OR f.taken_until < :now)
+  ORDER BY f.room_id FOR UPDATE OF f SKIP LOCKED)
+RETURNING room_id
+
+-- name: advance_checkpoints
+UPDATE followers f SET seq = greatest(f.seq, d.seq), rev = greatest(f.rev, d.rev), taken_until = NULL
+FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[]) AS d (room_id, seq, rev)
+WHERE f.name = :name AND f.room_id = d.room_id

@@ -1,0 +1,152 @@
+-- name: list_push_candidates
+-- The devices of members who have notifications enabled for a room, with the settings that determine which messages
+-- count. :after_room, :after_user and :after_device come from the last row of the previous page.
+SELECT * FROM (
+  SELECT m.room_id, m.user_id, d.device_id, d.kind, u.username_key,
+         CASE WHEN m.muted_until > :now THEN 'none'
+              WHEN coalesce(m.notify, s.notify, 'all') = 'mentions' AND r.room_type = 'direct' THEN 'all'
+              ELSE coalesce(m.notify, s.notify, 'all') END AS notify,
+         greatest(m.read_seq, m.furthest_seq), m.joined_at
+  FROM room_members m
+  JOIN rooms r ON r.room_id = m.room_id
+  JOIN push_devices d ON d.user_id = m.user_id
+  JOIN users u ON u.user_id = m.user_id
+  LEFT JOIN notification_settings s ON s.user_id = m.user_id
+  WHERE m.room_id = ANY (:room_ids) AND (m.room_id, m.user_id) >= (:after_room, :after_user) AND m.left_at IS NULL
+) c
+WHERE notify <> 'none' AND (room_id, user_id, device_id) > (:after_room, :after_user, :after_device)
+ORDER BY room_id, user_id, device_id LIMIT :limit
+
+-- name: list_newest_messages
+-- The newest messages of several ranges, excluding deleted and silent ones, each with the ordinal of its range.
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}, d.number
+FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :to_seqs::bigint[]) WITH ORDINALITY AS d (room_id, after_seq, to_seq,
+  number)
+CROSS JOIN LATERAL (
+  SELECT * FROM messages w
+  WHERE room_id = d.room_id AND seq > d.after_seq AND seq <= d.to_seq AND message_type <> 'deleted'
+    AND NOT EXISTS (SELECT FROM message_changes q WHERE q.room_id = w.room_id AND q.seq = w.seq AND q.quiet)
+  ORDER BY seq DESC LIMIT :limit_each) m
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
+ORDER BY d.number, m.seq DESC
+
+-- name: list_thread_followers
+SELECT f.room_id, f.thread_seq, f.user_id, f.read_seq
+FROM unnest(:room_ids::bigint[], :thread_seqs::bigint[]) AS d (room_id, thread_seq)
+JOIN thread_followers f ON f.room_id = d.room_id AND f.thread_seq = d.thread_seq
+WHERE f.follows
+
+-- name: find_known_names
+-- The ordinals of the names that resolve: usernames of members, and 'all', which only admins may use in a room with
+-- more than 500 other members.
+SELECT d.number
+FROM unnest(:room_ids::bigint[], :writer_ids::bigint[], :names::text[]) WITH ORDINALITY AS d (room_id, writer_id, name, number)
+WHERE EXISTS (
+  SELECT FROM users u JOIN room_members m ON m.user_id = u.user_id AND m.left_at IS NULL
+  WHERE u.username_key = d.name AND m.room_id = d.room_id)
+OR d.name = 'all' AND EXISTS (
+  SELECT FROM rooms r JOIN room_members m ON m.room_id = r.room_id AND m.user_id = d.writer_id
+  WHERE r.room_id = d.room_id AND (r.members_count <= 501 OR m.role <> 'member'))
+
+-- name: upsert_notifications
+-- A pending notification is extended to newer messages. One that was already sent stays due at the end of its cooldown.
+-- Messages that were already processed have no effect.
+INSERT INTO push_notices AS n (room_id, user_id, device_id, newest_seq, since, due_at)
+SELECT d.*, now() FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :newest_seqs::bigint[],
+  :since::timestamptz[]) AS d
+ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET newest_seq = excluded.newest_seq,
+  since = CASE WHEN n.newest_seq > n.told_seq THEN n.since ELSE excluded.since END
+WHERE n.newest_seq < excluded.newest_seq
+
+-- name: upsert_mention_notifications
+-- Notifies the devices of members who were first mentioned by an edit in each room's range of revisions. Messages after
+-- :decided_seqs are skipped, because they will be processed in their current state.
+INSERT INTO push_notices AS n (room_id, user_id, device_id, newest_seq, told_seq, named_seq, since, due_at)
+SELECT DISTINCT ON (p.room_id, p.user_id, v.device_id) p.room_id, p.user_id, v.device_id, e.seq, e.seq, e.seq, :now::timestamptz, now()
+FROM unnest(:room_ids::bigint[], :decided_seqs::bigint[], :after_revs::bigint[], :to_revs::bigint[])
+  AS d (room_id, decided_seq, after_rev, to_rev)
+JOIN mentions e ON e.room_id = d.room_id AND e.rev > d.after_rev AND e.rev <= d.to_rev AND e.seq <= d.decided_seq AND e.is_on
+JOIN messages w ON w.room_id = e.room_id AND w.seq = e.seq
+JOIN room_members p ON p.room_id = e.room_id AND p.user_id <> w.user_id AND p.left_at IS NULL AND e.user_id IN (0, p.user_id)
+JOIN push_devices v ON v.user_id = p.user_id
+WHERE NOT EXISTS (
+  SELECT FROM mentions b WHERE b.room_id = e.room_id AND b.seq = e.seq AND b.user_id IN (0, p.user_id) AND coalesce(b.rev, 0) < e.rev)
+ORDER BY p.room_id, p.user_id, v.device_id, e.seq DESC
+ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET named_seq = excluded.named_seq
+
+-- name: delete_sent_notifications
+-- Deletes notifications whose cooldown has ended and that have no new messages. A row stays while its room's checkpoint
+-- is behind it, because a connected device still has time to show a message; otherwise a user who was notified
+-- immediately would be notified again.
+DELETE FROM push_notices n USING (
+  SELECT room_id, user_id, device_id FROM push_notices t WHERE due_at <= :now AND newest_seq <= told_seq AND named_seq IS NULL
+    AND NOT EXISTS (SELECT FROM followers f WHERE f.name = 'push' AND f.room_id = t.room_id AND f.seq < t.newest_seq)
+  ORDER BY due_at LIMIT 5000 FOR UPDATE SKIP LOCKED) d
+WHERE (n.room_id, n.user_id, n.device_id) = (d.room_id, d.user_id, d.device_id)
+
+-- name: lease_due_notifications
+-- :until is when the lease expires.
+WITH due AS (
+  SELECT room_id, user_id, device_id FROM push_notices WHERE due_at <= :now AND (newest_seq > told_seq OR named_seq IS NOT NULL)
+  ORDER BY due_at LIMIT :limit FOR UPDATE SKIP LOCKED)
+UPDATE push_notices n SET due_at = :until FROM due
+WHERE (n.room_id, n.user_id, n.device_id) = (due.room_id, due.user_id, due.device_id)
+RETURNING n.room_id, n.user_id, n.device_id,
+  coalesce((SELECT kind FROM push_devices d WHERE d.user_id = n.user_id AND d.device_id = n.device_id), 'log')
+
+-- name: find_notification_details
+-- Loads the data to recheck and send leased notifications. Omits users who should no longer be notified. :until
+-- identifies the lease.
+SELECT * FROM (
+  SELECT n.room_id, n.user_id, n.device_id, n.due_at, d.kind, d.address, d.public_key, d.secret, d.language,
+         r.room_type = 'direct' AS direct, r.name, u.username_key,
+         CASE WHEN m.muted_until > :now THEN 'none'
+              WHEN coalesce(m.notify, s.notify, 'all') = 'mentions' AND r.room_type = 'direct' THEN 'all'
+              ELSE coalesce(m.notify, s.notify, 'all') END AS notify,
+         greatest(m.read_seq, m.furthest_seq), m.joined_at, s.quiet_from, s.quiet_to, s.time_zone, n.newest_seq, n.since, n.attempts, d.payload,
+         n.named_seq, s.quiet_days
+  FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :until::timestamptz[]) AS t (room_id, user_id,
+    device_id, until)
+  JOIN push_notices n ON n.room_id = t.room_id AND n.user_id = t.user_id AND n.device_id = t.device_id AND n.due_at = t.until
+  JOIN push_devices d ON d.user_id = n.user_id AND d.device_id = n.device_id
+  JOIN room_members m ON m.room_id = n.room_id AND m.user_id = n.user_id AND m.left_at IS NULL
+  JOIN rooms r ON r.room_id = n.room_id
+  JOIN users u ON u.user_id = n.user_id
+  LEFT JOIN notification_settings s ON s.user_id = n.user_id
+) c WHERE notify <> 'none'
+
+-- name: release_notifications
+-- Releases leases, unless another server has acquired them since. :until identifies the lease. In :told_seqs, -1 means
+-- all messages; in :attempts, -1 means unchanged.
+UPDATE push_notices n SET
+  told_seq = CASE WHEN d.told_seq < 0 THEN n.newest_seq ELSE greatest(n.told_seq, d.told_seq) END, due_at = d.due_at,
+  attempts = CASE WHEN d.attempts < 0 THEN n.attempts ELSE d.attempts END,
+  since = CASE WHEN d.told_seq <> 0 THEN :now::timestamptz ELSE n.since END,
+  named_seq = CASE WHEN d.told_seq <> 0 THEN NULL ELSE n.named_seq END
+FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :until::timestamptz[], :told_seqs::bigint[],
+            :due_at::timestamptz[], :attempts::bigint[])
+  AS d (room_id, user_id, device_id, until, told_seq, due_at, attempts)
+WHERE (n.room_id, n.user_id, n.device_id) = (d.room_id, d.user_id, d.device_id) AND n.due_at = d.until
+
+-- name: count_unread
+-- Unread counts in rooms where the user is notified of all messages: the 50 most recently active rooms, and the 100
+-- newest messages of each. Messages before :not_before are not counted.
+SELECT u.user_id, m.room_id, n.messages
+FROM unnest(:user_ids::bigint[]) AS u (user_id)
+CROSS JOIN LATERAL (
+  SELECT m.room_id, m.read_seq, m.joined_at
+  FROM room_members m
+  JOIN rooms r ON r.room_id = m.room_id
+  LEFT JOIN notification_settings s ON s.user_id = m.user_id
+  WHERE m.user_id = u.user_id AND m.left_at IS NULL AND r.last_seq > m.read_seq
+    AND coalesce(m.muted_until, '-infinity') <= :now::timestamptz AND r.last_message_at >= :not_before::timestamptz
+    AND (coalesce(m.notify, s.notify, 'all') = 'all' OR r.room_type = 'direct' AND coalesce(m.notify, s.notify) = 'mentions')
+  ORDER BY r.last_message_at DESC LIMIT 50) m
+CROSS JOIN LATERAL (
+  SELECT count(*) AS messages FROM (
+    SELECT user_id, accepted_at FROM messages w
+    WHERE room_id = m.room_id AND seq > m.read_seq AND message_type <> 'deleted'
+      AND NOT EXISTS (SELECT FROM message_changes c WHERE c.room_id = w.room_id AND c.seq = w.seq AND c.skipped IS NOT NULL)
+    ORDER BY seq DESC LIMIT 100) newest
+  WHERE newest.user_id <> u.user_id AND newest.accepted_at >= greatest(m.joined_at, :not_before::timestamptz)) n
+WHERE n.messages > 0

@@ -1,0 +1,37 @@
+-- name: save_message
+-- Returns whether the message is deleted, or no row if the user may not see it. A message that is already saved keeps
+-- its position in the list.
+WITH wanted AS (
+  SELECT m.room_id, m.seq, m.message_type = 'deleted' AS deleted
+  FROM messages m
+  JOIN rooms r ON r.room_id = m.room_id
+  JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+  WHERE m.message_id = :message_id FOR KEY SHARE OF r
+), saved AS (
+  INSERT INTO saved_messages (room_id, seq, user_id) SELECT room_id, seq, :user_id FROM wanted WHERE NOT deleted
+  ON CONFLICT DO NOTHING
+)
+SELECT deleted FROM wanted
+
+-- name: delete_saved_message
+-- Returns the message's seq, or no row if the user may not see it.
+WITH wanted AS (
+  SELECT m.room_id, m.seq FROM messages m
+  JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+  WHERE m.message_id = :message_id
+), gone AS (
+  DELETE FROM saved_messages s USING wanted w WHERE s.room_id = w.room_id AND s.seq = w.seq AND s.user_id = :user_id
+)
+SELECT seq FROM wanted
+
+-- name: list_saved_messages
+-- Most recently saved first. :before is the last number of the previous page, or the maximum value.
+SELECT m.room_id, s.number, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {details}
+FROM saved_messages s
+JOIN room_members p ON p.room_id = s.room_id AND p.user_id = s.user_id AND p.left_at IS NULL
+CROSS JOIN LATERAL (
+  SELECT * FROM messages WHERE room_id = s.room_id AND seq = s.seq AND message_type <> 'deleted' LIMIT 1) m
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = s.room_id AND seq = s.seq LIMIT 1) c ON true
+WHERE s.user_id = :user_id AND s.number < :before
+ORDER BY s.number DESC LIMIT :limit

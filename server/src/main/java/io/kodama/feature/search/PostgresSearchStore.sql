@@ -1,0 +1,56 @@
+-- name: filter_member_rooms
+SELECT room_id FROM room_members WHERE user_id = :user_id AND room_id = ANY (:room_ids) AND left_at IS NULL
+
+-- name: get_index_generation
+SELECT value::bigint FROM installation WHERE key = 'search.edition'
+
+-- name: increment_index_generation
+INSERT INTO installation (key, value) VALUES ('search.edition', '1')
+ON CONFLICT (key) DO UPDATE SET value = (installation.value::bigint + 1)::text
+
+-- name: list_active_rooms
+-- Rooms whose row was written by a transaction that the previous query could not see. This compares transaction IDs, so
+-- no column that changes with every message needs an index. The mark is the oldest transaction ID that this query
+-- cannot see either.
+SELECT r.room_id, r.last_seq, r.last_rev, s.mark
+FROM (SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS mark) s
+LEFT JOIN rooms r ON :mark::text IS NULL OR age(r.xmin) <= age(:mark::xid8::xid)
+
+-- name: list_new_messages
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
+CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq > d.after AND seq <= d.up_to ORDER BY seq LIMIT 10000) m
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = m.seq LIMIT 1) c ON true
+
+-- name: list_changed_messages
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
+CROSS JOIN LATERAL (
+  SELECT * FROM message_changes WHERE room_id = d.room_id AND rev > d.after AND rev <= d.up_to ORDER BY rev LIMIT 10000) c
+CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = c.seq LIMIT 1) m
+
+-- name: list_searchable_rooms
+SELECT r.room_id, coalesce(r.name, u.display_name, others.names, '')
+FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+LEFT JOIN users u ON u.user_id = CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END
+LEFT JOIN LATERAL (
+  SELECT string_agg(display_name, ',') AS names FROM (
+    SELECT o.display_name FROM room_members c JOIN users o ON o.user_id = c.user_id
+    WHERE :company AND r.name IS NULL AND r.direct_low IS NULL
+      AND c.room_id = r.room_id AND c.user_id <> m.user_id AND c.left_at IS NULL LIMIT 100) known
+) others ON true
+WHERE m.user_id = :user_id AND m.left_at IS NULL
+
+-- name: find_users_by_name
+-- Also returns whether each match is exact. The search key has each name on a separate line.
+SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key = :name
+FROM users WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0 LIMIT 1000
+
+-- name: find_visible_messages
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+FROM unnest(:room_ids::bigint[], :seqs::bigint[]) WITH ORDINALITY AS d (room_id, seq, place)
+CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
+CROSS JOIN LATERAL (
+  SELECT FROM room_members WHERE room_id = d.room_id AND user_id = :reader AND left_at IS NULL LIMIT 1) member
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) c ON true
+ORDER BY d.place

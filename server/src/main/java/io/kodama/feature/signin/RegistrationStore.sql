@@ -1,0 +1,11 @@
+-- name: lock_first_user
+-- Held until the transaction ends, so that only one of two concurrent first users finds the table empty.
+SELECT pg_advisory_xact_lock(7205759403792793601)
+
+-- name: set_email
+UPDATE users SET email = :email WHERE user_id = :user_id
+
+-- name: has_no_admin
+-- Whether the next user who registers becomes an administrator.
+SELECT NOT EXISTS (SELECT FROM users)
+  OR EXISTS (SELECT FROM installation WHERE key LIKE 'switched-off.%') AND NOT EXISTS (SELECT FROM users WHERE is_admin)

@@ -1,0 +1,36 @@
+-- name: list_rooms_to_leave
+-- Direct rooms are kept, so that the other user still has the conversation.
+SELECT r.room_id FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+WHERE m.user_id = :user_id AND m.left_at IS NULL AND r.room_type <> 'direct' ORDER BY r.room_id
+
+-- name: anonymize_user
+-- Leaves only an ID that messages can reference. The keys sort after every searchable value, so no prefix range
+-- includes them and no input matches them.
+UPDATE users SET username = '', username_key = chr(1114111) || user_id, display_name = '—', display_key = chr(1114111),
+  search_key = NULL, password_hash = NULL, email = NULL, is_admin = false, deactivated = true, former = true
+WHERE user_id = :user_id
+
+-- name: delete_personal_data
+-- Deletes the user's sessions, notification preferences, saved data, and the personal details in the audit log other
+-- than the user's actions.
+WITH sign_ins_gone AS (DELETE FROM refresh_families WHERE user_id = :user_id),
+  identities_gone AS (DELETE FROM identities WHERE user_id = :user_id),
+  expected_gone AS (DELETE FROM expected_identities WHERE user_id = :user_id),
+  passkeys_gone AS (DELETE FROM passkeys WHERE user_id = :user_id),
+  second_step_gone AS (DELETE FROM second_steps WHERE user_id = :user_id),
+  wishes_gone AS (DELETE FROM notification_settings WHERE user_id = :user_id),
+  cursors_gone AS (DELETE FROM device_cursors WHERE user_id = :user_id),
+  saved_gone AS (DELETE FROM saved_messages WHERE user_id = :user_id),
+  threads_gone AS (DELETE FROM thread_followers WHERE user_id = :user_id),
+  pictures_gone AS (DELETE FROM pictures WHERE user_id = :user_id),
+  profiles_gone AS (DELETE FROM profiles WHERE user_id = :user_id),
+  names_gone AS (UPDATE audit_log SET detail = NULL WHERE target = :user_id::bigint::text
+    AND action IN ('user_changed', 'mail_refused'))
+UPDATE audit_log SET address = '' WHERE user_id = :user_id
+
+-- name: list_all_user_rooms
+SELECT room_id FROM room_members WHERE user_id = :user_id ORDER BY room_id
+
+-- name: list_user_message_seqs
+-- A batch of a user's messages in a room, excluding deleted ones.
+SELECT seq FROM messages WHERE room_id = :room_id AND user_id = :user_id AND message_type <> 'deleted' LIMIT :limit
