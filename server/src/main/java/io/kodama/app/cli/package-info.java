@@ -1,5 +1,5 @@
 /**
- * The command line. {@link io.kodama.command.Main} is the entry point, and each command is a class.
+ * The command line. {@link io.kodama.app.cli.Main} is the entry point, and each command is a class.
  * Also contains process-level concerns: logging, signals and the exit status.
  */
 @NullMarked

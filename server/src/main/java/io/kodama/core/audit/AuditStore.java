@@ -8,6 +8,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.db.UnknownCursorException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

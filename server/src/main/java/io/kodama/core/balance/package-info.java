@@ -1,7 +1,7 @@
 /**
  * Port for tracking live workers. Partitions are divided among them by {@link
- * io.kodama.balance.Rendezvous} hashing. This only balances load; the ingest log guarantees one
- * reader per partition. Adapters: {@code .memory}, {@code .redis}.
+ * io.kodama.core.balance.RendezvousHashing} hashing. This only balances load; the ingest log
+ * guarantees one reader per partition. Adapters: {@code .memory}, {@code .redis}.
  */
 @NullMarked
 package io.kodama.core.balance;

@@ -4,7 +4,7 @@
  * <p>Everything sent here is a hint. It may be lost, but it is never reordered relative to other
  * hints from the same publisher to the same gateway. The store is the source of truth. A receiver
  * that may have missed a hint is notified ({@link
- * io.kodama.delivery.DeliveryInbox.Receiver#onPossibleLoss}) and reconciles. Adapters: {@code
+ * io.kodama.core.delivery.DeliveryInbox.Receiver#onPossibleLoss}) and reconciles. Adapters: {@code
  * .memory}, {@code .redis}.
  */
 @NullMarked

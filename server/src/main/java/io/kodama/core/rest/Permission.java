@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * Who may call an endpoint, and which rights an API key or a bot needs for it. Users have all
  * rights. Choose by what the call returns and causes, not by its HTTP method. Rules that depend on
- * a room are checked by the handler, through {@link RoomAccess}.
+ * a room are checked by the handler, through {@code RoomAccess}.
  */
 public enum Permission {
   /** Needs no access token. The handler checks any link, ticket or secret in the request. */

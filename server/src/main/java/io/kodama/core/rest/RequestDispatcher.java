@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * first, and such uploads by users may hold only a few slots. If no slot is free, the request gets
  * 503 immediately. One user can occupy only a part of each pool.
  */
-public final class RequestDispatcher {
+final class RequestDispatcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);

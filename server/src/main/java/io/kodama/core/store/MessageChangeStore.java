@@ -47,7 +47,7 @@ public interface MessageChangeStore {
     /**
      * A change of a reaction.
      *
-     * @param reaction in the canonical form of {@link io.kodama.message.ReactionText}
+     * @param reaction in the canonical form of {@link io.kodama.model.ReactionText}
      * @param on true to add the member's reaction, false to remove it
      */
     record React(String reaction, boolean on) implements Change {}

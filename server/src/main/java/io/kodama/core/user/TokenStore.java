@@ -2,6 +2,7 @@ package io.kodama.core.user;
 
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
@@ -125,7 +126,7 @@ public final class TokenStore {
         });
   }
 
-  /** Returns the user's current {@link Standing#epoch}, or 0 if the user does not exist. */
+  /** Returns the user's current {@link AccountStatus#epoch}, or 0 if the user does not exist. */
   public long getEpoch(UserId user) {
     return database.autocommit("read a credential epoch", connection -> getEpoch(connection, user));
   }
@@ -276,7 +277,7 @@ public final class TokenStore {
    *
    * @param client the client's self-description, shown so that the user can recognize the session
    * @param network the client's address, grouped in the same way as for rate limits
-   * @param epoch the user's {@link Standing#epoch} when the password was checked
+   * @param epoch the user's {@link AccountStatus#epoch} when the password was checked
    */
   public record NewSession(
       long id,

@@ -20,11 +20,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the audit log: administrative actions, sign-ins and rejected sign-ins. */
-public final class AuditRoutes implements Routes {
+final class AuditRoutes implements Routes {
 
   private final AuditStore audit;
 
-  public AuditRoutes(AuditStore audit) {
+  AuditRoutes(AuditStore audit) {
     this.audit = audit;
   }
 

@@ -25,7 +25,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list and revoke the long-lived credentials of a user. */
-public final class CredentialRoutes implements Routes {
+final class CredentialRoutes implements Routes {
 
   private static final String COLLECTION_PATH = "/admin/users/:user_id/credentials";
 
@@ -34,7 +34,7 @@ public final class CredentialRoutes implements Routes {
   private final OutgoingWebhookStore outgoingWebhooks;
   private final InstantSource clock;
 
-  public CredentialRoutes(
+  CredentialRoutes(
       CredentialRegistry credentials,
       WebhookSenderResolver incomingWebhooks,
       OutgoingWebhookStore outgoingWebhooks,

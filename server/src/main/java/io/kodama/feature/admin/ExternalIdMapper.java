@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps application-supplied external ids to internal ids, which makes create requests idempotent.
  */
-public final class ExternalIdMapper {
+final class ExternalIdMapper {
 
   private static final int MAX_LENGTH = 255;
 
   private final ExternalIdStore store;
 
-  public ExternalIdMapper(ExternalIdStore store) {
+  ExternalIdMapper(ExternalIdStore store) {
     this.store = store;
   }
 

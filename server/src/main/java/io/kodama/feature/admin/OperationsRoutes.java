@@ -23,12 +23,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the status of every process and the metrics of the last 15 minutes to administrators. */
-public final class OperationsRoutes implements Routes {
+final class OperationsRoutes implements Routes {
 
   private final SystemSampler samples;
   private final InstantSource clock;
 
-  public OperationsRoutes(SystemSampler samples, InstantSource clock) {
+  OperationsRoutes(SystemSampler samples, InstantSource clock) {
     this.samples = samples;
     this.clock = clock;
   }

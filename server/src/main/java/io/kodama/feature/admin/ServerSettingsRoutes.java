@@ -17,12 +17,12 @@ import io.kodama.platform.config.TeamOverrides;
 import java.util.List;
 
 /** Lets administrators read and change the server-wide settings. */
-public final class ServerSettingsRoutes implements Routes {
+final class ServerSettingsRoutes implements Routes {
 
   private final TeamSettingsService rules;
   private final boolean emailEnabled;
 
-  public ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) {
+  ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) {
     this.rules = rules;
     this.emailEnabled = emailEnabled;
   }

@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Reports server statistics. */
-public final class StatsRoutes implements Routes {
+final class StatsRoutes implements Routes {
 
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -27,7 +27,7 @@ public final class StatsRoutes implements Routes {
   private final ServerStatus status;
   private final InstantSource clock;
 
-  public StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, InstantSource clock) {
+  StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, InstantSource clock) {
     this.rooms = rooms;
     this.presence = presence;
     this.status = status;

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Deletes the blobs of unreferenced files, and files that were not attached to a message in time.
  * Several instances can run concurrently, because deletion is idempotent.
  */
-public final class FileCleaner implements AutoCloseable {
+final class FileCleaner implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileCleaner.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -38,19 +38,19 @@ public final class FileCleaner implements AutoCloseable {
   /**
    * @param ttl how long unreferenced blobs are kept for backups
    */
-  public FileCleaner(BlobStore blobStore, FileStore store, InstantSource clock, Duration ttl) {
+  FileCleaner(BlobStore blobStore, FileStore store, InstantSource clock, Duration ttl) {
     this.ttl = ttl;
     this.blobStore = blobStore;
     this.store = store;
     this.clock = clock;
   }
 
-  public void start() {
+  void start() {
     task.startDelayed();
   }
 
   /** Deletes everything that is currently due. */
-  public void runOnce() {
+  void runOnce() {
     while (store.deleteUnattached(clock.instant().minus(UNATTACHED_TTL), BATCH_SIZE)
         == BATCH_SIZE) {
       LOG.debug("more files wait for a message that never came");

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Serves file downloads, authorized by a signed link or a token, with support for range requests.
  * Content that a browser would execute is never served inline, whatever its file name.
  */
-public final class FileDownloadRoutes implements Routes {
+final class FileDownloadRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDownloadRoutes.class);
 
@@ -53,7 +53,7 @@ public final class FileDownloadRoutes implements Routes {
   private final AttachmentServices files;
   private final RequestAuthenticator authenticator;
 
-  public FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authenticator) {
+  FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authenticator) {
     this.files = files;
     this.authenticator = authenticator;
   }

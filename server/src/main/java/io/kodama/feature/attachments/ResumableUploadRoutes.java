@@ -37,10 +37,10 @@ import org.slf4j.LoggerFactory;
  * Resumable uploads with tus 1.0 (https://tus.io/protocols): the core protocol and the creation,
  * creation-with-upload, expiration and termination extensions.
  */
-public final class ResumableUploadRoutes implements Routes {
+final class ResumableUploadRoutes implements Routes {
 
-  public static final String COLLECTION_PATH = "/rooms/:room_id/uploads";
-  public static final String ITEM_PATH = COLLECTION_PATH + "/:upload_id";
+  static final String COLLECTION_PATH = "/rooms/:room_id/uploads";
+  static final String ITEM_PATH = COLLECTION_PATH + "/:upload_id";
 
   private static final Logger LOG = LoggerFactory.getLogger(ResumableUploadRoutes.class);
   private static final String TUS_VERSION = "1.0.0";
@@ -61,7 +61,7 @@ public final class ResumableUploadRoutes implements Routes {
   private final TeamSettingsService rules;
   private final PublicUrls links;
 
-  public ResumableUploadRoutes(
+  ResumableUploadRoutes(
       AttachmentServices files, RoomAccess access, TeamSettingsService rules, PublicUrls links) {
     this.links = links;
     this.files = files;
@@ -84,7 +84,7 @@ public final class ResumableUploadRoutes implements Routes {
    * Adds the tus headers to every response, and the supported extensions to OPTIONS responses. Runs
    * on the event loop.
    */
-  public static void addTusHeaders(RoutingContext routing) {
+  static void addTusHeaders(RoutingContext routing) {
     HttpServerResponse response = routing.response();
     response.putHeader("Tus-Resumable", TUS_VERSION).putHeader("Tus-Version", TUS_VERSION);
     if (HttpMethod.OPTIONS.equals(routing.request().method())) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Periodically aggregates storage usage and exposes it as metrics. Several instances can run
  * concurrently.
  */
-public final class StorageUsageAggregator implements AutoCloseable {
+final class StorageUsageAggregator implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -25,12 +25,12 @@ public final class StorageUsageAggregator implements AutoCloseable {
   /**
    * @param rules supplies the current server settings
    */
-  public StorageUsageAggregator(StorageUsageStore usage, Supplier<TeamConfig> rules) {
+  StorageUsageAggregator(StorageUsageStore usage, Supplier<TeamConfig> rules) {
     this.usage = usage;
     this.rules = rules;
   }
 
-  public void start(Metrics metrics) {
+  void start(Metrics metrics) {
     metrics.registerFileStorage(
         this,
         aggregator -> aggregator.total == null ? Double.NaN : aggregator.total.files(),

@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reports storage usage: the user's own, or the total for administrators. */
-public final class StorageUsageRoutes implements Routes {
+final class StorageUsageRoutes implements Routes {
 
   private final StorageUsageStore usage;
   private final TeamSettingsService rules;
 
-  public StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService rules) {
+  StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService rules) {
     this.usage = usage;
     this.rules = rules;
   }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record UploadMetadata(Map<String, ByteBuffer> values) {
 
   /** Maximum header length in characters. */
-  public static final int MAX_LENGTH = 4096;
+  static final int MAX_LENGTH = 4096;
 
   private static final Pattern NAME = Pattern.compile("[!-+\\--~]+");
 
@@ -30,7 +30,7 @@ public record UploadMetadata(Map<String, ByteBuffer> values) {
    * Parses the header. Returns empty if it is malformed or too long, or if the file name is not
    * valid UTF-8.
    */
-  public static Optional<UploadMetadata> parse(String header) {
+  static Optional<UploadMetadata> parse(String header) {
     Map<String, ByteBuffer> values = new HashMap<>();
     if (header.length() > MAX_LENGTH) {
       return Optional.empty();
@@ -58,7 +58,7 @@ public record UploadMetadata(Map<String, ByteBuffer> values) {
   }
 
   /** Returns the file name as sent. Some clients use the key {@code name}. */
-  public Optional<String> fileName() {
+  Optional<String> fileName() {
     ByteBuffer name = values.getOrDefault("filename", values.get("name"));
     if (name == null) {
       return Optional.empty();

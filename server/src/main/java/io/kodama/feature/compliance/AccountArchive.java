@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Exports a user's personal data: account, profile, sessions and sign-in methods, rooms, messages,
  * files, reactions and saved messages. The archive contains no credentials.
  */
-public final class AccountArchive {
+final class AccountArchive {
 
   private final DataExportStore store;
   private final ProfileStore profiles;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Exports a user's personal data as one archive, for the user or for an administrator. */
-public final class AccountArchiveRoutes implements Routes {
+final class AccountArchiveRoutes implements Routes {
 
   static final Map<String, String> HEADERS =
       Map.of("Content-Disposition", "attachment; filename=\"kodama.zip\"");
@@ -26,7 +26,7 @@ public final class AccountArchiveRoutes implements Routes {
   private final AuditStore audit;
   private final InstantSource clock;
 
-  public AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSource clock) {
+  AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSource clock) {
     this.archive = archive;
     this.audit = audit;
     this.clock = clock;

@@ -19,7 +19,7 @@ import java.util.function.IntSupplier;
  * with a million expired messages delays no other, and a pause between batches leaves the disk to
  * writers. Runs on a dedicated virtual thread.
  */
-public final class RetentionJob implements AutoCloseable {
+final class RetentionJob implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
@@ -43,8 +43,7 @@ public final class RetentionJob implements AutoCloseable {
   /**
    * @param serverDays the retention period for rooms without a rule; 0 keeps messages forever
    */
-  public RetentionJob(
-      RetentionStore store, IntSupplier serverDays, InstantSource clock, Metrics metrics) {
+  RetentionJob(RetentionStore store, IntSupplier serverDays, InstantSource clock, Metrics metrics) {
     this(store, serverDays, clock, metrics, Duration.ofMillis(20));
   }
 
@@ -61,7 +60,7 @@ public final class RetentionJob implements AutoCloseable {
     metrics.registerRetentionLag(this, expiry -> expiry.lag().toMillis() / 1e3);
   }
 
-  public void start() {
+  void start() {
     task.start();
   }
 

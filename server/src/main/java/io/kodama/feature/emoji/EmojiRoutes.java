@@ -30,7 +30,7 @@ import java.util.Map;
  * Manages custom emoji. Images are served without authentication so that web pages can display
  * them. An image's URL is unguessable and changes when the image is replaced.
  */
-public final class EmojiRoutes implements Routes {
+final class EmojiRoutes implements Routes {
 
   /** Images are immutable, so browsers can cache them without revalidation. */
   private static final Map<String, String> IMAGE_HEADERS =
@@ -44,7 +44,7 @@ public final class EmojiRoutes implements Routes {
   private final ApiRateLimits limits;
   private final CustomEmojiService emojiService;
 
-  public EmojiRoutes(
+  EmojiRoutes(
       CustomEmojiStore store,
       TeamSettingsService rules,
       ApiRateLimits limits,

@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the imports and exports that are requested through the API. */
-public final class DefaultImportExportService implements ImportExportService {
+final class DefaultImportExportService implements ImportExportService {
 
   private static final InstantSource CLOCK = InstantSource.system();
   private static final Path TEMP_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
@@ -47,7 +47,7 @@ public final class DefaultImportExportService implements ImportExportService {
   private final ImportQueue imports;
   private final ExportRunStore exports;
 
-  public DefaultImportExportService(
+  DefaultImportExportService(
       Config config, CoreStores stores, LongSupplier ids, @Nullable BlobStore blobStore) {
     this.config = config;
     this.stores = stores;

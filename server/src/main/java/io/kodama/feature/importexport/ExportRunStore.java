@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The state of server-wide exports, shared by all API servers and kept for a week. */
-public final class ExportRunStore {
+final class ExportRunStore {
 
   private static final Sql SAVE = Sql.of(ExportRunStore.class, "save_export_run");
   private static final Sql FIND = Sql.of(ExportRunStore.class, "find_export_run");
@@ -20,12 +20,12 @@ public final class ExportRunStore {
 
   private final ChatDatabase database;
 
-  public ExportRunStore(ChatDatabase database) {
+  ExportRunStore(ChatDatabase database) {
     this.database = database;
   }
 
   /** Inserts or replaces an export. */
-  public void save(ExportRun run) {
+  void save(ExportRun run) {
     database.write(
         "save the state of export " + run.id(),
         SAVE,
@@ -42,7 +42,7 @@ public final class ExportRunStore {
         });
   }
 
-  public Optional<ExportRun> find(long id) {
+  Optional<ExportRun> find(long id) {
     return database.autocommit(
         "read the state of export " + id,
         connection -> {
@@ -68,7 +68,7 @@ public final class ExportRunStore {
    *
    * @return false if the export is unknown or already claimed
    */
-  public boolean claim(long id, Instant now) {
+  boolean claim(long id, Instant now) {
     int claimed =
         database.write(
             "claim export " + id,

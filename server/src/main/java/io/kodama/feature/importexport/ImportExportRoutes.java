@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Imports from other chat systems, and exports of one room or the whole server. */
-public final class ImportExportRoutes implements Routes {
+final class ImportExportRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(ImportExportRoutes.class);
   private static final String DEFAULT_TIME_ZONE = "Asia/Tokyo";
@@ -53,7 +53,7 @@ public final class ImportExportRoutes implements Routes {
   private final AuditStore audit;
   private final InstantSource clock;
 
-  public ImportExportRoutes(
+  ImportExportRoutes(
       ImportExportService importExport,
       RoomAccess access,
       FileLinkSigner links,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * self-contained. Clients of earlier revisions send an initialization request first, of which no
  * state is kept. Each request receives an immediate JSON response. Thread-safe; blocks.
  */
-public final class McpEndpoint {
+final class McpEndpoint {
 
   static final String CALLER = "caller";
 
@@ -39,7 +39,7 @@ public final class McpEndpoint {
   /**
    * @param version the version of this server
    */
-  public McpEndpoint(String version, String instructions, List<McpTool> tools) {
+  McpEndpoint(String version, String instructions, List<McpTool> tools) {
     statelessHandler = new McpStatelessHandler(json, version, instructions, tools);
     legacyHandler = new McpLegacyHandler(json, version, instructions, tools);
   }
@@ -55,7 +55,7 @@ public final class McpEndpoint {
   /**
    * @param caller passed to the tools
    */
-  public McpResponse handle(Object caller, String body, UnaryOperator<@Nullable String> headers) {
+  McpResponse handle(Object caller, String body, UnaryOperator<@Nullable String> headers) {
     JsonRpcEnvelope envelope = JsonRpcEnvelope.parse(body);
     Optional<McpResponse> errorResponse = envelope.validate();
     if (errorResponse.isPresent()) {

@@ -23,7 +23,7 @@ public record McpTool(
 
   /** The implementation of a tool. May block. */
   @FunctionalInterface
-  public interface Handler {
+  interface Handler {
 
     /**
      * @param caller the object passed to {@link McpEndpoint#handle}

@@ -17,7 +17,7 @@ import java.util.UUID;
  * The MCP tools. Each calls the HTTP API on behalf of the user, so an MCP client has no permissions
  * beyond the user's.
  */
-public final class McpTools {
+final class McpTools {
 
   private static final String ROOM = "room_id";
   private static final String CURSOR = "cursor";
@@ -26,7 +26,7 @@ public final class McpTools {
 
   private final List<Endpoint> endpoints;
 
-  public McpTools(List<Endpoint> endpoints) {
+  McpTools(List<Endpoint> endpoints) {
     this.endpoints = List.copyOf(endpoints);
   }
 

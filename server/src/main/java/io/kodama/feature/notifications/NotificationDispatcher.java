@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Enqueues pending notifications that are due. Not thread-safe; blocks. */
-public final class NotificationDispatcher {
+final class NotificationDispatcher {
 
   private static final int BATCH_SIZE = 2_000;
 

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * <p>A room's checkpoint is written last. If the process dies before that, another one repeats the
  * decisions, which is idempotent.
  */
-public final class NotificationPlanner {
+final class NotificationPlanner {
 
   /** Rooms per batch. */
   private static final int ROOM_BATCH_SIZE = 500;

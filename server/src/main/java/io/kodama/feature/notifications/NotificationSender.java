@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * each one: notifications for messages that have since been read, shown or muted are dropped, and
  * those in quiet hours are postponed. Thread-safe; blocks.
  */
-public final class NotificationSender {
+final class NotificationSender {
 
   private static final Logger LOG = LoggerFactory.getLogger(NotificationSender.class);
 

@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  * Sends push notifications to users whom messages did not reach. Started and closed once. Any
  * number of processes may run one on the same store.
  */
-public final class PushNotifier implements AutoCloseable {
+final class PushNotifier implements AutoCloseable {
 
   /** How often to poll for work. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -64,7 +64,7 @@ public final class PushNotifier implements AutoCloseable {
    * @param ports its queue is owned and closed by the notifier
    * @param services one per kind; owned and closed by the notifier
    */
-  public PushNotifier(
+  PushNotifier(
       Dependencies ports,
       List<PushService> services,
       PushConfig config,
@@ -119,7 +119,7 @@ public final class PushNotifier implements AutoCloseable {
     };
   }
 
-  public void start() {
+  void start() {
     plannerThread.start();
     dispatcherThread.start();
   }

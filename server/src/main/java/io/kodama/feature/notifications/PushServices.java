@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Set;
 
 /** Creates the configured push notification services. */
-public final class PushServices {
+final class PushServices {
 
   private PushServices() {}
 
   /** Returns the kinds of push subscription that devices can request. */
-  public static Set<PushKind> kinds(PushConfig config) {
+  static Set<PushKind> kinds(PushConfig config) {
     Set<PushKind> kinds = EnumSet.of(PushKind.WEBPUSH);
     config.fcm().ifPresent(_ -> kinds.add(PushKind.FCM));
     config.apns().ifPresent(_ -> kinds.add(PushKind.APNS));
@@ -35,7 +35,7 @@ public final class PushServices {
     return kinds;
   }
 
-  public static List<PushService> open(PushConfig config, VapidKey key, InstantSource clock)
+  static List<PushService> open(PushConfig config, VapidKey key, InstantSource clock)
       throws StartupException {
     List<PushService> services = new ArrayList<>();
     try {

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Searches channels, joins channels and leaves rooms. */
-public final class ChannelRoutes implements Routes {
+final class ChannelRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
@@ -35,7 +35,7 @@ public final class ChannelRoutes implements Routes {
   private final MembershipNotifier membershipNotifier;
   private final InstantSource clock;
 
-  public ChannelRoutes(
+  ChannelRoutes(
       RoomStore rooms,
       RoomAccess access,
       RoomChangePublisher publisher,

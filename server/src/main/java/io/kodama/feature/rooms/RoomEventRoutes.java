@@ -17,12 +17,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a room's events: joins, leaves and renames. */
-public final class RoomEventRoutes implements Routes {
+final class RoomEventRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
 
-  public RoomEventRoutes(RoomStore rooms, RoomAccess access) {
+  RoomEventRoutes(RoomStore rooms, RoomAccess access) {
     this.rooms = rooms;
     this.access = access;
   }

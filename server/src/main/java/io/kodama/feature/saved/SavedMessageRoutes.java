@@ -18,7 +18,7 @@ import io.kodama.model.MessageId;
 import java.util.List;
 
 /** Manages the caller's saved messages. */
-public final class SavedMessageRoutes implements Routes {
+final class SavedMessageRoutes implements Routes {
 
   private static final String ITEM_PATH = "/saved/:message_id";
 
@@ -27,7 +27,7 @@ public final class SavedMessageRoutes implements Routes {
   private final ApiRateLimits limits;
   private final RoomChangePublisher publisher;
 
-  public SavedMessageRoutes(
+  SavedMessageRoutes(
       SavedMessageStore store,
       MessageChangeStore changes,
       ApiRateLimits limits,

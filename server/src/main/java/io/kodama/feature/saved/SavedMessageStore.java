@@ -14,6 +14,7 @@ import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * can always be rebuilt from the store, so no write waits for it. It falls behind while the machine
  * is busy and catches up afterwards.
  */
-public final class SearchIndexer implements AutoCloseable {
+final class SearchIndexer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexer.class);
 

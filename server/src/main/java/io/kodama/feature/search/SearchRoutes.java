@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Full-text search of messages. */
-public final class SearchRoutes implements Routes {
+final class SearchRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchRoutes.class);
   private static final int MAX_QUERY_LENGTH = 1_000;
@@ -45,7 +45,7 @@ public final class SearchRoutes implements Routes {
   /**
    * @param searchService empty if this server has no search index
    */
-  public SearchRoutes(
+  SearchRoutes(
       Optional<SearchService> searchService, MessageChangeStore changes, InstantSource clock) {
     this.searchService = searchService;
     this.changes = changes;

@@ -1,6 +1,7 @@
 /**
- * Full-text search. {@link io.kodama.finding.Indexer} keeps the index in sync with the store, and
- * {@link io.kodama.finding.Finder} runs queries with the user's current permissions.
+ * Full-text search. {@link io.kodama.feature.search.SearchIndexer} keeps the index in sync with the
+ * store, and {@link io.kodama.feature.search.SearchService} runs queries with the user's current
+ * permissions.
  */
 @NullMarked
 package io.kodama.feature.search;

@@ -19,7 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Lets administrators list and revoke a user's sessions. */
-public final class AdminSessionRoutes implements Routes {
+final class AdminSessionRoutes implements Routes {
 
   /** Matches no session, so none is marked as current. */
   private static final long NO_SESSION = 0;
@@ -29,7 +29,7 @@ public final class AdminSessionRoutes implements Routes {
   private final AuditStore audit;
   private final InstantSource clock;
 
-  public AdminSessionRoutes(
+  AdminSessionRoutes(
       AccountService accounts,
       CredentialRegistry credentials,
       AuditStore audit,

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * is signed in to both, by an administrator, or by registering a new account. A matching name or
  * email address is never sufficient. Thread-safe and blocking; call only on virtual threads.
  */
-public final class ExternalIdentityService {
+final class ExternalIdentityService {
 
   private static final String PROVIDER = "provider";
   private static final String ISSUER = "issuer";
@@ -58,7 +58,7 @@ public final class ExternalIdentityService {
   private final LongSupplier ids;
   private final InstantSource clock;
 
-  public ExternalIdentityService(
+  ExternalIdentityService(
       ChatDatabase database,
       AccessTokens accessTokens,
       AuthConfig config,
@@ -79,7 +79,7 @@ public final class ExternalIdentityService {
    *
    * @param owner the user that the identity is linked to; null if there is none yet
    */
-  public String issueTicket(ExternalIdentity external, @Nullable UserId owner) {
+  String issueTicket(ExternalIdentity external, @Nullable UserId owner) {
     Map<String, Object> claims = new HashMap<>();
     claims.put(PROVIDER, external.provider());
     claims.put(ISSUER, external.issuer());
@@ -97,7 +97,7 @@ public final class ExternalIdentityService {
   }
 
   /** Returns the identity in a ticket, or empty if the ticket is invalid. */
-  public Optional<ExternalIdentity> readTicket(String ticket) {
+  Optional<ExternalIdentity> readTicket(String ticket) {
     return tickets
         .read(Purpose.IDENTITY, ticket)
         .map(
@@ -120,7 +120,7 @@ public final class ExternalIdentityService {
   }
 
   /** Consumes a ticket. Returns false if it was already used. */
-  public boolean consumeTicket(String ticket) {
+  boolean consumeTicket(String ticket) {
     return tickets.consume(ticket);
   }
 
@@ -128,7 +128,7 @@ public final class ExternalIdentityService {
    * Finds the linked account. A pending link that an administrator created for the subject or email
    * address is completed now. An address matches only if the identity provider has verified it.
    */
-  public Optional<Link> find(ExternalIdentity external) {
+  Optional<Link> find(ExternalIdentity external) {
     return store
         .find(external.issuer(), external.subject())
         .or(
@@ -142,19 +142,19 @@ public final class ExternalIdentityService {
   /**
    * Creates a pending link, which the first sign-in with this subject or email address completes.
    */
-  public LinkResult createPendingLink(
+  LinkResult createPendingLink(
       UserId user, String provider, @Nullable String subject, @Nullable String email, Actor actor) {
     Instant now = clock.instant();
     PendingLink pendingLink = new PendingLink(ids.getAsLong(), provider, subject, email, now);
     return store.addPendingLink(user, pendingLink, actor, now);
   }
 
-  public List<PendingLink> listPendingLinks(UserId user) {
+  List<PendingLink> listPendingLinks(UserId user) {
     return store.listPendingLinks(user);
   }
 
   /** Starts a session. Returns empty if the user is deactivated. */
-  public Optional<SessionTokens> signIn(UserId user, SignInOrigin origin) {
+  Optional<SessionTokens> signIn(UserId user, SignInOrigin origin) {
     return users.find(user).flatMap(found -> sessions.start(found, origin));
   }
 
@@ -163,12 +163,12 @@ public final class ExternalIdentityService {
    *
    * @param granted the access granted through groups, including by this sign-in
    */
-  public void recordSignIn(Link link, ExternalIdentity external, GroupGrants granted) {
+  void recordSignIn(Link link, ExternalIdentity external, GroupGrants granted) {
     store.recordUse(link.id(), external.label(), granted, clock.instant());
   }
 
   /** Creates an account that is linked to the identity. */
-  public RegistrationResult register(
+  RegistrationResult register(
       AccountName profile,
       ExternalIdentity external,
       SignInOrigin origin,
@@ -190,7 +190,7 @@ public final class ExternalIdentityService {
   }
 
   /** Links the identity to a user. */
-  public LinkResult link(UserId user, ExternalIdentity external, Actor actor) {
+  LinkResult link(UserId user, ExternalIdentity external, Actor actor) {
     return store.link(user, toNewIdentity(external), actor, clock.instant());
   }
 
@@ -204,16 +204,16 @@ public final class ExternalIdentityService {
         external.email());
   }
 
-  public List<Identity> list(UserId user) {
+  List<Identity> list(UserId user) {
     return store.list(user);
   }
 
-  public UnlinkResult unlink(UserId user, long id, Actor actor) {
+  UnlinkResult unlink(UserId user, long id, Actor actor) {
     return store.unlink(user, id, actor, clock.instant());
   }
 
   /** The result of {@link #register}. A created user can then sign in. */
-  public sealed interface RegistrationResult {
+  sealed interface RegistrationResult {
 
     /**
      * @param rooms the rooms joined through the invitation

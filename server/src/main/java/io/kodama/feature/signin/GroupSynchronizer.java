@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * and revokes them when the user leaves those groups. Other changes are preserved: rooms that the
  * user was invited to or left, and rights granted by an administrator.
  */
-public final class GroupSynchronizer {
+final class GroupSynchronizer {
 
   private final RoomStore rooms;
   private final UserAdminService userService;
   private final MembershipPublisher membershipPublisher;
   private final InstantSource clock;
 
-  public GroupSynchronizer(
+  GroupSynchronizer(
       RoomStore rooms,
       UserAdminService userService,
       MembershipPublisher membershipPublisher,

@@ -21,6 +21,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.db.UnknownCursorException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Previews an uploaded list of users before any invitation is sent. */
-public final class UserListRoutes implements Routes {
+final class UserListRoutes implements Routes {
 
   private static final int MAX_BYTES = 1024 * 1024;
 
   private final UserAdminService people;
 
-  public UserListRoutes(UserAdminService people) {
+  UserListRoutes(UserAdminService people) {
     this.people = people;
   }
 

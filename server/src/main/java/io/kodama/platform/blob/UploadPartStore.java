@@ -8,8 +8,8 @@ import java.time.Instant;
 
 /**
  * Stores the parts of unfinished uploads. A part has any size, is written once and can be read by
- * any server. The list and order of an upload's parts are in {@link io.kodama.store.UploadStore}.
- * Thread-safe and blocking.
+ * any server. The list and order of an upload's parts are in {@code UploadStore}. Thread-safe and
+ * blocking.
  */
 public interface UploadPartStore {
 

@@ -1,7 +1,7 @@
 /**
- * Ports for file content: {@link io.kodama.files.FileVault} for stored files, and {@link
- * io.kodama.files.UploadParts} for unfinished uploads. File metadata and access rules are in {@link
- * io.kodama.store.FileStore}.
+ * Ports for file content: {@link io.kodama.platform.blob.BlobStore} for stored files, and {@link
+ * io.kodama.platform.blob.UploadPartStore} for unfinished uploads. File metadata and access rules
+ * are in {@code FileStore}.
  */
 @NullMarked
 package io.kodama.platform.blob;

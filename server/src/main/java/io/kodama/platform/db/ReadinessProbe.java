@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Checks the database every second on a dedicated virtual thread, so that callers never block. */
-public final class ReadinessProbe implements AutoCloseable {
+final class ReadinessProbe implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -19,7 +19,7 @@ public final class ReadinessProbe implements AutoCloseable {
   private volatile long lastSuccessNanos = System.nanoTime() - MAX_AGE.toNanos();
   private volatile boolean closed;
 
-  public ReadinessProbe(BooleanSupplier check) {
+  ReadinessProbe(BooleanSupplier check) {
     thread =
         Thread.ofVirtual()
             .name("database-probe")
@@ -34,7 +34,7 @@ public final class ReadinessProbe implements AutoCloseable {
                 });
   }
 
-  public boolean isReady() {
+  boolean isReady() {
     return !closed && System.nanoTime() - lastSuccessNanos < MAX_AGE.toNanos();
   }
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * five seconds, which would keep callers waiting long after the database has recovered. Runs on the
  * pool's threads, which the pool interrupts when it closes.
  */
-public final class RetryingDataSource extends PGSimpleDataSource {
+final class RetryingDataSource extends PGSimpleDataSource {
 
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(RetryingDataSource.class);
@@ -38,7 +38,7 @@ public final class RetryingDataSource extends PGSimpleDataSource {
    *
    * @param setting the name of the setting that holds the URL, for error messages
    */
-  public RetryingDataSource(DbConfig config, String setting) {
+  RetryingDataSource(DbConfig config, String setting) {
     this.setting = setting;
     this.statementTimeout = config.timeout();
     setURL(config.url());
@@ -58,7 +58,7 @@ public final class RetryingDataSource extends PGSimpleDataSource {
    *
    * @throws ConfigException if a connection pooler shares sessions between clients
    */
-  public void requireSessionPooling() throws SQLException {
+  void requireSessionPooling() throws SQLException {
     if (!isPoolingChecked) {
       if (!SessionPooling.keepsSessions(this::open)) {
         throw new ConfigException(setting + ": " + SessionPooling.FAILURE_MESSAGE, null);
@@ -68,7 +68,7 @@ public final class RetryingDataSource extends PGSimpleDataSource {
   }
 
   /** Repeats that check before the next connection opens. */
-  public void recheckPooling() {
+  void recheckPooling() {
     isPoolingChecked = false;
   }
 

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * is not used until its probe succeeds again, so it delays only the queries that were in flight.
  * Thread-safe; calls block for at most {@link #TIMEOUT}.
  */
-public final class Standby implements AutoCloseable {
+final class Standby implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
   private static final Sql GET_REPLAYED_POSITION = Sql.of(Standby.class, "get_replayed_position");
@@ -47,7 +47,7 @@ public final class Standby implements AutoCloseable {
    *
    * @param primaryPosition returns the primary's WAL position in bytes
    */
-  public Standby(DbConfig config, LongSupplier primaryPosition, Metrics metrics) {
+  Standby(DbConfig config, LongSupplier primaryPosition, Metrics metrics) {
     DbConfig standbyConfig =
         new DbConfig(config.url(), config.user(), config.password(), config.poolSize(), TIMEOUT);
     RetryingDataSource dataSource = new RetryingDataSource(standbyConfig, "db.read-url");
@@ -70,7 +70,7 @@ public final class Standby implements AutoCloseable {
    * Returns the result if the standby is available and the predicate finds the result recent
    * enough.
    */
-  public <T> Optional<T> query(String operation, Work<T> work, Predicate<T> isNewEnough) {
+  <T> Optional<T> query(String operation, Work<T> work, Predicate<T> isNewEnough) {
     return query(operation, work, isNewEnough, 0);
   }
 
@@ -78,7 +78,7 @@ public final class Standby implements AutoCloseable {
    * Returns the result if the standby has reached, or soon reaches, the primary's current WAL
    * position.
    */
-  public <T> Optional<T> queryCurrent(String operation, Work<T> work) {
+  <T> Optional<T> queryCurrent(String operation, Work<T> work) {
     return isAvailable()
         ? query(operation, work, any -> true, primaryPosition.getAsLong())
         : unavailable();

@@ -5,24 +5,26 @@
  * <h2>The path of a draft</h2>
  *
  * <ol>
- *   <li>{@link io.kodama.ingest.rabbit.RabbitIngestLog#append} encodes the draft on the caller's
- *       thread and adds it to the {@link io.kodama.ingest.rabbit.ConfirmWindow} of its partition,
- *       or completes as busy if the window is full.
+ *   <li>{@link io.kodama.core.ingest.rabbit.RabbitIngestLog#append} encodes the draft on the
+ *       caller's thread and adds it to the {@link io.kodama.core.ingest.rabbit.ConfirmWindow} of
+ *       its partition, or completes as busy if the window is full.
  *   <li>As soon as a window's previous frame is confirmed, the single thread of {@link
- *       io.kodama.ingest.rabbit.Publisher} sends the window's pending drafts as one message, a
- *       <em>frame</em> ({@link io.kodama.ingest.rabbit.FrameCodec}). It publishes in rounds over
- *       all partitions ({@link io.kodama.ingest.rabbit.PublishingSession}).
+ *       io.kodama.core.ingest.rabbit.RabbitPublisher} sends the window's pending drafts as one
+ *       message, a <em>frame</em> ({@link io.kodama.core.ingest.rabbit.IngestFrameCodec}). It
+ *       publishes in rounds over all partitions ({@link
+ *       io.kodama.core.ingest.rabbit.RabbitPublishingSession}).
  *   <li>The confirm completes the receipts, on the I/O thread of the publishing connection.
- *   <li>A {@link io.kodama.ingest.rabbit.RabbitPartitionReader} consumes whole frames and
+ *   <li>A {@link io.kodama.core.ingest.rabbit.RabbitPartitionReader} consumes whole frames and
  *       acknowledges them in batches soon after their drafts are settled. Drafts that the store
- *       rejects and unreadable frames first go to {@link io.kodama.ingest.rabbit.DeadLetters}.
+ *       rejects and unreadable frames first go to {@link
+ *       io.kodama.core.ingest.rabbit.RabbitDeadLetterQueue}.
  * </ol>
  *
  * <h2>Topology</h2>
  *
- * <p>{@link io.kodama.ingest.rabbit.Topology} defines the names: a quorum queue with a single
- * active consumer for each partition, a quorum queue for dead letters, and an unused exchange whose
- * arguments record the partition count.
+ * <p>{@link io.kodama.core.ingest.rabbit.RabbitTopology} defines the names: a quorum queue with a
+ * single active consumer for each partition, a quorum queue for dead letters, and an unused
+ * exchange whose arguments record the partition count.
  *
  * <h2>Ordering</h2>
  *

@@ -1,6 +1,6 @@
 /**
  * Live events over Redis pub/sub, with one channel per subscribed room. {@link
- * io.kodama.live.redis.RedisLiveBus} documents the keys.
+ * io.kodama.core.live.redis.RedisLiveEventBus} documents the keys.
  */
 @NullMarked
 package io.kodama.core.live.redis;

@@ -1,5 +1,5 @@
 /**
- * Presence in Redis. {@link io.kodama.presence.redis.RedisPresence} documents the keys and the
+ * Presence in Redis. {@link io.kodama.core.presence.redis.RedisPresence} documents the keys and the
  * design. {@code PresenceSessions} keeps this process's sessions in the {@code PresenceRegistry},
  * and {@code Watches} learns of remote changes through {@code PresenceChangeFeed}.
  */

@@ -32,7 +32,7 @@ public final class RemoteMessageLocator {
 
   /**
    * The maximum difference between the IDs of two out-of-order messages in a room: one minute in
-   * the units of {@link io.kodama.ids.IdGenerator}. No transaction waits that long.
+   * the units of {@link io.kodama.platform.ids.IdGenerator}. No transaction waits that long.
    */
   private static final long MAX_ID_SKEW = 60_000L << 22;
 

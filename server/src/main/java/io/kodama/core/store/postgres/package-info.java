@@ -1,8 +1,8 @@
 /**
  * The JDBC implementation of the stores, for PostgreSQL 15 and later. The statements are in files
  * under {@code resources/sql}, and each public call is one transaction. {@link
- * io.kodama.store.postgres.EmbeddedPostgres} runs a bundled database for the embedded composition.
- * Calls block and must run on virtual threads.
+ * io.kodama.platform.db.embedded.EmbeddedPostgres} runs a bundled database for the embedded
+ * composition. Calls block and must run on virtual threads.
  *
  * <p>Schema changes ({@code resources/db/migration}): two consecutive releases run side by side
  * during an upgrade, so a migration must keep the schema usable by the previous release. First

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The CSV file that maps source users to accounts. A dry run writes it, with the account filled in
  * for users matched by email address. The administrator completes the last column for the others.
  */
-public final class UserMappingFile {
+final class UserMappingFile {
 
   private static final String ID = "id";
   private static final String ACCOUNT = "account";

@@ -1,6 +1,7 @@
 /**
  * Imports users, rooms and messages from other chat products. Each format is read as a {@link
- * io.kodama.imports.Source}; its messages are sorted and stored as ordinary history.
+ * io.kodama.feature.importexport.imports.ImportSource}; its messages are sorted and stored as
+ * ordinary history.
  */
 @NullMarked
 package io.kodama.feature.importexport.imports;

@@ -1,7 +1,8 @@
 /**
- * Message search. User input is parsed once into a {@link io.kodama.search.SearchQuery}. A {@link
- * io.kodama.search.SearchIndex} returns candidate messages, and {@link io.kodama.search.Phrase}
- * verifies them against their current text.
+ * Message search. User input is parsed once into a {@link
+ * io.kodama.feature.search.index.SearchQuery}. A {@link io.kodama.feature.search.index.SearchIndex}
+ * returns candidate messages, and {@link io.kodama.feature.search.index.Phrase} verifies them
+ * against their current text.
  */
 @NullMarked
 package io.kodama.feature.search.index;

@@ -34,11 +34,11 @@ import org.slf4j.LoggerFactory;
  *       stays reserved for a minute. The last timestamp of one holder and the first of the next are
  *       therefore half an hour apart after a crash and a minute apart after a close. Node clocks
  *       may differ by that much, including any backward adjustment while {@link
- *       io.kodama.ids.IdGenerator} was running.
+ *       io.kodama.platform.ids.IdGenerator} was running.
  *   <li><i>A holder pauses</i> (garbage collection, SIGSTOP, a sleeping machine) and finds its
  *       lease expired. It regains the number only if Redis still has <em>its</em> entry, in which
- *       case no other process has held it. {@link io.kodama.ids.NodeNumber.Lease} explains why a
- *       pause between the check and the use of an id is harmless.
+ *       case no other process has held it. {@link io.kodama.platform.ids.NodeNumber.Lease} explains
+ *       why a pause between the check and the use of an id is harmless.
  *   <li><i>Redis loses its data</i> through a command, a restart or a failover. Each lease holder
  *       registers its number again with the next renewal, within three and a half seconds even if
  *       that requires a timeout and a new connection. A process that acquires a number from a Redis
