@@ -42,7 +42,7 @@ public final class FileMigration {
       throw new StartupException(
           "files move between files.dir and files.s3.bucket: set both, here and at the servers");
     }
-    if (config.s3().get().isFirst() != toS3) {
+    if (config.s3().get().isPrimary() != toS3) {
       throw new StartupException(
           "new files still go to the other place: set files.place to %s here and at the servers first"
               .formatted(toS3 ? "s3" : "folder"));

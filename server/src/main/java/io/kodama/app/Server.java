@@ -286,7 +286,7 @@ public final class Server implements AutoCloseable {
             core,
             features.all(),
             ApiSettings.of(config),
-            new ProcessFacts(config.serverName(), metrics, samples),
+            new ProcessStatus(config.serverName(), metrics, samples),
             threads);
     CoreStores stores = core.stores();
     demo =

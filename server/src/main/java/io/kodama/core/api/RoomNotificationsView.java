@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** A member's notification settings for one room. */
 public record RoomNotificationsView(@Nullable String level, @Nullable Instant mutedUntil) {
 
-  public static RoomNotificationsView of(RoomNotificationSettings wishes) {
-    NotificationLevel level = wishes.level();
+  public static RoomNotificationsView of(RoomNotificationSettings settings) {
+    NotificationLevel level = settings.level();
     return new RoomNotificationsView(
-        level == null ? null : ApiJson.wireName(level), wishes.mutedUntil());
+        level == null ? null : ApiJson.wireName(level), settings.mutedUntil());
   }
 }

@@ -15,7 +15,7 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.postgres.ThreadStore;
-import io.kodama.core.store.postgres.ThreadStore.Followed;
+import io.kodama.core.store.postgres.ThreadStore.ThreadWithUnread;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Slice;
@@ -68,12 +68,12 @@ public final class ThreadRoutes implements Routes {
   public record ReadPositionRequest(@Nullable Long seq) {}
 
   private ApiResponse list(ApiRequest call) {
-    Slice<Followed> slice =
+    Slice<ThreadWithUnread> slice =
         store.listFollowed(call.userId(), call.queryText("cursor"), call.limit(200, 50));
-    List<Followed> items = slice.items();
+    List<ThreadWithUnread> items = slice.items();
     List<Message> fitting =
         MessagePageLimit.first(
-            items.stream().map(Followed::message).toList(), MessagePageLimit.MAX_BYTES);
+            items.stream().map(ThreadWithUnread::message).toList(), MessagePageLimit.MAX_BYTES);
     List<Message> visible = changes.withOwnReactions(call.userId(), fitting);
     List<FollowedThread> threads = new ArrayList<>(visible.size());
     for (int i = 0; i < visible.size(); i++) {

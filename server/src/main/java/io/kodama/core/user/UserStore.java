@@ -363,10 +363,10 @@ public final class UserStore {
   /**
    * The result of {@link #promoteToAdmin}.
    *
-   * @param named the usernames of the users who were not administrators before
+   * @param promoted the usernames of the users who were not administrators before
    * @param unknown the usernames that do not exist
    */
-  public record PromotionResult(List<String> named, List<String> unknown) {}
+  public record PromotionResult(List<String> promoted, List<String> unknown) {}
 
   /**
    * A user.

@@ -111,8 +111,8 @@ public final class AdminFeature implements Feature {
     }
     PromotionResult result =
         core.stores().users().promoteToAdmin(auth.admins(), Actor.OPERATOR, core.clock().instant());
-    if (!result.named().isEmpty()) {
-      LOG.info("new administrators {}, named by auth.admins", result.named());
+    if (!result.promoted().isEmpty()) {
+      LOG.info("new administrators {}, named by auth.admins", result.promoted());
     }
     if (!result.unknown().isEmpty()) {
       LOG.warn(

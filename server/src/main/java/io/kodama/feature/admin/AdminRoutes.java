@@ -99,7 +99,7 @@ public final class AdminRoutes implements Routes {
             .map(RequestFields::username)
             .toList();
     UserStore.PromotionResult result = users.promoteToAdmin(names, call.actor(), clock.instant());
-    SecurityLog.newAdministrators(call, result.named());
+    SecurityLog.newAdministrators(call, result.promoted());
     return ApiResponse.ok(new AppointAdminsResponse(result.unknown()));
   }
 

@@ -58,8 +58,8 @@ public final class AttachmentsFeature implements Feature {
     if (place == null) {
       return new AttachmentServices(store, usage, links, Optional.empty());
     }
-    BlobStore vault = place.files();
-    FileCleaner remover = new FileCleaner(vault, store, clock, core.config().filesRemovedTtl());
+    BlobStore blobs = place.files();
+    FileCleaner remover = new FileCleaner(blobs, store, clock, core.config().filesRemovedTtl());
     lifecycle.onStop("the remover of files", remover::close);
     remover.start();
     StorageUsageAggregator tally = new StorageUsageAggregator(usage, core.teamSettings()::current);
@@ -69,7 +69,7 @@ public final class AttachmentsFeature implements Feature {
     lifecycle.onStop("previews", previews::close);
     FileReceiver receiver =
         new FileReceiver(
-            vault,
+            blobs,
             store,
             new StorageQuotas(usage, core.teamSettings()::current, clock),
             previews,
@@ -77,7 +77,7 @@ public final class AttachmentsFeature implements Feature {
             clock);
     ResumableUploads uploads =
         new ResumableUploads(
-            vault,
+            blobs,
             place.parts(),
             new UploadStore(core.database()),
             store,
@@ -87,6 +87,6 @@ public final class AttachmentsFeature implements Feature {
     lifecycle.onStop("uploads", uploads::close);
     uploads.start();
     return new AttachmentServices(
-        store, usage, links, Optional.of(new Storage(vault, receiver, uploads)));
+        store, usage, links, Optional.of(new Storage(blobs, receiver, uploads)));
   }
 }

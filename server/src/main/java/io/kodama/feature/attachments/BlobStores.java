@@ -65,12 +65,12 @@ public final class BlobStores {
       return Optional.of(remote);
     }
     return Optional.of(
-        settings.isFirst() ? remote.withFallback(local) : local.withFallback(remote));
+        settings.isPrimary() ? remote.withFallback(local) : local.withFallback(remote));
   }
 
   /** An embedded server has a default file folder even if none was configured. */
   private static boolean isUnused(FolderBlobStore folder, Config config) throws StartupException {
-    if (config.composition() == Composition.CLUSTER || !config.s3().orElseThrow().isFirst()) {
+    if (config.composition() == Composition.CLUSTER || !config.s3().orElseThrow().isPrimary()) {
       return false;
     }
     try {

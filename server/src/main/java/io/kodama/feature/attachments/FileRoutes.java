@@ -223,13 +223,13 @@ public final class FileRoutes implements Routes {
 
   static ApiException overQuota(ReservationResult.QuotaExceeded full) {
     String owner =
-        switch (full.whose()) {
+        switch (full.scope()) {
           case SERVER -> "the files of this server";
           case PERSON -> "your files";
         };
     return ApiException.overQuota(
         "%s may have %d bytes together, and %d are left"
             .formatted(owner, full.quota(), full.left()),
-        new ApiException.Quota(ApiJson.wireName(full.whose()), full.quota(), full.left()));
+        new ApiException.Quota(ApiJson.wireName(full.scope()), full.quota(), full.left()));
   }
 }

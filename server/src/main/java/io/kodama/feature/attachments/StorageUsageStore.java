@@ -167,7 +167,7 @@ public final class StorageUsageStore {
     record Reserved(long bytes) implements ReservationResult {}
 
     /** Not enough storage is left. An earlier reservation for the file remains. */
-    record QuotaExceeded(QuotaScope whose, long quota, long left) implements ReservationResult {}
+    record QuotaExceeded(QuotaScope scope, long quota, long left) implements ReservationResult {}
   }
 
   /** The quota that was exceeded. */

@@ -121,7 +121,7 @@ final class DefaultImportExportService implements ImportExportService {
             id,
             export.kind().name().toLowerCase(Locale.ROOT),
             export.state(),
-            !export.wanted(),
+            !export.downloadable(),
             export.rooms(),
             export.all(),
             export.messages(),

@@ -197,7 +197,7 @@ final class ImportExportRoutes implements Routes {
       throw ApiException.notFound("export");
     }
     Export export = requireExport(id);
-    if (!export.wanted()) {
+    if (!export.downloadable()) {
       throw linkUsed();
     }
     return zipResponse(

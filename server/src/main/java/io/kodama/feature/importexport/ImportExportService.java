@@ -48,13 +48,13 @@ public interface ImportExportService {
    * The state of a full export.
    *
    * @param kind the format
-   * @param wanted whether its single download is still available
+   * @param downloadable whether its single download is still available
    * @param rooms the number of rooms written
    * @param all the total number of rooms; 0 before the export starts
    * @param messages the number of messages written
    */
   record Export(
-      ExportFormat kind, State state, boolean wanted, int rooms, int all, long messages) {}
+      ExportFormat kind, State state, boolean downloadable, int rooms, int all, long messages) {}
 
   /**
    * Creates an export of all rooms, including private ones.

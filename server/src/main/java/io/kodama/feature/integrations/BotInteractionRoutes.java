@@ -221,7 +221,7 @@ public final class BotInteractionRoutes implements Routes {
             user.displayName(),
             command.name(),
             text);
-    BotResponse response = callBot(bot.program(), user, "command", data);
+    BotResponse response = callBot(bot.callback(), user, "command", data);
     return switch (response.to()) {
       case "room" -> {
         postToRoom(bot, room.roomId(), response);
@@ -281,11 +281,11 @@ public final class BotInteractionRoutes implements Routes {
     Optional<Bot> bot = bots.find(author.userId());
     CallbackEndpoint endpoint =
         bot.isPresent()
-            ? bot.get().program()
+            ? bot.get().callback()
             : webhooks
                 .findBySender(author.userId())
                 .orElseThrow(BotInteractionRoutes::buttonNotFound)
-                .program();
+                .callback();
     User user = rateLimitedCaller(call);
     ButtonPayload data =
         new ButtonPayload(

@@ -50,7 +50,7 @@ final class McpLegacyHandler {
           McpSchema.Tool.builder(tool.name(), tool.input())
               .title(tool.title())
               .description(tool.description())
-              .annotations(ToolAnnotations.builder().readOnlyHint(tool.isReading()).build())
+              .annotations(ToolAnnotations.builder().readOnlyHint(tool.readOnly()).build())
               .build(),
           (context, request) -> {
             McpTool.Result result = tool.run(context.get(McpEndpoint.CALLER), request.arguments());

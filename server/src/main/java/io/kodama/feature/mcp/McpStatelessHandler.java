@@ -87,7 +87,7 @@ final class McpStatelessHandler {
             McpSchema.Tool.builder(tool.name(), tool.input())
                 .title(tool.title())
                 .description(tool.description())
-                .annotations(ToolAnnotations.builder().readOnlyHint(tool.isReading()).build())
+                .annotations(ToolAnnotations.builder().readOnlyHint(tool.readOnly()).build())
                 .build();
         tools.put(
             tool.name(),

@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
  * A tool that an MCP client can call.
  *
  * @param input the JSON Schema of its arguments
- * @param isReading whether the tool is read-only
+ * @param readOnly whether the tool is read-only
  */
 public record McpTool(
     String name,
     String title,
     String description,
     Map<String, Object> input,
-    boolean isReading,
-    Handler work) {
+    boolean readOnly,
+    Handler handler) {
 
   Result run(Object caller, @Nullable Map<String, Object> arguments) {
-    return work.run(caller, arguments == null ? Map.of() : arguments);
+    return handler.run(caller, arguments == null ? Map.of() : arguments);
   }
 
   /** The implementation of a tool. May block. */

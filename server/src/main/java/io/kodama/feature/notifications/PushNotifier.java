@@ -88,7 +88,7 @@ final class PushNotifier implements AutoCloseable {
             ports.notices(),
             ports.receipts(),
             ports.presence(),
-            new GracePeriodTracker(config.patience()),
+            new GracePeriodTracker(config.ackTimeout()),
             config.expiry(),
             clock,
             nanoTime,

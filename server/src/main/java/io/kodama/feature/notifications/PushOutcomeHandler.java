@@ -95,13 +95,14 @@ final class PushOutcomeHandler {
     Lease due = pending.lease();
     String address = pending.subscription().address();
     if (!devices.deleteInvalidSubscription(due.userId(), due.deviceId(), address, gone.since())) {
-      return postpone(pending, gone.why(), PushOutcome.RetryLater.DEFAULT_INITIAL_DELAY, null, now);
+      return postpone(
+          pending, gone.reason(), PushOutcome.RetryLater.DEFAULT_INITIAL_DELAY, null, now);
     }
     metrics.recordPush(PushStage.GONE, kind);
     LOG.atInfo()
         .addKeyValue("userId", due.userId())
         .addKeyValue("deviceId", due.deviceId())
-        .log("a device is not notified any more: {}", gone.why());
+        .log("a device is not notified any more: {}", gone.reason());
     return new LeaseResult(due, LeaseResult.ALL, now, 0);
   }
 

@@ -321,7 +321,7 @@ public final class UserAdminStore {
   /** The result of an update. */
   public sealed interface UpdateResult {
 
-    record Done(UserDetails person, AccountStatus standing) implements UpdateResult {}
+    record Done(UserDetails person, AccountStatus status) implements UpdateResult {}
 
     /** The server would have no administrator left; nothing was changed. */
     record LastAdmin() implements UpdateResult {}
@@ -338,7 +338,7 @@ public final class UserAdminStore {
   /** The result of {@link #delete}. */
   public sealed interface DeleteResult {
 
-    record Done(List<Departure> left, AccountStatus standing) implements DeleteResult {}
+    record Done(List<Departure> left, AccountStatus status) implements DeleteResult {}
 
     /** The server would have no administrator left; nothing was changed. */
     record LastAdmin() implements DeleteResult {}

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param isEncrypted whether connections require TLS
  * @param authority the trusted CA certificates, as PEM or a file path; empty for the JVM's trust
  *     store
- * @param copies the replication factor per data center for a new keyspace; empty for the default in
- *     the local one
+ * @param replicationFactor the replication factor per data center for a new keyspace; empty for the
+ *     default in the local one
  * @param takesNew whether new messages are written there; otherwise it is only read
  * @param stay how long a message that was changed or has more than text stays in PostgreSQL
  * @param timeout the limit for one call, including retries
@@ -28,7 +28,7 @@ public record CassandraConfig(
     String password,
     boolean isEncrypted,
     String authority,
-    Map<String, Integer> copies,
+    Map<String, Integer> replicationFactor,
     boolean takesNew,
     Duration stay,
     Duration timeout) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * Push notifications. Must be the same on all nodes of a cluster, because the API advertises what
  * the other nodes support.
  *
- * @param patience how long a connected device has to acknowledge a message
+ * @param ackTimeout how long a connected device has to acknowledge a message
  * @param pause the minimum interval between two notifications for one room on one device
  * @param expiry the age after which a message no longer causes a notification
  * @param contact a {@code mailto:} or {@code https:} URL at which push services can reach the
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param networks private networks that the server may call even though a client supplied the URL
  */
 public record PushConfig(
-    Duration patience,
+    Duration ackTimeout,
     Duration pause,
     Duration expiry,
     Contents contents,

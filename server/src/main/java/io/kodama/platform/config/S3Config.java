@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param timeout the limit for connecting and for a small request
  * @param publicEndpoint the URL that browsers use; empty if downloads pass through this server
  * @param drafts the folder for temporary files that await upload
- * @param isFirst whether new files are written there; otherwise it is only read
+ * @param isPrimary whether new files are written there; otherwise it is only read
  */
 public record S3Config(
     Optional<URI> endpoint,
@@ -31,7 +31,7 @@ public record S3Config(
     Duration timeout,
     Optional<URI> publicEndpoint,
     Path drafts,
-    boolean isFirst) {
+    boolean isPrimary) {
 
   /** Where the credentials that sign requests come from. */
   public enum CredentialSource {

@@ -36,7 +36,7 @@ public final class Query implements AutoCloseable {
   }
 
   private void set(String name, Setter setter) throws SQLException {
-    List<Integer> indexes = sql.places().get(name);
+    List<Integer> indexes = sql.indexes().get(name);
     if (indexes == null) {
       throw new IllegalStateException("no parameter :" + name + " in " + sql.text());
     }

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * starts with a line {@code -- name: …}. Other comments are not sent to the database.
  *
  * @param text the statement with JDBC placeholders
- * @param places the 1-based indexes of each parameter, which may occur more than once
+ * @param indexes the 1-based indexes of each parameter, which may occur more than once
  */
-public record Sql(String text, Map<String, List<Integer>> places) {
+public record Sql(String text, Map<String, List<Integer>> indexes) {
 
   private static final String NAME_PREFIX = "-- name: ";
 
@@ -52,14 +52,14 @@ public record Sql(String text, Map<String, List<Integer>> places) {
     int before = 0;
     for (Sql statement : statements) {
       int offset = before;
-      statement.places.forEach(
+      statement.indexes.forEach(
           (name, indexes) ->
               indexes.forEach(
                   index ->
                       parameterIndexes
                           .computeIfAbsent(name, _ -> new ArrayList<>())
                           .add(offset + index)));
-      before += statement.places.values().stream().mapToInt(List::size).sum();
+      before += statement.indexes.values().stream().mapToInt(List::size).sum();
     }
     return new Sql(
         Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(";\n")),

@@ -16,7 +16,7 @@ public sealed interface PushOutcome {
    * @param since when the service detected this; a later registration is still valid. Null if not
    *     reported, which means now.
    */
-  record Gone(String why, @Nullable Instant since) implements PushOutcome {
+  record Gone(String reason, @Nullable Instant since) implements PushOutcome {
 
     public Gone(String reason) {
       this(reason, null);
@@ -24,7 +24,7 @@ public sealed interface PushOutcome {
   }
 
   /** The service permanently rejected this notification. It may accept others. */
-  record Rejected(String why) implements PushOutcome {}
+  record Rejected(String reason) implements PushOutcome {}
 
   /**
    * The service is temporarily unavailable.
@@ -32,7 +32,7 @@ public sealed interface PushOutcome {
    * @param first the minimum delay before the first retry; it doubles after each failure
    * @param retryAfter the delay that the service requested; null if none
    */
-  record RetryLater(String why, Duration first, @Nullable Duration retryAfter)
+  record RetryLater(String reason, Duration first, @Nullable Duration retryAfter)
       implements PushOutcome {
 
     /** The initial delay for services that specify none. */
@@ -43,7 +43,7 @@ public sealed interface PushOutcome {
     }
 
     public RetryLater withInitialDelay(Duration wait) {
-      return new RetryLater(why, wait, retryAfter);
+      return new RetryLater(reason, wait, retryAfter);
     }
   }
 
@@ -52,7 +52,7 @@ public sealed interface PushOutcome {
    *
    * @param rest the delay before this device is notified again
    */
-  record DeviceRateLimited(String why, Duration rest) implements PushOutcome {}
+  record DeviceRateLimited(String reason, Duration rest) implements PushOutcome {}
 
   /**
    * The address belongs to a different app, project or environment than this server is configured
@@ -61,7 +61,7 @@ public sealed interface PushOutcome {
    *
    * @param remedy what an administrator should check: one sentence, the same for all devices
    */
-  record AddressMismatch(String why, String remedy) implements PushOutcome {}
+  record AddressMismatch(String reason, String remedy) implements PushOutcome {}
 
   /**
    * The service rejects all requests from this server until a setting is fixed. This notification
@@ -69,5 +69,5 @@ public sealed interface PushOutcome {
    *
    * @param remedy what an administrator must do: one sentence, the same for all devices
    */
-  record Misconfigured(String why, String remedy) implements PushOutcome {}
+  record Misconfigured(String reason, String remedy) implements PushOutcome {}
 }

@@ -39,7 +39,7 @@ class CassandraSettingsTest {
             .orElseThrow();
 
     assertThat(config.nodes()).isEqualTo(List.of("one:9042", "two:19042"));
-    assertThat(config.copies()).isEqualTo(Map.of("asia", 3, "europe", 2));
+    assertThat(config.replicationFactor()).isEqualTo(Map.of("asia", 3, "europe", 2));
     assertThat(config.takesNew()).isTrue();
   }
 

@@ -15,7 +15,7 @@ class SqlTest {
 
     assertThat(sql.text())
         .isEqualTo("SELECT ?::bigint FROM t WHERE a = ? AND b > ? AND c = '0/0'::pg_lsn");
-    assertThat(sql.places()).isEqualTo(Map.of("a", List.of(2), "b", List.of(1, 3)));
+    assertThat(sql.indexes()).isEqualTo(Map.of("a", List.of(2), "b", List.of(1, 3)));
   }
 
   @Test
@@ -23,7 +23,7 @@ class SqlTest {
     Sql both = Sql.combine(Sql.parse("DELETE FROM t WHERE a = :a"), Sql.parse("SELECT :b, :a"));
 
     assertThat(both.text()).isEqualTo("DELETE FROM t WHERE a = ?;\nSELECT ?, ?");
-    assertThat(both.places()).isEqualTo(Map.of("a", List.of(1, 3), "b", List.of(2)));
+    assertThat(both.indexes()).isEqualTo(Map.of("a", List.of(1, 3), "b", List.of(2)));
   }
 
   @Test

@@ -81,7 +81,9 @@ final class CassandraSchema {
 
   private static String replication(Metadata metadata, CassandraConfig config) {
     Map<String, Integer> replicationFactors =
-        config.copies().isEmpty() ? defaultReplication(metadata, config) : config.copies();
+        config.replicationFactor().isEmpty()
+            ? defaultReplication(metadata, config)
+            : config.replicationFactor();
     return replicationFactors.entrySet().stream()
         .map(entry -> ", '%s': %d".formatted(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining("", "{'class': 'NetworkTopologyStrategy'", "}"));

@@ -67,9 +67,9 @@ public final class ThreadStore {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<Followed> listFollowed(UserId user, @Nullable String cursor, int limit) {
+  public Slice<ThreadWithUnread> listFollowed(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
-    List<MessageReference.Entry<Followed>> rows =
+    List<MessageReference.Entry<ThreadWithUnread>> rows =
         database.autocommit(
             "list threads of user " + user,
             connection -> {
@@ -82,7 +82,7 @@ public final class ThreadStore {
                 return statement.all(ThreadStore::listFollowed);
               }
             });
-    Slice<Followed> page = MessageReference.slice(database, rows, limit);
+    Slice<ThreadWithUnread> page = MessageReference.slice(database, rows, limit);
     return new Slice<>(
         page.items().stream()
             .filter(
@@ -93,17 +93,18 @@ public final class ThreadStore {
         page.nextCursor());
   }
 
-  private static MessageReference.Entry<Followed> listFollowed(ResultSet row) throws SQLException {
+  private static MessageReference.Entry<ThreadWithUnread> listFollowed(ResultSet row)
+      throws SQLException {
     long readSeq = row.getLong(3);
     long unread = row.getLong(4);
-    MessageReference<Followed> reference =
-        MessageReference.read(row, 3, message -> new Followed(message, unread, readSeq));
+    MessageReference<ThreadWithUnread> reference =
+        MessageReference.read(row, 3, message -> new ThreadWithUnread(message, unread, readSeq));
     Cursor cursor = new Cursor(row.getLong(2), row.getLong(1), reference.position().seq());
     return new MessageReference.Entry<>(reference, cursor.toString());
   }
 
   /** Returns the cursor for the page after this entry. */
-  public String cursorAfter(Followed last) {
+  public String cursorAfter(ThreadWithUnread last) {
     Message message = last.message();
     ThreadSummary replies = Objects.requireNonNull(message.revision().replies());
     return new Cursor(replies.lastAt().toEpochMilli(), message.roomId().value(), message.seq())
@@ -177,5 +178,5 @@ public final class ThreadStore {
    * @param message the root message
    * @param unread the number of unread replies
    */
-  public record Followed(Message message, long unread, long readSeq) {}
+  public record ThreadWithUnread(Message message, long unread, long readSeq) {}
 }

@@ -34,7 +34,7 @@ final class MessageSpool implements AutoCloseable {
   private static final Comparator<SpoolEntry> ORDER =
       Comparator.comparingInt(SpoolEntry::room)
           .thenComparingLong(SpoolEntry::order)
-          .thenComparingLong(SpoolEntry::told);
+          .thenComparingLong(SpoolEntry::details);
 
   private final Map<String, Integer> rooms = new HashMap<>();
   private final List<FileChannel> files = new ArrayList<>();
@@ -45,7 +45,7 @@ final class MessageSpool implements AutoCloseable {
   /**
    * @param message must be read once, before the next entry of the same run
    */
-  private record SpoolEntry(int room, long order, long told, Supplier<String> message) {
+  private record SpoolEntry(int room, long order, long details, Supplier<String> message) {
 
     SourceMessage read() {
       try {
@@ -85,7 +85,7 @@ final class MessageSpool implements AutoCloseable {
     for (SpoolEntry entry : entries) {
       out.writeInt(entry.room());
       out.writeLong(entry.order());
-      out.writeLong(entry.told());
+      out.writeLong(entry.details());
       byte[] message = entry.message().get().getBytes(StandardCharsets.UTF_8);
       out.writeInt(message.length);
       out.write(message);

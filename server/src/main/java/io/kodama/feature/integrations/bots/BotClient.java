@@ -53,9 +53,9 @@ public final class BotClient implements AutoCloseable {
     record Responded(String body) implements CallResult {}
 
     /**
-     * @param why the reason, for the integration's maintainer
+     * @param reason the reason, for the integration's maintainer
      */
-    record Failed(String why) implements CallResult {}
+    record Failed(String reason) implements CallResult {}
 
     /** Too many calls are in progress. */
     record Busy() implements CallResult {}

@@ -107,7 +107,7 @@ public final class BotRoutes implements Routes {
       @Nullable String secret) {
 
     static BotView of(Bot bot, @Nullable String token, @Nullable String secret) {
-      CallbackEndpoint endpoint = bot.program();
+      CallbackEndpoint endpoint = bot.callback();
       return new BotView(
           bot.userId(),
           bot.username(),
@@ -153,7 +153,9 @@ public final class BotRoutes implements Routes {
     UpdateBotRequest requested = call.body(UpdateBotRequest.class);
     Bot before = bots.find(call.userInPath()).orElseThrow(BotRoutes::notFound);
     CallbackEndpoint endpoint =
-        requested.url() == null ? before.program() : toEndpoint(requested.url(), before.program());
+        requested.url() == null
+            ? before.callback()
+            : toEndpoint(requested.url(), before.callback());
     Update change =
         new Update(
             requested.displayName() == null
@@ -163,7 +165,7 @@ public final class BotRoutes implements Routes {
             requested.rights() == null ? before.rights() : parseRights(requested.rights()),
             requested.commands() == null ? before.commands() : parseCommands(requested.commands()));
     return bots.update(before.userId(), change, call.actor())
-        .map(bot -> BotView.of(bot, null, before.program() == null ? secret(endpoint) : null))
+        .map(bot -> BotView.of(bot, null, before.callback() == null ? secret(endpoint) : null))
         .map(ApiResponse::ok)
         .orElseThrow(BotRoutes::notFound);
   }
@@ -239,7 +241,7 @@ public final class BotRoutes implements Routes {
 
   private ApiResponse rotateToken(ApiRequest call) {
     Bot bot = bots.find(call.userInPath()).orElseThrow(BotRoutes::notFound);
-    CallbackEndpoint before = bot.program();
+    CallbackEndpoint before = bot.callback();
     CallbackEndpoint endpoint =
         before == null ? null : new CallbackEndpoint(before.url(), BotClient.newSecret());
     return bots.rotateToken(bot.userId(), endpoint, call.actor())

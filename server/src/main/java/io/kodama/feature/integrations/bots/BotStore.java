@@ -70,7 +70,7 @@ public final class BotStore {
 
   private static void bind(Query statement, UserId user, Update bot) throws SQLException {
     statement.set("user_id", user.value());
-    bind(statement, bot.program());
+    bind(statement, bot.callback());
     statement.setTexts("rights", bot.rights(), SqlValues::toColumnValue);
     statement.set("commands", CommandsJson.write(bot.commands()));
   }
@@ -256,14 +256,14 @@ public final class BotStore {
   /**
    * A bot.
    *
-   * @param program the endpoint that is called when users interact with the bot; null for none
+   * @param callback the endpoint that is called when users interact with the bot; null for none
    * @param usedAt the last use, accurate to the hour; null if never used
    */
   public record Bot(
       UserId userId,
       String username,
       String displayName,
-      @Nullable CallbackEndpoint program,
+      @Nullable CallbackEndpoint callback,
       Set<Right> rights,
       List<Command> commands,
       Instant createdAt,
@@ -296,7 +296,7 @@ public final class BotStore {
    */
   public record Update(
       @Nullable String displayName,
-      @Nullable CallbackEndpoint program,
+      @Nullable CallbackEndpoint callback,
       Set<Right> rights,
       List<Command> commands) {}
 }

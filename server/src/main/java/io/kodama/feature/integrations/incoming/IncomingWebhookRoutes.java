@@ -102,7 +102,7 @@ public final class IncomingWebhookRoutes implements Routes {
       @Nullable Instant usedAt) {
 
     static IncomingWebhookView of(IncomingWebhook webhook, @Nullable String url) {
-      CallbackEndpoint callback = webhook.program();
+      CallbackEndpoint callback = webhook.callback();
       return new IncomingWebhookView(
           Long.toString(webhook.id()),
           webhook.name(),
@@ -183,7 +183,7 @@ public final class IncomingWebhookRoutes implements Routes {
               texts.get(part),
               Placement.PLAIN,
               List.of(),
-              isLast && webhook.program() != null ? buttons(payload) : List.of()),
+              isLast && webhook.callback() != null ? buttons(payload) : List.of()),
           sender);
     }
     // Some integrations check for exactly this body.

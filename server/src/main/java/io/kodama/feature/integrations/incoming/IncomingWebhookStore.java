@@ -64,7 +64,7 @@ public final class IncomingWebhookStore {
             statement.set("name", webhook.name());
             statement.set("made_by", webhook.madeBy().value());
             statement.set("now", webhook.createdAt());
-            CallbackEndpoint endpoint = webhook.program();
+            CallbackEndpoint endpoint = webhook.callback();
             statement.set("url", endpoint == null ? null : endpoint.url());
             statement.set("program_secret", endpoint == null ? null : endpoint.secret());
             statement.set("most", MAX_WEBHOOKS_PER_ROOM);
@@ -215,7 +215,7 @@ public final class IncomingWebhookStore {
    * An incoming webhook.
    *
    * @param usedAt the last use, accurate to the hour; null if never used
-   * @param program the endpoint that is called when a user presses a button; null for none
+   * @param callback the endpoint that is called when a user presses a button; null for none
    */
   public record IncomingWebhook(
       long id,
@@ -224,5 +224,5 @@ public final class IncomingWebhookStore {
       UserId madeBy,
       Instant createdAt,
       @Nullable Instant usedAt,
-      @Nullable CallbackEndpoint program) {}
+      @Nullable CallbackEndpoint callback) {}
 }

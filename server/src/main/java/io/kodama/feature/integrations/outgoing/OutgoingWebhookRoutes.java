@@ -83,7 +83,7 @@ public final class OutgoingWebhookRoutes implements Routes {
           webhook.madeBy(),
           webhook.createdAt(),
           webhook.error(),
-          webhook.untold(),
+          webhook.skipped(),
           pauseReason(webhook));
     }
   }

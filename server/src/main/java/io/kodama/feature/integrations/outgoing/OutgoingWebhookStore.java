@@ -385,7 +385,7 @@ public final class OutgoingWebhookStore {
    *
    * @param madeBy the owner: the user who created it or last confirmed it
    * @param error the error of the last attempt; null on success
-   * @param untold the number of skipped events
+   * @param skipped the number of skipped events
    * @param paused null while it is active
    */
   public record OutgoingWebhook(
@@ -395,7 +395,7 @@ public final class OutgoingWebhookStore {
       UserId madeBy,
       Instant createdAt,
       @Nullable String error,
-      long untold,
+      long skipped,
       @Nullable PauseReason paused) {}
 
   /**
@@ -420,7 +420,7 @@ public final class OutgoingWebhookStore {
       UserId owner,
       String url,
       String secret,
-      RoomHead done,
+      RoomHead checkpoint,
       int attempts,
       Instant activeSince,
       Instant lease) {}

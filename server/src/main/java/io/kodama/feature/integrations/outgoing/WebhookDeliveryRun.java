@@ -67,7 +67,7 @@ final class WebhookDeliveryRun {
     this.database = database;
     this.clock = clock;
     this.deadline = clock.instant().plus(MAX_DURATION);
-    this.delivered = task.done();
+    this.delivered = task.checkpoint();
     this.attempts = task.attempts();
   }
 

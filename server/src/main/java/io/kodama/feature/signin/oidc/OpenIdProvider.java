@@ -289,13 +289,13 @@ public final class OpenIdProvider {
     record DomainNotAllowed() implements CallbackResult {}
 
     /**
-     * @param why the reason, for the log
+     * @param reason the reason, for the log
      */
-    record Rejected(String why) implements CallbackResult {}
+    record Rejected(String reason) implements CallbackResult {}
 
     /**
-     * @param why the reason, for the log
+     * @param reason the reason, for the log
      */
-    record Unreachable(String why) implements CallbackResult {}
+    record Unreachable(String reason) implements CallbackResult {}
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MemoryRemoteMessageStore;
-import io.kodama.core.store.postgres.ThreadStore.Followed;
+import io.kodama.core.store.postgres.ThreadStore.ThreadWithUnread;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -82,7 +82,7 @@ class RemoteListsIT {
   void shouldContinueToOlderThreads() {
     ThreadStore threads = new ThreadStore(store.database);
 
-    Slice<Followed> first = threads.listFollowed(ann, null, 1);
+    Slice<ThreadWithUnread> first = threads.listFollowed(ann, null, 1);
 
     assertThat(first.items()).isEmpty();
     assertThat(first.nextCursor()).isNotNull();

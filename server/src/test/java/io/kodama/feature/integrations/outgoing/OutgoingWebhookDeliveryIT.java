@@ -235,7 +235,7 @@ class OutgoingWebhookDeliveryIT {
     confirm(id);
     deliver();
     assertThat(state().paused()).isNull();
-    assertThat(state().untold()).isZero();
+    assertThat(state().skipped()).isZero();
     receiver.respondWith(HOOK, 204);
     deliverAfter(Duration.ofSeconds(5));
     assertThat(received()).containsExactly("one", "one", "one");

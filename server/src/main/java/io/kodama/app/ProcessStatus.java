@@ -7,7 +7,7 @@ import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 
 /** Provides the status of this process to the API. */
-record ProcessFacts(String processId, Metrics metrics, SystemSampler samples)
+record ProcessStatus(String processId, Metrics metrics, SystemSampler samples)
     implements ServerStatus {
 
   @Override
@@ -22,16 +22,16 @@ record ProcessFacts(String processId, Metrics metrics, SystemSampler samples)
 
   @Override
   public long connections() {
-    long elsewhere =
+    long otherProcesses =
         samples.processes().stream()
             .filter(process -> !process.identity().processId().equals(processId))
             .mapToLong(process -> process.levels().connections())
             .sum();
-    return metrics.gaugeSnapshot().connections() + elsewhere;
+    return metrics.gaugeSnapshot().connections() + otherProcesses;
   }
 
   @Override
-  public void recordHistoryRead(Duration took) {
-    metrics.recordHistoryPage(took);
+  public void recordHistoryRead(Duration duration) {
+    metrics.recordHistoryPage(duration);
   }
 }
