@@ -1,7 +1,7 @@
 /**
  * Assembles a server: opens the adapters of a composition, starts the components in dependency
- * order and stops them in reverse. No other package knows which adapters are in use. The entry
- * point is {@link io.kodama.app.Server}.
+ * order and stops them in reverse. The core and the features see only the ports. The entry point is
+ * {@link io.kodama.app.Server}.
  */
 @NullMarked
 package io.kodama.app;

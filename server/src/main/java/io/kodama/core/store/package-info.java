@@ -1,6 +1,6 @@
 /**
- * Durable storage of messages and their order, rooms, members, users, tokens and cursors. All calls
- * block and run on virtual threads; never call them from an event loop. They throw {@link
+ * The ports for storing messages, their changes and rooms, and their value types. All calls block
+ * and run on virtual threads; never call them from an event loop. They throw {@link
  * io.kodama.platform.db.StoreUnavailableException} if the database is unreachable or times out.
  */
 @NullMarked

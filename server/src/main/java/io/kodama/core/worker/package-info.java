@@ -1,7 +1,7 @@
 /**
- * Step 3 of a message's path: reads drafts from the ingest log, commits them in order, notifies the
- * gateways and only then settles them in the log. Workers are stateless: another worker repeats any
- * unsettled work, and the store drops the duplicates.
+ * Reads drafts from the ingest log, commits them in order, notifies the gateways and only then
+ * settles them in the log. Workers are stateless: another worker repeats any unsettled work, and
+ * the store drops the duplicates.
  *
  * <p>One platform thread per partition runs {@link io.kodama.core.worker.PartitionConsumer} as
  * sequential, blocking code. {@link io.kodama.core.worker.GroupCommit} combines the ready batches

@@ -1,6 +1,4 @@
-/**
- * The Model Context Protocol (MCP) layer of the API. The tools themselves are defined elsewhere.
- */
+/** The Model Context Protocol (MCP) endpoint for AI assistants, its tools and its tokens. */
 @NullMarked
 package io.kodama.feature.mcp;
 

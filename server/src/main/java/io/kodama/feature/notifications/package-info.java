@@ -1,8 +1,8 @@
 /**
- * Step 6 of the message path: push notifications for users whom a message did not reach. It runs in
- * a separate role, {@code push}, so that a slow push service never slows down chat.
+ * Push notifications for users whom a message did not reach. It runs in a separate role, {@code
+ * push}, so that a slow push service never slows down chat.
  *
- * <p>This step is not notified of messages. Several times a second, {@link
+ * <p>This feature is not notified of messages. Several times a second, {@link
  * io.kodama.feature.notifications.NotificationPlanner} polls the store for unprocessed messages in
  * the rooms of users who receive notifications. It decides whom to notify, immediately for users
  * without a connected device and a few seconds later for the others, and stores the pending

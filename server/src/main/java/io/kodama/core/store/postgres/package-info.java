@@ -1,6 +1,6 @@
 /**
- * The JDBC implementation of the stores, for PostgreSQL 15 and later. The statements are in files
- * under {@code resources/sql}, and each public call is one transaction. {@link
+ * The JDBC implementation of the message stores, for PostgreSQL 15 and later. The statements are in
+ * files next to the classes, and each public call is one transaction. {@link
  * io.kodama.platform.db.embedded.EmbeddedPostgres} runs a bundled database for the embedded
  * composition. Calls block and must run on virtual threads.
  *
