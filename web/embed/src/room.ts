@@ -1,7 +1,7 @@
 import { KodamaClient, type Timeline, TokenSession, UnauthenticatedError } from "@kodama/client";
-import type { Answer, Look, Question } from "./greeting";
-import { line } from "./line";
-import { LANGUAGE, words } from "./words";
+import { line } from "./message-item";
+import type { Answer, Look, Question } from "./protocol";
+import { LANGUAGE, words } from "./texts";
 
 const get = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
 const talk = get("talk");

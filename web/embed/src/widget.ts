@@ -1,4 +1,4 @@
-import type { Answer, Look, Question } from "./greeting";
+import type { Answer, Look, Question } from "./protocol";
 
 /**
  * Puts one room into a page, where this script stands:

@@ -1,12 +1,12 @@
-import type { KodamaApi } from "./api.js";
-import { ChangeFeed } from "./change-feed.js";
-import { ChangeOutbox, type LocalChanges } from "./change-outbox.js";
-import { comebackAfter } from "./close-codes.js";
-import type { Link } from "./connection.js";
-import { checkContent, LEAST_LIMITS } from "./content.js";
-import { MemoryCursors } from "./cursors.js";
-import { Deliveries } from "./deliveries.js";
-import { Emitter } from "./emitter.js";
+import type { KodamaApi } from "./api/kodama-api.js";
+import { ChangeFeed } from "./changes/change-feed.js";
+import { ChangeOutbox, type LocalChanges } from "./changes/change-outbox.js";
+import { comebackAfter } from "./connection/close-codes.js";
+import type { Link } from "./connection/connection.js";
+import { Deliveries } from "./connection/delivery-reporter.js";
+import type { ErrorFrame, ServerFrame } from "./connection/frames.js";
+import { Lifeline } from "./connection/reconnector.js";
+import { Signals } from "./connection/signals.js";
 import {
   ClosedError,
   KodamaError,
@@ -14,16 +14,16 @@ import {
   RefusedError,
   UnauthenticatedError,
 } from "./errors.js";
-import type { ErrorFrame, ServerFrame } from "./frames.js";
-import { Lifeline } from "./lifeline.js";
-import type { LiveEvents } from "./live-events.js";
-import { Outbox } from "./outbox.js";
-import { RoomStreams } from "./room-streams.js";
-import { Signals } from "./signals.js";
-import { Tab } from "./tab.js";
-import type { ThreadSource } from "./thread.js";
-import { Timeline } from "./timeline.js";
-import { DEFAULT_TIMING, type Timing } from "./timing.js";
+import type { LiveEvents } from "./live-events/live-events.js";
+import { checkContent, LEAST_LIMITS } from "./outbox/content-limits.js";
+import { Outbox } from "./outbox/outbox.js";
+import { Emitter } from "./runtime/emitter.js";
+import { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
+import { Tab } from "./storage/tab.js";
+import { MemoryCursors } from "./sync/memory-cursors.js";
+import { RoomStreams } from "./sync/room-streams.js";
+import type { ThreadSource } from "./timeline/thread.js";
+import { Timeline } from "./timeline/timeline.js";
 import type {
   ConnectionState,
   CursorStore,

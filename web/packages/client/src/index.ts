@@ -3,14 +3,21 @@
  * `KodamaApi` is the HTTP API, which both have as `api`.
  */
 
-export { AccessApi } from "./access.js";
-export { AdminApi, type ApiOptions, KodamaApi } from "./api.js";
-export { BotCareApi, BotsApi } from "./bots-api.js";
-export type { LocalChanges } from "./change-outbox.js";
+export { FilesApi } from "./api/attachments/files-api.js";
+export { EmojiApi } from "./api/emoji/emoji-api.js";
+export { BotCareApi, BotsApi } from "./api/integrations/bots-api.js";
+export { AdminApi, type ApiOptions, KodamaApi } from "./api/kodama-api.js";
+export { MessageChangesApi } from "./api/messages/message-changes-api.js";
+export { isInRoom } from "./api/messages/placement.js";
+export { ThreadsApi } from "./api/messages/threads-api.js";
+export { RoomCareApi } from "./api/rooms/admin-rooms-api.js";
+export { AccessApi } from "./api/signin/access-api.js";
+export { Session, type SessionOptions } from "./auth/session.js";
+export { TokenSession, type TokenSessionOptions } from "./auth/token-session.js";
+export { IndexedDbTokenStore, MemoryTokenStore } from "./auth/token-store.js";
+export type { LocalChanges } from "./changes/change-outbox.js";
+export { withChanges } from "./changes/pending-change.js";
 export { type ClientOptions, KodamaClient } from "./client.js";
-export { MemoryCursors } from "./cursors.js";
-export { Database, done } from "./database.js";
-export { EmojiApi } from "./emoji-api.js";
 export {
   ClosedError,
   KodamaError,
@@ -20,21 +27,14 @@ export {
   RefusedError,
   UnauthenticatedError,
 } from "./errors.js";
-export { FilesApi } from "./files-api.js";
-export { type LiveEvents, liveEvents, type Watch } from "./live-events.js";
-export { LeaseLocks, LocalLocks, WebLocks } from "./locks.js";
-export { MessageChangesApi } from "./message-changes.js";
-export { IndexedDbOutboxStore, MemoryOutboxStore } from "./outbox-store.js";
-export { firstPage } from "./pages.js";
-export { withChanges } from "./pending-change.js";
-export { isInRoom } from "./placement.js";
-export { RoomCareApi } from "./room-care.js";
-export { Session, type SessionOptions } from "./session.js";
-export { Thread } from "./thread.js";
-export { ThreadsApi } from "./threads-api.js";
-export { Timeline } from "./timeline.js";
-export { DEFAULT_TIMING, type Timing } from "./timing.js";
-export { TokenSession, type TokenSessionOptions } from "./token-session.js";
-export { IndexedDbTokenStore, MemoryTokenStore } from "./token-store.js";
+export { type LiveEvents, liveEvents, type Watch } from "./live-events/live-events.js";
+export { IndexedDbOutboxStore, MemoryOutboxStore } from "./outbox/outbox-store.js";
+export { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
+export { randomUuid } from "./runtime/uuid.js";
+export { Database, done } from "./storage/database.js";
+export { LeaseLocks, LocalLocks, WebLocks } from "./storage/locks.js";
+export { MemoryCursors } from "./sync/memory-cursors.js";
+export { firstPage } from "./timeline/pages.js";
+export { Thread } from "./timeline/thread.js";
+export { Timeline } from "./timeline/timeline.js";
 export type * from "./types.js";
-export { randomUuid } from "./uuid.js";

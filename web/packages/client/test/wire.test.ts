@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import WebSocket from "ws";
-import { type ClientFrame, parseFrames, writeFrame } from "../src/frames.js";
+import { type ClientFrame, parseFrames, writeFrame } from "../src/connection/frames.js";
+import { fromWire } from "../src/http/json.js";
 import { KodamaApi, type PasskeyAnswer, ProblemError, type Proof } from "../src/index.js";
-import { fromWire } from "../src/json.js";
 import { type Exchange, examples, type FrameExample, faults, meaning } from "./fake/examples.js";
 import { atEnd, startServer, until } from "./fake/harness.js";
 

@@ -1,0 +1,99 @@
+import { type HttpCalls, query } from "../../http/http-client.js";
+import { checkReadable } from "../../http/upload.js";
+import type {
+  Attachment,
+  CallOptions,
+  DownloadOptions,
+  FileLink,
+  FilePage,
+  PageRange,
+  StoredFiles,
+  UploadOptions,
+} from "../../types.js";
+
+/** From here on a file is worth more than one request. */
+const LARGE_BYTES = 1 << 20;
+
+/**
+ * Files of rooms. One is sent first, and then taken up by a message; until then only its sender sees
+ * it, and after a day without a message it is gone.
+ */
+export class FilesApi {
+  readonly #calls: HttpCalls;
+
+  /** @internal */
+  constructor(calls: HttpCalls) {
+    this.#calls = calls;
+  }
+
+  /**
+   * Sends a file, however long that takes; without a name, under that of a `File`. A large one goes on
+   * where it stopped when its connection breaks, for as long as something arrives within a minute or so;
+   * then this rejects, and `upload` goes on later. Rejects with a `DOMException` if the file cannot be read.
+   */
+  async send(roomId: string, file: Blob, options: UploadOptions = {}): Promise<Attachment> {
+    await checkReadable(file);
+    const name = options.name ?? (file instanceof File ? file.name : undefined);
+    if (file.size >= LARGE_BYTES || options.upload !== undefined) {
+      // What cannot be loaded now, as without a connection, is not worth failing for: then it is one request.
+      const part = await import("./resumable-upload.js").catch(() => undefined);
+      const upload = await part?.sendResumably(this.#calls, roomId, file, name ?? "", options);
+      if (upload !== undefined) {
+        return this.uploaded(upload, options);
+      }
+    }
+    try {
+      return await this.#calls.upload(query(path(roomId), { name }), file, options);
+    } catch (error) {
+      await checkReadable(file);
+      throw error;
+    }
+  }
+
+  /** Has the server forget what has arrived of a file, by what `onUpload` told. */
+  async giveUp(upload: string, options: CallOptions = {}): Promise<void> {
+    await this.#calls.tus("DELETE", upload, {}, undefined, options);
+  }
+
+  /** What a file became that `onUpload` told of, once all of it has arrived. */
+  uploaded(upload: string, options?: CallOptions): Promise<Attachment> {
+    return this.#calls.call("GET", upload, undefined, options);
+  }
+
+  /** Reads a file, or of a picture the preview that is so wide. */
+  get(
+    fileId: string,
+    options: DownloadOptions & { readonly preview?: number } = {},
+  ): Promise<Blob> {
+    return this.#calls.file(query(`/files/${fileId}`, { preview: options.preview }), options);
+  }
+
+  /** Takes back one that no message has. */
+  remove(fileId: string, options?: CallOptions): Promise<void> {
+    return this.#calls.call("DELETE", `/files/${fileId}`, undefined, options);
+  }
+
+  /**
+   * Addresses for `img`, `video` and downloads, good for an hour at least; at most 200. What the caller
+   * may not see is left out.
+   */
+  async links(fileIds: readonly string[], options?: CallOptions): Promise<readonly FileLink[]> {
+    const body = { file_ids: fileIds };
+    return (await this.#calls.call<{ links: FileLink[] }>("POST", "/files/links", body, options))
+      .links;
+  }
+
+  /** How much room the caller's files take, in all rooms. */
+  stored(options?: CallOptions): Promise<StoredFiles> {
+    return this.#calls.call("GET", "/users/me/files", undefined, options);
+  }
+
+  /** Those of the newest message first. */
+  list(roomId: string, range: PageRange = {}, options?: CallOptions): Promise<FilePage> {
+    return this.#calls.call("GET", query(path(roomId), { ...range }), undefined, options);
+  }
+}
+
+function path(roomId: string): string {
+  return `/rooms/${encodeURIComponent(roomId)}/files`;
+}

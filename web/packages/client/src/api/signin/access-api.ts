@@ -1,0 +1,168 @@
+import type { HttpCalls } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
+import type {
+  CallOptions,
+  ConfirmedIdentity,
+  Grant,
+  Identity,
+  IdentityRegistration,
+  Passkey,
+  PasskeyAnswer,
+  PasskeyOptions,
+  PasskeyPerson,
+  PasskeyRegistration,
+  Proof,
+  Provider,
+  ProviderAnswer,
+  SecondStep,
+  SecondStepSetup,
+  WayToProvider,
+} from "../../types.js";
+
+/**
+ * Ways into an account besides its password. A call that answers a `Grant` signs nobody in by
+ * itself: give it to `Session.enter`.
+ */
+export class AccessApi {
+  readonly #calls: HttpCalls;
+
+  /** @internal */
+  constructor(calls: HttpCalls) {
+    this.#calls = calls;
+  }
+
+  /** Companies' providers at which people can sign in. */
+  async providers(options?: CallOptions): Promise<readonly Provider[]> {
+    const path = "/auth/providers";
+    return (await this.#calls.call<{ providers: Provider[] }>("GET", path, undefined, options))
+      .providers;
+  }
+
+  /** The address of the provider's page, and a ticket for this browser to keep until it is back. */
+  leaveFor(providerId: string, options?: CallOptions): Promise<WayToProvider> {
+    return this.#calls.call("POST", providerPath(providerId), undefined, options);
+  }
+
+  /** Finds out who somebody is there. */
+  returnFrom(
+    providerId: string,
+    answer: ProviderAnswer,
+    options?: CallOptions,
+  ): Promise<ConfirmedIdentity> {
+    const path = `${providerPath(providerId)}/identity`;
+    return this.#calls.call("POST", path, toWire(answer), options);
+  }
+
+  /** Signs in whose account it opens; 404 when there is none. */
+  signIn(identity: string, deviceId?: string, options?: CallOptions): Promise<Grant> {
+    return this.#calls.call("POST", "/auth/identity", toWire({ identity, deviceId }), options);
+  }
+
+  /** Makes an account that it opens. */
+  register(account: IdentityRegistration, options?: CallOptions): Promise<Grant> {
+    return this.#calls.call("POST", "/auth/identity/account", toWire(account), options);
+  }
+
+  /** What opens the caller's account, the oldest first. */
+  async identities(options?: CallOptions): Promise<readonly Identity[]> {
+    const path = "/auth/identities";
+    return (await this.#calls.call<{ identities: Identity[] }>("GET", path, undefined, options))
+      .identities;
+  }
+
+  /** Has it open the caller's account too. */
+  link(identity: string, proof: Proof, options?: CallOptions): Promise<void> {
+    const body = { identity, ...proofBody(proof) };
+    return this.#calls.call("POST", "/auth/identities", body, options);
+  }
+
+  unlink(identityId: string, options?: CallOptions): Promise<void> {
+    const path = `/auth/identities/${encodeURIComponent(identityId)}`;
+    return this.#calls.call("DELETE", path, undefined, options);
+  }
+
+  /** For a browser to sign in with a passkey; nobody is named. */
+  passkeyOptions(options?: CallOptions): Promise<PasskeyOptions> {
+    return this.#calls.call("POST", "/auth/passkeys/options", undefined, options);
+  }
+
+  signInByPasskey(
+    answer: PasskeyAnswer & { readonly deviceId?: string | undefined },
+    options?: CallOptions,
+  ): Promise<Grant> {
+    return this.#calls.call("POST", "/auth/passkeys/sign-in", toWire(answer), options);
+  }
+
+  /** The caller's, the oldest first. */
+  async passkeys(options?: CallOptions): Promise<readonly Passkey[]> {
+    const path = "/auth/passkeys";
+    return (await this.#calls.call<{ passkeys: Passkey[] }>("GET", path, undefined, options))
+      .passkeys;
+  }
+
+  /** For a browser to make one. */
+  preparePasskey(proof: Proof, options?: CallOptions): Promise<PasskeyOptions> {
+    return this.#calls.call("POST", "/auth/passkeys/new", proofBody(proof), options);
+  }
+
+  /** For a browser to make one with which somebody signs up. */
+  preparePasskeyAccount(person: PasskeyPerson, options?: CallOptions): Promise<PasskeyOptions> {
+    return this.#calls.call("POST", "/auth/passkeys/account/new", toWire(person), options);
+  }
+
+  /** Makes an account that it opens, without a password. */
+  registerByPasskey(account: PasskeyRegistration, options?: CallOptions): Promise<Grant> {
+    return this.#calls.call("POST", "/auth/passkeys/account", toWire(account), options);
+  }
+
+  addPasskey(answer: PasskeyAnswer, options?: CallOptions): Promise<void> {
+    return this.#calls.call("POST", "/auth/passkeys", toWire(answer), options);
+  }
+
+  removePasskey(passkeyId: string, options?: CallOptions): Promise<void> {
+    const path = `/auth/passkeys/${encodeURIComponent(passkeyId)}`;
+    return this.#calls.call("DELETE", path, undefined, options);
+  }
+
+  /**
+   * Goes on after the password, by the `ticket` of the `ProblemError` with the code
+   * `second_step_required`, and a code of the authenticator app or for recovery.
+   */
+  signInBySecondStep(ticket: string, code: string, options?: CallOptions): Promise<Grant> {
+    return this.#calls.call("POST", "/auth/second-step/sign-in", { ticket, code }, options);
+  }
+
+  secondStep(options?: CallOptions): Promise<SecondStep> {
+    return this.#calls.call("GET", "/auth/second-step", undefined, options);
+  }
+
+  /** Begins to set up an authenticator app. */
+  prepareSecondStep(password: string, options?: CallOptions): Promise<SecondStepSetup> {
+    return this.#calls.call("POST", "/auth/second-step", { password }, options);
+  }
+
+  /** Asks for codes from now on; the answer is the recovery codes, told this once. */
+  async turnSecondStepOn(
+    ticket: string,
+    code: string,
+    options?: CallOptions,
+  ): Promise<readonly string[]> {
+    const path = "/auth/second-step";
+    const body = { ticket, code };
+    return (await this.#calls.call<{ recoveryCodes: string[] }>("PUT", path, body, options))
+      .recoveryCodes;
+  }
+
+  turnSecondStepOff(password: string, options?: CallOptions): Promise<void> {
+    return this.#calls.call("POST", "/auth/second-step/end", { password }, options);
+  }
+}
+
+/** Who has no password shows a passkey; who has neither says so by an empty password. */
+export function proofBody(proof: Proof): object {
+  return typeof proof === "string" ? { password: proof } : { password: "", ...toWire(proof) };
+}
+
+function providerPath(providerId: string): string {
+  return `/auth/providers/${encodeURIComponent(providerId)}`;
+}

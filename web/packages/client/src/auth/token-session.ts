@@ -1,0 +1,69 @@
+import { KodamaApi } from "../api/kodama-api.js";
+import type { AccessToken, TokenSource, User } from "../types.js";
+
+export interface TokenSessionOptions {
+  /** Scheme, host and port of the server; default: the page's own origin. */
+  readonly baseUrl?: string | undefined;
+  /**
+   * Asks the application's backend for a token of this user, which that gets from
+   * `POST /admin/tokens`. Called again when the one before is about to expire or is refused.
+   */
+  readonly token: () => Promise<string | { accessToken: string; expiresIn?: number | undefined }>;
+  readonly fetch?: typeof fetch | undefined;
+}
+
+/** Renewed when so much of its life is left. */
+const LAST_PART = 0.2;
+
+/**
+ * Somebody who is signed in to the application that embeds the chat, and never signs in here: what
+ * `KodamaClient` takes in place of a `Session`.
+ */
+export class TokenSession implements TokenSource {
+  readonly api: KodamaApi;
+  readonly #ask: TokenSessionOptions["token"];
+  #user: User | undefined;
+  #current: (AccessToken & { readonly renewAtMs: number }) | undefined;
+  #asked: Promise<void> | undefined;
+
+  private constructor(options: TokenSessionOptions) {
+    this.#ask = options.token;
+    this.api = new KodamaApi({ baseUrl: options.baseUrl, fetch: options.fetch, tokens: this });
+  }
+
+  /** Gets the first token, and learns whose it is. */
+  static async open(options: TokenSessionOptions): Promise<TokenSession> {
+    const session = new TokenSession(options);
+    session.#user = await session.api.me();
+    return session;
+  }
+
+  get user(): User | undefined {
+    return this.#user;
+  }
+
+  async accessToken(refused?: string): Promise<AccessToken> {
+    let current = this.#current;
+    if (!current || current.value === refused || current.renewAtMs <= Date.now()) {
+      this.#asked ??= this.#renew().finally(() => {
+        this.#asked = undefined;
+      });
+      await this.#asked;
+      current = this.#current;
+    }
+    return current as AccessToken;
+  }
+
+  async #renew(): Promise<void> {
+    const answer = await this.#ask();
+    const { accessToken, expiresIn } =
+      typeof answer === "string" ? { accessToken: answer, expiresIn: undefined } : answer;
+    const lifeMs = expiresIn === undefined ? Number.POSITIVE_INFINITY : expiresIn * 1000;
+    const now = Date.now();
+    this.#current = {
+      value: accessToken,
+      expiresAtMs: expiresIn === undefined ? undefined : now + lifeMs,
+      renewAtMs: now + lifeMs * (1 - LAST_PART),
+    };
+  }
+}

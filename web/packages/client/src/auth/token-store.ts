@@ -1,0 +1,69 @@
+import { Listeners } from "../runtime/readable.js";
+import { type Database, done } from "../storage/database.js";
+import type { StoredSession, TokenStore } from "../types.js";
+
+/** Forgets with the process. Several `Session`s that share one are as several tabs. */
+export class MemoryTokenStore implements TokenStore {
+  #session: StoredSession | undefined;
+  readonly #listeners = new Listeners();
+  readonly watch = this.#listeners.subscribe;
+
+  load(): Promise<StoredSession | undefined> {
+    return Promise.resolve(this.#session);
+  }
+
+  save(session: StoredSession | undefined): Promise<void> {
+    this.#session = session;
+    this.#listeners.notify();
+    return Promise.resolve();
+  }
+}
+
+/**
+ * In IndexedDB, which only pages of the same origin can read. A `BroadcastChannel`, which has the
+ * same bound, tells other tabs that something changed; tokens never travel over it.
+ */
+export class IndexedDbTokenStore implements TokenStore {
+  readonly #channelName: string;
+
+  constructor(
+    private readonly database: Database,
+    private readonly key = "session",
+  ) {
+    this.#channelName = `kodama:${key}`;
+  }
+
+  load(): Promise<StoredSession | undefined> {
+    return this.database.run("session", "readonly", (store) => done(store.get(this.key)));
+  }
+
+  async save(session: StoredSession | undefined): Promise<void> {
+    // Strict: a refresh token that a power failure brings back from the dead would end the session.
+    await this.database.run(
+      "session",
+      "readwrite",
+      async (store) => {
+        await (session ? done(store.put(session, this.key)) : done(store.delete(this.key)));
+      },
+      "strict",
+    );
+    this.#announce();
+  }
+
+  watch(changed: () => void): () => void {
+    if (typeof BroadcastChannel === "undefined") {
+      return () => {};
+    }
+    const channel = new BroadcastChannel(this.#channelName);
+    channel.onmessage = () => changed();
+    return () => channel.close();
+  }
+
+  #announce(): void {
+    if (typeof BroadcastChannel !== "undefined") {
+      const channel = new BroadcastChannel(this.#channelName);
+      channel.postMessage("changed");
+      channel.close();
+    }
+  }
+}

@@ -1,0 +1,442 @@
+import { ClosedError, OutboxFullError, ProblemError } from "../errors.js";
+import { type ContentLimits, checkContent } from "../outbox/content-limits.js";
+import { OutboxJournal } from "../outbox/outbox-journal.js";
+import { Backoff } from "../runtime/backoff.js";
+import { Computed } from "../runtime/readable.js";
+import { Timer, type Timing } from "../runtime/timing.js";
+import { randomUuid } from "../runtime/uuid.js";
+import type {
+  ChangeRefusal,
+  Deed,
+  MarkedUnread,
+  Message,
+  MessagePlace,
+  OutboxStore,
+  PendingChange,
+  Readable,
+  StoredChange,
+} from "../types.js";
+import { isIn, isPrivate, replaces } from "./pending-change.js";
+import { type ChangeCalls, sendChange } from "./send-change.js";
+
+/**
+ * Changes of messages that are made here. Each shows at once in every timeline, is kept over a reload,
+ * and is sent when there is a connection, in the order made; messages that are not here yet can be
+ * changed too. What the server refuses is taken back, and told as `refused`.
+ */
+export interface LocalChanges {
+  /** Those that timelines show and the server does not tell of yet, and edits that were refused. */
+  readonly pending: Readable<readonly PendingChange[]>;
+  /** Writes one's own message anew, as it is given here; without content nothing but its files is left. */
+  edit(message: Message, content: string): PendingChange;
+  /** For everybody. It can be taken back with `discard` for so long. */
+  delete(message: MessagePlace, undoMs?: number): PendingChange;
+  react(message: MessagePlace, reaction: string): PendingChange;
+  unreact(message: MessagePlace, reaction: string): PendingChange;
+  pin(message: MessagePlace): PendingChange;
+  unpin(message: MessagePlace): PendingChange;
+  /** Keeps a message for later, seen by this user alone. */
+  save(message: SavedPlace): PendingChange;
+  unsave(message: SavedPlace): PendingChange;
+  /** The thread that the message begins. */
+  follow(message: MessagePlace): PendingChange;
+  unfollow(message: MessagePlace): PendingChange;
+  /** Moves the read marker back before a message; `unread` is how many that makes, as far as is known here. */
+  markUnread(message: MessagePlace, unread: number): PendingChange;
+  /** Gives up a change that is not on its way yet, or an edit that was refused; else false. */
+  discard(clientId: string): boolean;
+  /** Sends what could still be taken back; resolves when it is there, or cannot be for now. */
+  flush(): Promise<void>;
+}
+
+/** A message that can be saved. */
+export type SavedPlace = Pick<Message, "roomId" | "seq" | "messageId">;
+
+export interface ChangeOutboxOptions {
+  readonly api: ChangeCalls;
+  readonly maxEntries: number;
+  readonly limits: () => ContentLimits;
+  readonly timing: Timing;
+  readonly random: () => number;
+  /** A message as the server has it now. */
+  readonly onMessage: (message: Message) => void;
+  readonly onUnread: (mark: MarkedUnread) => void;
+  readonly onRefused: (change: PendingChange) => void;
+  readonly onError: (error: Error) => void;
+}
+
+interface Item {
+  change: PendingChange;
+  /** Whether the server has told of the message with this change in it. */
+  isSeen: boolean;
+  readonly timer: Timer;
+}
+
+/** How long a change that the server has taken is shown before it tells of it. */
+const SETTLE_MS = 3_000;
+
+/** A change that the server fails at this often does not hold up the others any longer. */
+const MAX_FAILURES = 5;
+
+export class ChangeOutbox implements LocalChanges {
+  readonly #options: ChangeOutboxOptions;
+  /** In the order made. */
+  readonly #items = new Map<string, Item>();
+  readonly #journal: OutboxJournal<StoredChange>;
+  /** Runs until the server may be asked again. */
+  readonly #pause = new Timer();
+  /** Runs until a change cannot be taken back any more. */
+  readonly #due = new Timer();
+  readonly #backoff: Backoff;
+  readonly #pending = new Computed<readonly PendingChange[]>(() =>
+    Array.from(this.#items.values(), (item) => item.change),
+  );
+  #link = new AbortController();
+  #isRunning = false;
+  #running = Promise.resolve();
+  #isClosed = false;
+
+  constructor(options: ChangeOutboxOptions) {
+    this.#options = options;
+    this.#journal = new OutboxJournal(options.onError);
+    const { timing, random } = options;
+    this.#backoff = new Backoff(timing.backoffBaseMs, timing.backoffCapMs, random);
+    this.#link.abort();
+  }
+
+  get pending(): Readable<readonly PendingChange[]> {
+    return this.#pending;
+  }
+
+  edit(message: Message, content: string): PendingChange {
+    if (content !== "" || !message.files) {
+      checkContent(content, message.messageType, this.#options.limits());
+    }
+    const { rev = 0, editedAt } = message;
+    return this.#add(message, { kind: "edit", content, rev, ...(editedAt && { editedAt }) });
+  }
+
+  delete(message: MessagePlace, undoMs = 0): PendingChange {
+    return this.#add(message, { kind: "delete" }, undoMs);
+  }
+
+  react(message: MessagePlace, reaction: string): PendingChange {
+    return this.#add(message, { kind: "react", reaction });
+  }
+
+  unreact(message: MessagePlace, reaction: string): PendingChange {
+    return this.#add(message, { kind: "unreact", reaction });
+  }
+
+  pin(message: MessagePlace): PendingChange {
+    return this.#add(message, { kind: "pin" });
+  }
+
+  unpin(message: MessagePlace): PendingChange {
+    return this.#add(message, { kind: "unpin" });
+  }
+
+  save(message: SavedPlace): PendingChange {
+    return this.#add(message, { kind: "save", messageId: message.messageId });
+  }
+
+  unsave(message: SavedPlace): PendingChange {
+    return this.#add(message, { kind: "unsave", messageId: message.messageId });
+  }
+
+  follow(message: MessagePlace): PendingChange {
+    return this.#add(message, { kind: "follow" });
+  }
+
+  unfollow(message: MessagePlace): PendingChange {
+    return this.#add(message, { kind: "unfollow" });
+  }
+
+  markUnread(message: MessagePlace, unread: number): PendingChange {
+    const change = this.#add(message, { kind: "markUnread" });
+    this.#options.onUnread({ roomId: message.roomId, readSeq: message.seq - 1, unread });
+    return change;
+  }
+
+  /** The user has read a room again: what was to be unread there, and is not on its way, is so no more. */
+  wasRead(roomId: string): void {
+    for (const item of this.#items.values()) {
+      const { change } = item;
+      const isOver = change.deed.kind === "markUnread" && change.state === "queued";
+      if (isOver && change.roomId === roomId) {
+        this.#drop(item);
+      }
+    }
+  }
+
+  discard(clientId: string): boolean {
+    const item = this.#items.get(clientId);
+    if (!item || item.change.state === "sent" || item.change.state === "stored") {
+      return false;
+    }
+    this.#drop(item);
+    return true;
+  }
+
+  async flush(): Promise<void> {
+    const held = [...this.#items.values()].filter(({ change }) => isHeld(change));
+    for (const item of held) {
+      this.#become(item, { dueAtMs: undefined });
+    }
+    // At once and not in turn: the page may be about to go.
+    await Promise.all([this.#pump(), ...held.map((item) => this.#send(item))]);
+  }
+
+  // -------------------------------------------------------------------------------------------
+  // Beginning and end
+
+  /** Begins to keep changes, after taking in what that owner has. Called once, before connecting. */
+  async open(store: OutboxStore<StoredChange>, owner: string): Promise<void> {
+    const kept = await this.#journal.open(store, owner);
+    const later = [...this.#items];
+    this.#items.clear();
+    this.#takeIn(kept);
+    for (const [clientId, item] of later) {
+      this.#items.set(clientId, item);
+    }
+    void this.#pump();
+  }
+
+  /** Takes over what another owner has left. */
+  async adopt(from: string): Promise<void> {
+    this.#takeIn(await this.#journal.adopt(from));
+    void this.#pump();
+  }
+
+  /** Sends nothing any more; resolves when everything is written. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    this.disconnected();
+    for (const { timer } of this.#items.values()) {
+      timer.stop();
+    }
+    return this.#journal.settled;
+  }
+
+  connected(): void {
+    if (!this.#isClosed && this.#link.signal.aborted) {
+      this.#link = new AbortController();
+    }
+    this.#pause.stop();
+    void this.#pump();
+  }
+
+  disconnected(): void {
+    this.#link.abort();
+    this.#pause.stop();
+    this.#due.stop();
+  }
+
+  /** The server has told what a message is now. */
+  heard(message: Message): void {
+    for (const item of this.#items.values()) {
+      const { roomId, seq, deed, state } = item.change;
+      const isHere = roomId === message.roomId && seq === message.seq;
+      if (isHere && !isPrivate(deed) && isIn(message, deed)) {
+        item.isSeen = true;
+        if (state === "stored") {
+          this.#drop(item);
+        }
+      }
+    }
+  }
+
+  // -------------------------------------------------------------------------------------------
+  // Items
+
+  #add({ roomId, seq }: MessagePlace, deed: Deed, undoMs = 0): PendingChange {
+    if (this.#isClosed) {
+      throw new ClosedError("the client is closed");
+    }
+    const before = [...this.#items.values()].filter(
+      ({ change }) =>
+        change.roomId === roomId &&
+        change.seq === seq &&
+        change.state !== "sent" &&
+        replaces(deed, change.deed),
+    );
+    if (this.#items.size - before.length >= this.#options.maxEntries) {
+      throw new OutboxFullError(`${this.#options.maxEntries} changes wait already`);
+    }
+    const createdAtMs = Date.now();
+    const change: PendingChange = {
+      clientId: randomUuid(),
+      roomId,
+      seq,
+      deed: before.reduce(
+        (next, { change: known }) => (known.state === "queued" ? basedOn(next, known) : next),
+        deed,
+      ),
+      createdAtMs,
+      state: "queued",
+      ...(undoMs > 0 && { dueAtMs: createdAtMs + undoMs }),
+    };
+    const item = { change, isSeen: false, timer: new Timer() };
+    this.#items.set(change.clientId, item);
+    // One that can still be taken back leaves the earlier ones as they were.
+    for (const other of undoMs > 0 ? [] : before) {
+      this.#drop(other);
+    }
+    this.#keep(item);
+    this.#pending.changed();
+    void this.#pump();
+    return change;
+  }
+
+  #takeIn(kept: readonly StoredChange[]): void {
+    for (const { owner: _, order: __, ...change } of kept) {
+      if (!this.#items.has(change.clientId)) {
+        const state = change.refusal ? "refused" : "queued";
+        const item = { change: { ...change, state } as const, isSeen: false, timer: new Timer() };
+        this.#items.set(change.clientId, item);
+      }
+    }
+    if (kept.length > 0) {
+      this.#pending.changed();
+    }
+  }
+
+  #keep({ change: { clientId } }: Item): void {
+    void this.#journal.keep(() => {
+      const change = this.#items.get(clientId)?.change;
+      if (!change || change.state === "stored") {
+        return undefined;
+      }
+      const { state: _, dueAtMs: __, ...kept } = change;
+      return kept;
+    });
+  }
+
+  #become(item: Item, next: Partial<PendingChange>): void {
+    item.change = { ...item.change, ...next };
+    this.#pending.changed();
+  }
+
+  #drop(item: Item): void {
+    const { clientId, state } = item.change;
+    item.timer.stop();
+    if (this.#items.delete(clientId)) {
+      this.#pending.changed();
+      if (state !== "stored") {
+        this.#journal.remove(clientId);
+      }
+    }
+  }
+
+  // -------------------------------------------------------------------------------------------
+  // Sending
+
+  /** Sends what may be sent, one after the other. */
+  #pump(): Promise<void> {
+    if (!this.#isRunning) {
+      this.#isRunning = true;
+      this.#running = this.#run();
+    }
+    return this.#running;
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#link.signal.aborted && !this.#pause.isSet) {
+      const queued = [...this.#items.values()].filter(({ change }) => change.state === "queued");
+      const next = queued.find(({ change }) => !isHeld(change));
+      if (next === undefined) {
+        const due = Math.min(...queued.map(({ change }) => change.dueAtMs ?? 0));
+        if (queued.length > 0) {
+          this.#due.set(due - Date.now(), () => this.#pump());
+        }
+        break;
+      }
+      await this.#send(next);
+    }
+    this.#isRunning = false;
+  }
+
+  async #send(item: Item): Promise<void> {
+    const { signal } = this.#link;
+    if (signal.aborted || item.change.state !== "queued") {
+      return;
+    }
+    this.#become(item, { state: "sent" });
+    try {
+      const message = await sendChange(this.#options.api, item.change, signal);
+      this.#backoff.reset();
+      this.#stored(item, message);
+    } catch (error) {
+      this.#failed(item, error, signal);
+    }
+  }
+
+  #stored(item: Item, message: Message | undefined): void {
+    const { clientId, roomId, seq, deed } = item.change;
+    this.#journal.remove(clientId);
+    this.#become(item, { state: "stored" });
+    if (message) {
+      for (const other of this.#items.values()) {
+        const { change } = other;
+        if (change.roomId === roomId && change.seq === seq && change.state === "queued") {
+          other.change = { ...change, deed: basedOn(change.deed, { deed, now: message }) };
+        }
+      }
+      this.#options.onMessage(message);
+    }
+    if (message || item.isSeen || isPrivate(deed)) {
+      this.#drop(item);
+    } else {
+      item.timer.set(Math.min(SETTLE_MS, this.#options.timing.confirmTimeoutMs), () =>
+        this.#drop(item),
+      );
+    }
+  }
+
+  #failed(item: Item, error: unknown, signal: AbortSignal): void {
+    if (signal.aborted) {
+      this.#become(item, { state: "queued" });
+      return;
+    }
+    const refusal = refusalOf(error, this.#backoff.failures);
+    if (refusal) {
+      this.#backoff.reset();
+      this.#become(item, { state: "refused", refusal });
+      if (item.change.deed.kind === "edit") {
+        this.#keep(item); // Somebody has written it.
+      } else {
+        this.#drop(item);
+      }
+      this.#options.onRefused(item.change);
+      return;
+    }
+    this.#become(item, { state: "queued" });
+    const retryAfterMs = error instanceof ProblemError ? error.retryAfterMs : undefined;
+    const waitMs = Math.max(this.#backoff.next(), retryAfterMs ?? 0);
+    this.#pause.set(waitMs, () => this.#pump());
+  }
+}
+
+function isHeld({ state, dueAtMs }: PendingChange): boolean {
+  return state === "queued" && dueAtMs !== undefined && dueAtMs > Date.now();
+}
+
+/** An edit goes on from what another one of the same message has begun with, or has made of it. */
+function basedOn(deed: Deed, before: { readonly deed: Deed; readonly now?: Message }): Deed {
+  if (deed.kind !== "edit" || before.deed.kind !== "edit") {
+    return deed;
+  }
+  const { rev = 0, editedAt } = before.now ?? before.deed;
+  return { kind: "edit", content: deed.content, rev, ...(editedAt && { editedAt }) };
+}
+
+/** Why the server does not take it, if it never will. A page of a proxy has no code and says nothing. */
+function refusalOf(error: unknown, failures: number): ChangeRefusal | undefined {
+  if (!(error instanceof ProblemError) || error.code === "") {
+    return undefined;
+  }
+  const { status, code, detail } = error;
+  const isTransient = status === 401 || status === 429 || status === 503;
+  const isRefusal = status < 500 || failures + 1 >= MAX_FAILURES;
+  return !isTransient && isRefusal ? { code, message: detail } : undefined;
+}

@@ -1,0 +1,139 @@
+import { placementOf } from "../api/messages/placement.js";
+import type { Deed, Message, PendingChange, PrivateDeed, Reaction } from "../types.js";
+
+/** Whether it leaves the message as it is, so that the server tells of no change. */
+export function isPrivate(deed: Deed): deed is PrivateDeed {
+  return /^(?:(?:un)?(?:save|follow)|markUnread)$/.test(deed.kind);
+}
+
+/** A message as it is once these changes are made, which are all of it and in their order. */
+export function withChanges(
+  message: Message,
+  changes: readonly PendingChange[],
+  selfId: string,
+): Message {
+  return changes.reduce((state, change) => withChange(state, change, selfId), message);
+}
+
+function withChange(message: Message, change: PendingChange, selfId: string): Message {
+  const { deed, createdAtMs, state } = change;
+  if (
+    state === "refused" ||
+    isPrivate(deed) ||
+    message.messageType === "deleted" ||
+    isIn(message, deed)
+  ) {
+    return message;
+  }
+  const now = new Date(createdAtMs).toISOString();
+  switch (deed.kind) {
+    case "edit": {
+      // The places of names are those of the old text.
+      const { mentions: _, ...rest } = message;
+      return { ...rest, ...written(message, deed.content), editedAt: now };
+    }
+    case "delete":
+      return deleted(message);
+    case "pin":
+      return { ...message, pinnedAt: now };
+    case "unpin": {
+      const { pinnedAt: _, ...rest } = message;
+      return rest;
+    }
+    case "react":
+    case "unreact":
+      return { ...message, reactions: reacted(message.reactions ?? [], deed, selfId) };
+  }
+}
+
+/** What stands in a message of files alone is their names. */
+function written(message: Message, content: string): Pick<Message, "content" | "messageType"> {
+  const { files = [], messageType } = message;
+  return leavesFiles(message, content)
+    ? { messageType: "file", content: files.map(({ name }) => name).join("\n") }
+    : { messageType: messageType === "file" ? "text" : messageType, content };
+}
+
+function leavesFiles({ files }: Message, content: string): boolean {
+  return content === "" && files !== undefined;
+}
+
+/** Whether a message is already as a change would have it. */
+export function isIn(message: Message, deed: Exclude<Deed, PrivateDeed>): boolean {
+  const known = "reaction" in deed && message.reactions?.find((one) => isSame(one, deed));
+  switch (deed.kind) {
+    case "edit":
+      return leavesFiles(message, deed.content)
+        ? message.messageType === "file"
+        : message.content === deed.content;
+    case "delete":
+      return message.messageType === "deleted";
+    case "pin":
+      return message.pinnedAt !== undefined;
+    case "unpin":
+      return message.pinnedAt === undefined;
+    case "react":
+      return known ? known.mine === true : false;
+    case "unreact":
+      // What is not said may be one's own.
+      return known ? known.mine === false : true;
+  }
+}
+
+/** Whether the later of two changes of one message leaves nothing of the earlier. */
+export function replaces(later: Deed, earlier: Deed): boolean {
+  if (isPrivate(later) || isPrivate(earlier)) {
+    return later.kind.replace(/^un/, "") === earlier.kind.replace(/^un/, "");
+  }
+  if (later.kind === "delete") {
+    return true;
+  }
+  if ("reaction" in later && "reaction" in earlier) {
+    return isSame(later, earlier);
+  }
+  const isPin = (deed: Deed) => deed.kind === "pin" || deed.kind === "unpin";
+  return later.kind === earlier.kind || (isPin(later) && isPin(earlier));
+}
+
+/** What is left of a message that was deleted. */
+function deleted(message: Message): Message {
+  const { roomId, seq, messageId, userId, clientId, timestamp, rev, replies } = message;
+  const { threadSeq, inRoom } = message;
+  return {
+    ...{ roomId, seq, messageId, userId, clientId, timestamp },
+    ...placementOf({ threadSeq, inRoom }),
+    ...(replies && { replies }),
+    ...(rev !== undefined && { rev }),
+    content: "—",
+    messageType: "deleted",
+  };
+}
+
+function reacted(
+  reactions: readonly Reaction[],
+  deed: Extract<Deed, { reaction: string }>,
+  selfId: string,
+): readonly Reaction[] {
+  const known = reactions.find((one) => isSame(one, deed));
+  const others = known?.userIds.filter((userId) => userId !== selfId) ?? [];
+  if (deed.kind === "unreact") {
+    return reactions
+      .map((one) =>
+        one === known ? { ...one, count: one.count - 1, userIds: others, mine: false } : one,
+      )
+      .filter(({ count }) => count > 0);
+  }
+  const userIds = [selfId, ...others].slice(0, 3);
+  const next = { reaction: deed.reaction, count: (known?.count ?? 0) + 1, userIds, mine: true };
+  return known
+    ? reactions.map((one) => (one === known ? { ...next, reaction: one.reaction } : one))
+    : [...reactions, next];
+}
+
+type Sign = { readonly reaction: string };
+
+/** The server adds or takes away the sign that asks for a picture. */
+function isSame(one: Sign, other: Sign): boolean {
+  const bare = ({ reaction }: Sign) => reaction.normalize("NFC").replaceAll("\ufe0f", "");
+  return bare(one) === bare(other);
+}

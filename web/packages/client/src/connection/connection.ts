@@ -1,0 +1,189 @@
+import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
+import type { ErrorCode, Feature } from "../types.js";
+import { CloseCode } from "./close-codes.js";
+import { type ClientFrame, parseFrames, type ServerFrame, writeFrame } from "./frames.js";
+
+/** How a connection ended. */
+export interface ConnectionEnd {
+  readonly code: number;
+  readonly cause: string;
+  /** From the welcome to the end; undefined when there was no welcome. */
+  readonly livedMs: number | undefined;
+  /** What the server said instead of a welcome, if it said anything. */
+  readonly refusal?: ErrorCode | undefined;
+}
+
+export interface ConnectionOptions {
+  readonly url: string;
+  readonly deviceId: string;
+  readonly token: string;
+  readonly features?: readonly Feature[] | undefined;
+  readonly webSocket: typeof WebSocket;
+  readonly timing: Timing;
+  /** Each frame but `pong`, in order. Not called after the end. */
+  readonly onFrame: (frame: ServerFrame) => void;
+  /** A frame could not be read; the connection goes on. */
+  readonly onError: (error: Error) => void;
+}
+
+/** What may be said to the server while a connection is up. */
+export interface Link {
+  /** False when it was not sent: the connection is over, or does not take more at the moment. */
+  send(frame: ClientFrame): boolean;
+}
+
+/** Past this the network takes nothing at the moment; what is sent then would only wait here. */
+const MAX_BUFFERED_BYTES = 1024 * 1024;
+
+/**
+ * One WebSocket, from opening to its end. It says hello, and watches that the server lives: browsers
+ * do not show a page the server's pings, so that it asks with a `ping` of its own when nothing was
+ * heard for the server's heartbeat, and takes further silence for the end.
+ */
+export class Connection implements Link {
+  /** Resolves once, never rejects. */
+  readonly ended: Promise<ConnectionEnd>;
+  readonly #options: ConnectionOptions;
+  readonly #socket: WebSocket;
+  readonly #watchdog = new Timer();
+  #resolveEnded!: (end: ConnectionEnd) => void;
+  #isOver = false;
+  #welcomedAtMs: number | undefined;
+  #refusal: ErrorCode | undefined;
+  #heartbeatMs = 0;
+  #heardAtMs = monotonicMs();
+  #askedAtMs: number | undefined;
+
+  constructor(options: ConnectionOptions) {
+    this.#options = options;
+    this.ended = new Promise((resolve) => {
+      this.#resolveEnded = resolve;
+    });
+    this.#socket = new options.webSocket(options.url, "kodama.v1");
+    this.#socket.onopen = () => this.#hello(options.token);
+    this.#socket.onmessage = (event) => this.#heard(event.data);
+    this.#socket.onclose = (event) => this.#end(event.code, event.reason || "closed");
+    // What went wrong is not told to pages; `close` follows.
+    this.#socket.onerror = () => {};
+    this.#watchdog.set(options.timing.welcomeTimeoutMs, () =>
+      this.end(CloseCode.ABNORMAL, "no welcome in time"),
+    );
+  }
+
+  /** Keeps the connection beyond the life of its token. False when it cannot be said now. */
+  renew(token: string): boolean {
+    return this.#welcomedAtMs !== undefined && this.#hello(token);
+  }
+
+  #hello(token: string): boolean {
+    const { deviceId, features } = this.#options;
+    return this.send({
+      type: "hello",
+      token,
+      deviceId,
+      batch: true,
+      changes: true,
+      people: true,
+      features,
+    });
+  }
+
+  send(frame: ClientFrame): boolean {
+    const socket = this.#socket;
+    if (this.#isOver || socket.readyState !== 1 || socket.bufferedAmount > MAX_BUFFERED_BYTES) {
+      return false;
+    }
+    socket.send(writeFrame(frame));
+    return true;
+  }
+
+  /** Asks now whether the server is there: after a change of network, or when a page is shown again. */
+  probe(): void {
+    if (!this.#isOver && this.#welcomedAtMs !== undefined && this.#askedAtMs === undefined) {
+      this.#ask();
+    }
+  }
+
+  /** Ends it from this side. The server need not answer: a dead one could not. Idempotent. */
+  end(code: number, cause: string): void {
+    if (!this.#isOver) {
+      this.#end(code, cause);
+      this.#socket.close(CloseCode.NORMAL);
+    }
+  }
+
+  #end(code: number, cause: string): void {
+    if (this.#isOver) {
+      return;
+    }
+    this.#isOver = true;
+    this.#watchdog.stop();
+    const since = this.#welcomedAtMs;
+    const livedMs = since === undefined ? undefined : monotonicMs() - since;
+    this.#resolveEnded({ code, cause, livedMs, refusal: this.#refusal });
+  }
+
+  #heard(data: unknown): void {
+    if (this.#isOver) {
+      return;
+    }
+    this.#heardAtMs = monotonicMs();
+    this.#askedAtMs = undefined;
+    let frames: ServerFrame[];
+    try {
+      frames = typeof data === "string" ? parseFrames(data) : [];
+    } catch (cause) {
+      this.#options.onError(new Error("the server sent what is not a frame", { cause }));
+      return;
+    }
+    for (const frame of frames) {
+      if (this.#isOver) {
+        return;
+      }
+      if (frame.type === "welcome") {
+        this.#welcomed(frame.heartbeatMs);
+      } else if (frame.type === "error" && this.#welcomedAtMs === undefined) {
+        this.#refusal = frame.code;
+      }
+      if (frame.type !== "pong") {
+        this.#options.onFrame(frame);
+      }
+    }
+  }
+
+  #welcomed(heartbeatMs: number): void {
+    this.#welcomedAtMs ??= monotonicMs();
+    this.#heartbeatMs = Math.max(1, heartbeatMs);
+    this.#watch(this.#heartbeatMs);
+  }
+
+  #watch(delayMs: number): void {
+    this.#watchdog.set(delayMs, () => this.#check());
+  }
+
+  /** The timer may fire late, in hidden tabs and after sleep: what counts is the clock. */
+  #check(): void {
+    const now = monotonicMs();
+    if (this.#askedAtMs !== undefined) {
+      const leftMs = this.#askedAtMs + this.#options.timing.silenceGraceMs - now;
+      if (leftMs <= 0) {
+        this.end(CloseCode.NO_HEARTBEAT, "the server is silent");
+      } else {
+        this.#watch(leftMs);
+      }
+      return;
+    }
+    const silentMs = now - this.#heardAtMs;
+    if (silentMs >= this.#heartbeatMs) {
+      this.#ask();
+    } else {
+      this.#watch(this.#heartbeatMs - silentMs);
+    }
+  }
+
+  #ask(): void {
+    this.send({ type: "ping" });
+    this.#askedAtMs = monotonicMs();
+    this.#watch(this.#options.timing.silenceGraceMs);
+  }
+}

@@ -1,0 +1,173 @@
+import { fromWire, toWire } from "../http/json.js";
+import type {
+  ChangePage,
+  ErrorCode,
+  Feature,
+  Keep,
+  LiveEvent,
+  MarkedUnread,
+  Message,
+  OutboxEntry,
+  Placement,
+  ReadMark,
+  RoomChange,
+  StateChange,
+  Typing,
+  User,
+  UserPresence,
+  Welcome,
+} from "../types.js";
+
+/** What the client says, with its keys in camelCase. */
+export type ClientFrame =
+  | {
+      type: "hello";
+      token: string;
+      deviceId: string;
+      batch: true;
+      changes: true;
+      people: true;
+      features?: readonly Feature[] | undefined;
+    }
+  | ({ type: "send"; fileIds?: readonly string[] } & Pick<
+      OutboxEntry,
+      "clientId" | "roomId" | "content" | "messageType"
+    > &
+      Placement)
+  | { type: "sync"; roomId: string; afterSeq: number; limit: number }
+  | { type: "sync_changes"; roomId: string; afterRev: number; minSeq?: number; limit?: number }
+  | { type: "read"; roomId: string; seq: number }
+  | { type: "delivered"; roomId: string; seq: number }
+  | { type: "typing"; roomId: string; isTyping: boolean }
+  | { type: "watch_presence"; userIds: readonly string[] }
+  | { type: "watch"; roomIds: readonly string[] }
+  | { type: "event"; roomId: string; name: string; data: unknown; keep?: Keep }
+  | { type: "ping" };
+
+/** What the server says, with its keys in camelCase. */
+export type ServerFrame =
+  | ({ type: "welcome" } & Welcome)
+  | { type: "ack"; clientId: string; timestamp: string }
+  | ({ type: "message" } & Message)
+  | { type: "sync"; roomId: string; messages: readonly Message[]; hasMore: boolean; rev?: number }
+  | ({ type: "changes"; roomId: string; afterRev: number } & Omit<ChangePage, "hasMore"> & {
+        hasMore?: boolean;
+      })
+  | ({ type: "read" } & ReadMark)
+  | ({ type: "unread" } & MarkedUnread)
+  | ({ type: "state" } & StateChange)
+  | ({ type: "typing" } & Typing)
+  | ({ type: "presence" } & UserPresence)
+  | { type: "people"; users: readonly User[] }
+  | ({ type: "event" } & LiveEvent)
+  | ({ type: "room" } & RoomChange)
+  | { type: "reconnect"; afterMs: number }
+  | { type: "pong" }
+  | ErrorFrame;
+
+export interface ErrorFrame {
+  readonly type: "error";
+  readonly code: ErrorCode;
+  readonly message: string;
+  /** The `send` that it answers; absent for any other frame. */
+  readonly clientId?: string;
+  /** The room that the refused frame was about, if it was about one. */
+  readonly roomId?: string;
+  /** Of the refused live event. */
+  readonly name?: string;
+  readonly retryAfterMs?: number;
+}
+
+/** A frame as the text of one WebSocket message. */
+export function writeFrame(frame: ClientFrame): string {
+  return JSON.stringify(toWire(frame));
+}
+
+/**
+ * The frames in one WebSocket message. Frames of types that this version does not know are left
+ * out.
+ *
+ * @throws Error when one is not what the protocol says
+ */
+export function parseFrames(text: string): ServerFrame[] {
+  const frames: ServerFrame[] = [];
+  for (const line of text.split("\n")) {
+    if (line !== "") {
+      const frame = parseFrame(line);
+      if (frame) {
+        frames.push(frame);
+      }
+    }
+  }
+  return frames;
+}
+
+type Fields = Record<string, unknown>;
+
+function parseFrame(line: string): ServerFrame | undefined {
+  const frame = fromWire(JSON.parse(line)) as Fields;
+  const check = typeof frame?.["type"] === "string" ? CHECKS.get(frame["type"]) : undefined;
+  if (!check) {
+    return undefined;
+  }
+  if (!check(frame)) {
+    throw new Error(`a frame of type ${frame["type"]} lacks a field`);
+  }
+  if (frame["type"] === "welcome") {
+    frame["moreRooms"] = frame["moreRooms"] === true;
+  }
+  return frame as unknown as ServerFrame;
+}
+
+const text = (...values: unknown[]) => values.every((value) => typeof value === "string");
+const count = (...values: unknown[]) =>
+  values.every((value) => Number.isSafeInteger(value) && (value as number) >= 0);
+const isMessage = (value: unknown) => {
+  const message = value as Fields | null;
+  return (
+    typeof message === "object" &&
+    message !== null &&
+    text(message["roomId"], message["userId"], message["clientId"], message["content"]) &&
+    count(message["seq"])
+  );
+};
+
+const isUser = (value: unknown) => {
+  const user = value as Fields | null;
+  return typeof user === "object" && user !== null && text(user["userId"], user["displayName"]);
+};
+
+const isMessages = (value: unknown) => Array.isArray(value) && value.every(isMessage);
+
+/** What a frame must hold for the client to rely on it. */
+const CHECKS = new Map<string, (frame: Fields) => boolean>([
+  [
+    "welcome",
+    (f) => text(f["userId"], f["sessionId"]) && count(f["heartbeatMs"]) && isPositions(f["rooms"]),
+  ],
+  ["ack", (f) => text(f["clientId"])],
+  ["message", isMessage],
+  ["sync", (f) => text(f["roomId"]) && isMessages(f["messages"])],
+  [
+    "changes",
+    (f) => text(f["roomId"]) && count(f["afterRev"], f["rev"]) && isMessages(f["messages"]),
+  ],
+  ["read", (f) => text(f["roomId"], f["userId"]) && count(f["seq"])],
+  ["unread", (f) => text(f["roomId"]) && count(f["readSeq"], f["unread"])],
+  ["state", (f) => text(f["changed"])],
+  ["typing", (f) => text(f["roomId"], f["userId"]) && typeof f["isTyping"] === "boolean"],
+  ["presence", (f) => text(f["userId"], f["status"])],
+  ["people", (f) => Array.isArray(f["users"]) && f["users"].every(isUser)],
+  ["event", (f) => text(f["roomId"], f["name"])],
+  ["room", (f) => text(f["roomId"], f["change"])],
+  ["reconnect", (f) => count(f["afterMs"])],
+  ["pong", () => true],
+  ["error", (f) => text(f["code"])],
+]);
+
+function isPositions(value: unknown): boolean {
+  return (
+    Array.isArray(value) &&
+    value.every((room: Fields) => text(room?.["roomId"]) && count(room["lastSeq"], room["readSeq"]))
+  );
+}

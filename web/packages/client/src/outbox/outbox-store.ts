@@ -1,0 +1,103 @@
+import { type Database, done, OUTBOX_BY_OWNER } from "../storage/database.js";
+import type { OutboxStore, StoredEntry, StoredItem } from "../types.js";
+
+/** Forgets with the process. */
+export class MemoryOutboxStore<Item extends StoredItem = StoredEntry> implements OutboxStore<Item> {
+  readonly #entries = new Map<string, Item>();
+
+  async load(owner: string): Promise<readonly Item[]> {
+    return [...this.#entries.values()]
+      .filter((entry) => entry.owner === owner)
+      .sort((a, b) => a.order - b.order);
+  }
+
+  async put(entry: Item): Promise<void> {
+    this.#entries.set(entry.clientId, entry);
+  }
+
+  async remove(clientId: string): Promise<void> {
+    this.#entries.delete(clientId);
+  }
+
+  async owners(): Promise<readonly string[]> {
+    return [...new Set([...this.#entries.values()].map((entry) => entry.owner))];
+  }
+
+  async adopt(from: string, to: string, firstOrder: number): Promise<readonly Item[]> {
+    const adopted = (await this.load(from)).map((entry, index) => ({
+      ...entry,
+      owner: to,
+      order: firstOrder + index,
+    }));
+    for (const entry of adopted) {
+      this.#entries.set(entry.clientId, entry);
+    }
+    return adopted;
+  }
+
+  async clear(): Promise<void> {
+    this.#entries.clear();
+  }
+}
+
+/** One user's messages in IndexedDB, shared by the tabs; each owner's are its own. */
+export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
+  implements OutboxStore<Item>
+{
+  constructor(
+    private readonly database: Database,
+    private readonly userId: string,
+  ) {}
+
+  load(owner: string): Promise<readonly Item[]> {
+    return this.database.run("outbox", "readonly", (store) => this.#ofOwner(store, owner));
+  }
+
+  async put(entry: Item): Promise<void> {
+    await this.database.run("outbox", "readwrite", (store) => done(store.put(this.#row(entry))));
+  }
+
+  async remove(clientId: string): Promise<void> {
+    await this.database.run("outbox", "readwrite", (store) =>
+      done(store.delete([this.userId, clientId])),
+    );
+  }
+
+  owners(): Promise<readonly string[]> {
+    return this.database.run("outbox", "readonly", async (store) => {
+      const rows = await done<Item[]>(
+        store.index(OUTBOX_BY_OWNER).getAll(this.#range([this.userId])),
+      );
+      return [...new Set(rows.map((row) => row.owner))];
+    });
+  }
+
+  adopt(from: string, to: string, firstOrder: number): Promise<readonly Item[]> {
+    return this.database.run("outbox", "readwrite", async (store) => {
+      const rows = await this.#ofOwner(store, from);
+      const adopted = rows.map((row, index) => ({ ...row, owner: to, order: firstOrder + index }));
+      await Promise.all(adopted.map((row) => done(store.put(this.#row(row)))));
+      return adopted;
+    });
+  }
+
+  async clear(): Promise<void> {
+    await this.database.run("outbox", "readwrite", async (store) => {
+      const keys = await done(store.index(OUTBOX_BY_OWNER).getAllKeys(this.#range([this.userId])));
+      await Promise.all(keys.map((key) => done(store.delete(key))));
+    });
+  }
+
+  #ofOwner(store: IDBObjectStore, owner: string): Promise<Item[]> {
+    return done(store.index(OUTBOX_BY_OWNER).getAll(this.#range([this.userId, owner])));
+  }
+
+  #row(entry: Item): object {
+    return { ...entry, userId: this.userId };
+  }
+
+  /** Every key that begins with these: an array sorts after every number and string. */
+  #range(prefix: string[]): IDBKeyRange {
+    return IDBKeyRange.bound(prefix, [...prefix, []]);
+  }
+}

@@ -1,0 +1,408 @@
+import { placementOf } from "../api/messages/placement.js";
+import type { Link } from "../connection/connection.js";
+import type { ErrorFrame } from "../connection/frames.js";
+import { ClosedError, KodamaError, OutboxFullError, RefusedError } from "../errors.js";
+import { Backoff } from "../runtime/backoff.js";
+import { Computed } from "../runtime/readable.js";
+import { Timer, type Timing } from "../runtime/timing.js";
+import { isUuid, randomUuid } from "../runtime/uuid.js";
+import type {
+  Message,
+  OutboxEntry,
+  OutboxStore,
+  Readable,
+  Refusal,
+  SendOptions,
+  StoredEntry,
+} from "../types.js";
+import { OutboxJournal } from "./outbox-journal.js";
+import { type OutboxItem, OutboxLanes } from "./outbox-lanes.js";
+
+export interface OutboxOptions {
+  readonly maxEntries: number;
+  readonly timing: Timing;
+  readonly random: () => number;
+  readonly onChange: (entry: OutboxEntry) => void;
+  readonly onError: (error: Error) => void;
+}
+
+/** The server says `internal` this often for one message before it counts as refused. */
+const MAX_INTERNAL = 5;
+
+/** Most acked messages that wait for their final form; past it the oldest is not waited for. */
+const MAX_ACKED = 1_000;
+
+interface Waiter {
+  readonly resolve: () => void;
+  readonly reject: (error: Error) => void;
+}
+
+/**
+ * Every message sent from here, until it has its place in the room. Each is kept in the store first,
+ * then sent, and sent again until the server has it; one room's go one after the other, and a room
+ * whose first message must wait waits as a whole. The server takes repetitions for one message.
+ */
+export class Outbox {
+  readonly #options: OutboxOptions;
+  readonly #items = new Map<string, OutboxItem>();
+  readonly #waiters = new Map<string, Waiter[]>();
+  readonly #journal: OutboxJournal<StoredEntry>;
+  readonly #lanes: OutboxLanes;
+  readonly #entries = new Computed<readonly OutboxEntry[]>(() =>
+    Array.from(this.#items.values(), (item) => item.entry),
+  );
+  /** Acked messages that `forgetAcked` dropped, at most `MAX_ACKED`. The server can still reject them. */
+  #forgotten: readonly OutboxItem[] = [];
+  #acked = 0;
+  #isClosed = false;
+
+  constructor(options: OutboxOptions) {
+    this.#options = options;
+    this.#journal = new OutboxJournal(options.onError);
+    this.#lanes = new OutboxLanes({
+      timing: options.timing,
+      onSent: (item) => this.#become(item, { state: "sent" }),
+      onReturned: (item) => this.#become(item, { state: "queued" }),
+    });
+  }
+
+  get entries(): Readable<readonly OutboxEntry[]> {
+    return this.#entries;
+  }
+
+  /** Begins to keep entries, after taking in what that owner has. Called once, before connecting. */
+  async open(store: OutboxStore, owner: string): Promise<void> {
+    const kept = await this.#journal.open(store, owner);
+    // What was kept goes before what was sent while it was being read.
+    const later = [...this.#items.values()];
+    this.#items.clear();
+    this.#lanes.clear();
+    this.#takeIn(kept);
+    for (const item of later) {
+      if (!this.#items.has(item.entry.clientId)) {
+        this.#enqueue(item);
+      }
+    }
+  }
+
+  /** Takes over what another owner has left. */
+  async adopt(from: string): Promise<void> {
+    this.#takeIn(await this.#journal.adopt(from));
+    this.#lanes.pump();
+  }
+
+  add(roomId: string, content: string, options: SendOptions): OutboxEntry {
+    if (this.#isClosed) {
+      throw new ClosedError("the client is closed");
+    }
+    const clientId = options.clientId?.toLowerCase() ?? randomUuid();
+    if (!isUuid(clientId)) {
+      throw new RefusedError("bad_request", "clientId must be a UUID");
+    }
+    const known = this.#items.get(clientId);
+    if (known) {
+      return known.entry;
+    }
+    if (this.#items.size - this.#acked >= this.#options.maxEntries) {
+      throw new OutboxFullError(`${this.#options.maxEntries} messages wait already`);
+    }
+    const messageType = options.messageType ?? "text";
+    const message = {
+      ...{ clientId, roomId, content, messageType, createdAtMs: Date.now() },
+      ...placementOf(options),
+      ...(options.files?.length && { files: options.files }),
+    };
+    const item = this.#item({ ...message, state: "queued" }, false, false);
+    this.#enqueue(item);
+    this.#changed(item);
+    this.#keep(item);
+    return item.entry;
+  }
+
+  acked(clientId: string): Promise<void> {
+    const entry = this.#items.get(clientId)?.entry;
+    if (!entry) {
+      return Promise.reject(new KodamaError(`no message ${clientId} in the outbox`));
+    }
+    if (entry.state === "acked") {
+      return Promise.resolve();
+    }
+    if (entry.refusal) {
+      return Promise.reject(new RefusedError(entry.refusal.code, entry.refusal.message));
+    }
+    return new Promise((resolve, reject) => {
+      const waiters = this.#waiters.get(clientId) ?? [];
+      waiters.push({ resolve, reject });
+      this.#waiters.set(clientId, waiters);
+    });
+  }
+
+  retry(clientId: string): void {
+    const item = this.#items.get(clientId);
+    if (!item?.entry.refusal || this.#isClosed) {
+      return;
+    }
+    // To the end: it is sent after what waits already.
+    this.#items.delete(clientId);
+    const { refusal: _, ...message } = item.entry;
+    const again = this.#item({ ...message, state: "queued" }, false, item.isInherited);
+    this.#enqueue(again);
+    this.#changed(again);
+    this.#keep(again);
+  }
+
+  discard(clientId: string): boolean {
+    const item = this.#items.get(clientId);
+    if (!item || (item.entry.state !== "queued" && item.entry.state !== "refused")) {
+      return false;
+    }
+    this.#settle(clientId, new ClosedError("the message was given up"));
+    this.#drop(item);
+    return true;
+  }
+
+  /** Sends nothing any more; resolves when everything is written. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    this.#lanes.shut();
+    for (const [clientId, item] of this.#items) {
+      item.timer.stop();
+      this.#settle(clientId, new ClosedError("the client was closed"));
+    }
+    return this.settled;
+  }
+
+  /** Resolves when everything that was sent is written. */
+  get settled(): Promise<void> {
+    return this.#journal.settled;
+  }
+
+  // -------------------------------------------------------------------------------------------
+  // The connection
+
+  connected(link: Link): void {
+    this.#lanes.open(link);
+  }
+
+  disconnected(): void {
+    this.#lanes.shut();
+  }
+
+  /**
+   * The connection is about to be lost because a frame was too large. When one message was on its way
+   * alone it was that one; else the next connection sends one at a time.
+   */
+  frameTooLarge(): void {
+    const [suspect, ...others] = this.#lanes.flying;
+    const isFound = suspect !== undefined && others.length === 0;
+    this.#lanes.isNarrow = !isFound;
+    if (isFound) {
+      this.#refuse(suspect, { code: "too_large", message: "the frame is too large" });
+    }
+  }
+
+  ack(clientId: string): void {
+    const item = this.#items.get(clientId);
+    if (item?.entry.state === "sent" || item?.entry.state === "queued") {
+      this.#accepted(item);
+    }
+  }
+
+  /** A message of this user came: the final form of one of these, perhaps even before its ack. */
+  confirm(message: Message): void {
+    const item = this.#items.get(message.clientId);
+    if (item && item.entry.roomId === message.roomId) {
+      if (item.entry.state !== "acked") {
+        this.#accepted(item);
+      }
+      this.#drop(item, { ...item.entry, state: "confirmed", seq: message.seq });
+    }
+  }
+
+  /** The final forms of what is acked in that room will not be heard: do not wait for them. */
+  forgetAcked(roomId: string): void {
+    for (const item of [...this.#items.values()]) {
+      if (item.entry.roomId === roomId && item.entry.state === "acked") {
+        this.#drop(item);
+        this.#forgotten = [...this.#forgotten, item].slice(-MAX_ACKED);
+      }
+    }
+  }
+
+  refused(frame: ErrorFrame & { readonly clientId: string }): void {
+    const item =
+      this.#items.get(frame.clientId) ??
+      this.#forgotten.find(({ entry }) => entry.clientId === frame.clientId);
+    if (!item || item.entry.state === "refused") {
+      return;
+    }
+    const { code, message, retryAfterMs } = frame;
+    const isTransient = mayRepeat(frame, item.backoff.failures);
+    // After the ack, `internal` says that the message could not be stored, and was set aside.
+    if (!isTransient || (item.entry.state === "acked" && code === "internal")) {
+      this.#refuse(item, { code, message: message ?? "" });
+    } else if (item.entry.state === "sent") {
+      // The server names the least; a little more spreads those who were refused together.
+      const backoffMs = item.backoff.next();
+      const spread = 1 + this.#options.random() / 5;
+      const waitMs = retryAfterMs === undefined ? backoffMs : retryAfterMs * spread;
+      if (code === "rate_limited") {
+        this.#lanes.holdAll(waitMs);
+      }
+      this.#lanes.hold(item, waitMs);
+    }
+    // Otherwise it answers an earlier attempt; the one under way has its own answer.
+  }
+
+  // -------------------------------------------------------------------------------------------
+  // Items
+
+  #item(entry: OutboxEntry, isKept: boolean, isInherited: boolean): OutboxItem {
+    const { timing, random } = this.#options;
+    const backoff = new Backoff(timing.backoffBaseMs, timing.backoffCapMs, random);
+    return { entry, isKept, isInherited, backoff, timer: new Timer() };
+  }
+
+  #takeIn(kept: readonly StoredEntry[]): void {
+    for (const stored of kept) {
+      const { owner: _, order: __, refusal, ...message } = stored;
+      if (this.#items.has(message.clientId)) {
+        continue;
+      }
+      if (refusal) {
+        const item = this.#item({ ...message, state: "refused", refusal }, true, true);
+        this.#items.set(message.clientId, item);
+      } else {
+        this.#enqueue(this.#item({ ...message, state: "queued" }, true, true));
+      }
+    }
+    if (kept.length > 0) {
+      this.#entries.changed();
+    }
+  }
+
+  #enqueue(item: OutboxItem): void {
+    this.#items.set(item.entry.clientId, item);
+    this.#lanes.push(item);
+  }
+
+  /** Keeps it, and lets it go on its way then. */
+  #keep(item: OutboxItem): void {
+    const { clientId } = item.entry;
+    const letGo = () => {
+      item.isKept = true;
+      this.#lanes.pump();
+    };
+    // A store that hangs must not hold the message back for good.
+    const patience = new Timer();
+    patience.set(this.#options.timing.storeWaitMs, letGo);
+    const kept = this.#journal.keep(() => {
+      const isWanted = this.#items.get(clientId) === item && item.entry.state !== "acked";
+      return isWanted ? stored(item.entry) : undefined;
+    });
+    void kept.finally(() => {
+      patience.stop();
+      letGo();
+    });
+  }
+
+  #accepted(item: OutboxItem): void {
+    const { clientId } = item.entry;
+    this.#lanes.remove(item);
+    if (this.#lanes.isEmpty) {
+      this.#lanes.isNarrow = false;
+    }
+    this.#journal.remove(clientId);
+    this.#acked++;
+    this.#become(item, { state: "acked" });
+    this.#settle(clientId);
+    if (item.isInherited) {
+      item.timer.set(this.#options.timing.confirmTimeoutMs, () => this.#drop(item));
+    } else if (this.#acked > MAX_ACKED) {
+      const oldest = [...this.#items.values()].find((other) => other.entry.state === "acked");
+      if (oldest) {
+        this.#drop(oldest);
+      }
+    }
+    this.#lanes.pump();
+  }
+
+  #refuse(item: OutboxItem, refusal: Refusal): void {
+    this.#lanes.remove(item);
+    item.timer.stop();
+    const { clientId, state } = item.entry;
+    if (state === "acked" && this.#items.has(clientId)) {
+      this.#acked--;
+    }
+    this.#items.set(clientId, item);
+    this.#become(item, { state: "refused", refusal });
+    this.#settle(clientId, new RefusedError(refusal.code, refusal.message));
+    this.#keep(item);
+    this.#lanes.pump();
+  }
+
+  /** Out of the outbox. */
+  #drop(item: OutboxItem, last?: OutboxEntry): void {
+    const { clientId, state } = item.entry;
+    this.#lanes.remove(item);
+    item.timer.stop();
+    this.#items.delete(clientId);
+    if (state === "acked") {
+      this.#acked--;
+    } else {
+      this.#journal.remove(clientId);
+    }
+    this.#entries.changed();
+    if (last) {
+      this.#options.onChange(last);
+    }
+    this.#lanes.pump();
+  }
+
+  #become(item: OutboxItem, change: Partial<OutboxEntry>): void {
+    item.entry = { ...item.entry, ...change };
+    this.#changed(item);
+  }
+
+  #changed(item: OutboxItem): void {
+    this.#entries.changed();
+    this.#options.onChange(item.entry);
+  }
+
+  #settle(clientId: string, error?: Error): void {
+    const waiters = this.#waiters.get(clientId) ?? [];
+    this.#waiters.delete(clientId);
+    for (const waiter of waiters) {
+      if (error) {
+        waiter.reject(error);
+      } else {
+        waiter.resolve();
+      }
+    }
+  }
+}
+
+/** What is kept of an entry. */
+function stored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
+  const { clientId, roomId, content, messageType, createdAtMs, files, refusal } = entry;
+  return {
+    ...{ clientId, roomId, content, messageType, createdAtMs },
+    ...placementOf(entry),
+    ...(files && { files }),
+    ...(refusal && { refusal }),
+  };
+}
+
+/** Whether the same message may be taken later. */
+function mayRepeat({ code, retryAfterMs }: ErrorFrame, internalFailures: number): boolean {
+  switch (code) {
+    case "busy":
+    case "rate_limited":
+      return true;
+    case "internal":
+      return internalFailures < MAX_INTERNAL;
+    default:
+      // A code of a later version says with a time that it is not for good.
+      return retryAfterMs !== undefined;
+  }
+}

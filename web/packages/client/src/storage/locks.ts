@@ -1,0 +1,237 @@
+import { Timer } from "../runtime/timing.js";
+import { randomUuid } from "../runtime/uuid.js";
+import type { Locks } from "../types.js";
+import { type Database, done } from "./database.js";
+
+/** The Web Locks API: across tabs, and free by itself when a tab is gone. */
+export class WebLocks implements Locks {
+  constructor(private readonly manager: LockManager) {}
+
+  async hold<T>(name: string, task: () => Promise<T>): Promise<T> {
+    return await this.manager.request(name, task);
+  }
+
+  take(name: string, waitMs: number): Promise<(() => void) | undefined> {
+    return new Promise((resolve, reject) => {
+      const options: LockOptions =
+        waitMs > 0 ? { signal: AbortSignal.timeout(waitMs) } : { ifAvailable: true };
+      this.manager
+        .request(name, options, (lock) => {
+          if (lock) {
+            return new Promise<void>((release) => resolve(() => release()));
+          }
+          resolve(undefined);
+          return undefined;
+        })
+        .catch((error: unknown) => {
+          if (options.signal?.aborted) {
+            resolve(undefined);
+          } else {
+            reject(error);
+          }
+        });
+    });
+  }
+}
+
+/** Within this process: for Node, and for tests that play several tabs. */
+export class LocalLocks implements Locks {
+  readonly #waiting = new Map<string, (() => void)[]>();
+
+  async hold<T>(name: string, task: () => Promise<T>): Promise<T> {
+    const release = await this.take(name, Number.POSITIVE_INFINITY);
+    try {
+      return await task();
+    } finally {
+      release?.();
+    }
+  }
+
+  take(name: string, waitMs: number): Promise<(() => void) | undefined> {
+    const waiting = this.#waiting.get(name);
+    if (!waiting) {
+      this.#waiting.set(name, []);
+      return Promise.resolve(this.#releaser(name));
+    }
+    if (waitMs <= 0) {
+      return Promise.resolve(undefined);
+    }
+    return new Promise((resolve) => {
+      const timer = new Timer();
+      const turn = () => {
+        timer.stop();
+        resolve(this.#releaser(name));
+      };
+      waiting.push(turn);
+      if (Number.isFinite(waitMs)) {
+        timer.set(waitMs, () => {
+          waiting.splice(waiting.indexOf(turn), 1);
+          resolve(undefined);
+        });
+      }
+    });
+  }
+
+  #releaser(name: string): () => void {
+    let released = false;
+    return () => {
+      if (released) {
+        return;
+      }
+      released = true;
+      const next = this.#waiting.get(name)?.shift();
+      if (next) {
+        next();
+      } else {
+        this.#waiting.delete(name);
+      }
+    };
+  }
+}
+
+interface Lease {
+  readonly holder: string;
+  readonly untilMs: number;
+}
+
+/** Short tasks end well within this; see `hold`. */
+const HOLD_MS = 30_000;
+/** Browsers run a hidden tab's timers once a minute, so that renewals may be that far apart. */
+const TAKE_MS = 100_000;
+const RENEW_MS = 20_000;
+const POLL_MS = 100;
+
+/**
+ * Leases in IndexedDB, for pages without the Web Locks API (which needs a secure context; a server
+ * in a home network is often reached without TLS). Transactions make taking one atomic across tabs.
+ * A page that is left has no time for one any more, and leaves a note in `localStorage` instead. The
+ * lease of a tab that crashed is free after 100 s; one held for a task, which must end within 20 s,
+ * after 30 s.
+ */
+export class LeaseLocks implements Locks {
+  readonly #holder = randomUuid();
+
+  constructor(private readonly database: Database) {}
+
+  async hold<T>(name: string, task: () => Promise<T>): Promise<T> {
+    const lease = await this.#acquire(name, HOLD_MS, Number.POSITIVE_INFINITY);
+    try {
+      return await task();
+    } finally {
+      await this.#release(name, lease);
+    }
+  }
+
+  async take(name: string, waitMs: number): Promise<(() => void) | undefined> {
+    const lease = await this.#acquire(name, TAKE_MS, waitMs);
+    if (lease === undefined) {
+      return undefined;
+    }
+    // Housekeeping, which can wait for the next time.
+    this.#sweep().catch(() => {});
+    const renewal = setInterval(() => {
+      // A renewal that fails leaves the lease to run out; the next one may succeed.
+      this.#put(name, lease, TAKE_MS).catch(() => {});
+    }, RENEW_MS);
+    const leave = (event: Event) => {
+      // A page that is only put away may be shown again.
+      if (!(event as PageTransitionEvent).persisted) {
+        note(name, lease);
+      }
+    };
+    globalThis.addEventListener?.("pagehide", leave);
+    return () => {
+      clearInterval(renewal);
+      globalThis.removeEventListener?.("pagehide", leave);
+      void this.#release(name, lease);
+    };
+  }
+
+  /** The holder's name once it has the lease; undefined after the wait. */
+  async #acquire(name: string, leaseMs: number, waitMs: number): Promise<string | undefined> {
+    const holder = `${this.#holder}:${randomUuid()}`;
+    const deadline = Date.now() + waitMs;
+    while (!(await this.#put(name, holder, leaseMs))) {
+      if (Date.now() >= deadline) {
+        return undefined;
+      }
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS * (0.5 + Math.random())));
+    }
+    return holder;
+  }
+
+  /** Takes or renews; false when somebody else has it. */
+  #put(name: string, holder: string, leaseMs: number): Promise<boolean> {
+    return this.database.run("leases", "readwrite", async (store) => {
+      const lease = await done<Lease | undefined>(store.get(name));
+      if (lease && lease.holder !== holder && isHeld(name, lease)) {
+        return false;
+      }
+      await done(store.put({ holder, untilMs: Date.now() + leaseMs } satisfies Lease, name));
+      if (lease?.holder !== holder) {
+        forgetNote(name);
+      }
+      return true;
+    });
+  }
+
+  /** Removes what dead tabs have left, or it would be there for ever. */
+  #sweep(): Promise<void> {
+    return this.database.run("leases", "readwrite", async (store) => {
+      const [names, leases] = await Promise.all([
+        done(store.getAllKeys()),
+        done<Lease[]>(store.getAll()),
+      ]);
+      for (const [index, name] of names.entries()) {
+        const lease = leases[index];
+        if (lease && !isHeld(String(name), lease)) {
+          store.delete(name);
+          forgetNote(String(name));
+        }
+      }
+    });
+  }
+
+  async #release(name: string, holder: string | undefined): Promise<void> {
+    try {
+      await this.database.run("leases", "readwrite", async (store) => {
+        const lease = await done<Lease | undefined>(store.get(name));
+        if (lease?.holder === holder) {
+          await done(store.delete(name));
+        }
+      });
+    } catch {
+      // It runs out by itself.
+    }
+  }
+}
+
+function isHeld(name: string, lease: Lease): boolean {
+  return lease.untilMs > Date.now() && noted(name) !== lease.holder;
+}
+
+const NOTE = "kodama:left:";
+
+/** Says that the page which holds this lease is gone. */
+function note(name: string, holder: string): void {
+  try {
+    globalThis.localStorage?.setItem(NOTE + name, holder);
+  } catch {
+    // Not allowed here: the lease runs out by itself.
+  }
+}
+
+/** Who has left, and it was the last holder if the lease still bears that name. */
+function noted(name: string): string | undefined {
+  try {
+    return globalThis.localStorage?.getItem(NOTE + name) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function forgetNote(name: string): void {
+  if (noted(name) !== undefined) {
+    globalThis.localStorage?.removeItem(NOTE + name);
+  }
+}

@@ -1,0 +1,77 @@
+import { withChanges } from "../changes/pending-change.js";
+import type { Message, PendingChange, Readable } from "../types.js";
+
+/** A message with changes, and what that looks like. */
+interface Shown {
+  readonly of: Message;
+  readonly changes: readonly PendingChange[];
+  readonly message: Message;
+}
+
+/** Messages of one room with the changes that were made here. One that looks as before is the same object. */
+export class Preview {
+  readonly #selfId: string;
+  readonly #end: () => void;
+  /** By `seq`, in the order made. */
+  #changes: ReadonlyMap<number, readonly PendingChange[]> = new Map();
+  #shown: ReadonlyMap<number, Shown> = new Map();
+
+  constructor(
+    pending: Readable<readonly PendingChange[]>,
+    roomId: string,
+    selfId: string,
+    onChange: () => void,
+  ) {
+    this.#selfId = selfId;
+    const read = () => {
+      const before = this.#changes;
+      const changes = new Map<number, PendingChange[]>();
+      for (const change of pending.get()) {
+        if (change.roomId === roomId) {
+          changes.set(change.seq, [...(changes.get(change.seq) ?? []), change]);
+        }
+      }
+      this.#changes = changes;
+      return before.size + changes.size > 0;
+    };
+    read();
+    this.#end = pending.subscribe(() => read() && onChange());
+  }
+
+  of(messages: readonly Message[]): readonly Message[] {
+    if (this.#changes.size === 0) {
+      return messages;
+    }
+    const shown = new Map<number, Shown>();
+    const result = messages.map((message) => {
+      const changes = this.#changes.get(message.seq);
+      if (!changes) {
+        return message;
+      }
+      const before = this.#shown.get(message.seq);
+      const next =
+        before?.of === message && isSame(before.changes, changes)
+          ? before
+          : { of: message, changes, message: withChanges(message, changes, this.#selfId) };
+      shown.set(message.seq, next);
+      return next.message;
+    });
+    this.#shown = shown;
+    return result;
+  }
+
+  close(): void {
+    this.#end();
+  }
+}
+
+/** Whether they are the same to look at: that one is on its way does not matter. */
+function isSame(some: readonly PendingChange[], others: readonly PendingChange[]): boolean {
+  return (
+    some.length === others.length &&
+    some.every(({ deed, state }, i) => {
+      const other = others[i];
+      return other?.deed === deed && (other.state === "refused") === (state === "refused");
+    })
+  );
+}

@@ -1,0 +1,354 @@
+import { KodamaError, ProblemError } from "../errors.js";
+import { Computed } from "../runtime/readable.js";
+import type {
+  HistoryRange,
+  Message,
+  MessagePage,
+  OutboxEntry,
+  Readable,
+  ThreadView,
+} from "../types.js";
+import { newer, Present } from "./message-change-tracker.js";
+import { Preview } from "./pending-change-overlay.js";
+import type { TimelineSource } from "./timeline.js";
+
+/** Replies in a page. */
+const PAGE = 100;
+
+/** Between two loads of what is told of live and not in the history yet; and how many there are. */
+const RELOAD_MS = 200;
+const MAX_RELOADS = 5;
+
+/** What a thread needs of the client in whose room it is. */
+export type ThreadSource = Omit<TimelineSource, "api"> & {
+  readonly api: TimelineSource["api"] & {
+    readonly changes: { message(roomId: string, seq: number): Promise<Message> };
+  };
+};
+
+/**
+ * A message and a window of its replies, without gaps. The window starts at the newest replies or around
+ * a given one, and grows in both directions on request. New replies are appended unless `hasAfter`.
+ * Edits, deletions and unsent replies are included. Loads never reject: see `error` in the view.
+ */
+export class Thread implements Readable<ThreadView> {
+  readonly roomId: string;
+  readonly rootSeq: number;
+  readonly get: () => ThreadView;
+  readonly subscribe: (listener: () => void) => () => void;
+  readonly #client: ThreadSource;
+  readonly #view: Computed<ThreadView>;
+  readonly #abort = new AbortController();
+  readonly #present: Present;
+  readonly #preview: Preview;
+  readonly #ends: (() => void)[];
+  #root: Message | undefined;
+  /** Ascending by `seq`. */
+  #replies: readonly Message[] = [];
+  #status: ThreadView["status"] = "loading";
+  #error: Error | undefined;
+  #hasBefore = false;
+  #hasAfter = false;
+  #isLoadingBefore = false;
+  #isLoadingAfter = false;
+  #isLoading = false;
+  /** Where the last requested window is; undefined for the newest replies. */
+  #aroundSeq: number | undefined;
+  /** Counts requested windows, so that responses for an earlier one are ignored. */
+  #generation = 0;
+  /** The highest `seq` of a reply that is known to exist. */
+  #knownSeq = 0;
+  /** Replies may have been missed. */
+  #isUnsure = false;
+
+  /**
+   * Starts loading at once. Call `close` when the thread is no longer shown.
+   *
+   * @param of a `KodamaClient`
+   * @param rootSeq the message that starts the thread
+   * @param aroundSeq where the first window is, as in `loadAround`; by default at the newest replies
+   */
+  constructor(of: { source(): ThreadSource }, roomId: string, rootSeq: number, aroundSeq?: number) {
+    const client = of.source();
+    this.roomId = roomId;
+    this.rootSeq = rootSeq;
+    this.#client = client;
+    this.#view = new Computed(() => this.#compute());
+    this.get = this.#view.get;
+    this.subscribe = this.#view.subscribe;
+    this.#present = new Present(client.changes, roomId, {
+      first: () => rootSeq,
+      replace: (states) => this.#replace(states),
+      readAnew: () => this.#reload(),
+      since: (range) => client.api.changes.since(roomId, range, { signal: this.#abort.signal }),
+    });
+    this.#preview = new Preview(client.pendingChanges, roomId, client.userId, () =>
+      this.#view.changed(),
+    );
+    const missed = (room: { readonly roomId: string }) => {
+      if (room.roomId === roomId) {
+        this.#isUnsure = true;
+        this.retry();
+        void this.#catchUp();
+      }
+    };
+    this.#ends = [
+      () => this.#present.close(),
+      () => this.#preview.close(),
+      client.outbox.subscribe(() => this.#view.changed()),
+      client.on("message", (message) => this.#live(message)),
+      client.on("gap", missed),
+      client.on("welcome", () => missed({ roomId })),
+      client.on("restored", (room) => {
+        if (room.roomId === roomId) {
+          this.#reload();
+        }
+      }),
+    ];
+    void this.#begin(aroundSeq);
+  }
+
+  /** Loads the replies before the oldest one here. Does nothing while it does so, or none is there. */
+  async loadBefore(): Promise<void> {
+    const first = this.#replies[0];
+    if (!first || !this.#hasBefore || this.#isLoadingBefore) {
+      return;
+    }
+    this.#isLoadingBefore = true;
+    this.#view.changed();
+    try {
+      const page = await this.#page({ beforeSeq: first.seq });
+      if (this.#replies[0]?.seq === first.seq) {
+        this.#replies = [...page.messages, ...this.#replies];
+        this.#hasBefore = page.hasMore && page.messages.length > 0;
+        this.#present.joined(page.rev);
+      }
+      this.#error = undefined;
+    } catch (error) {
+      this.#failed(error);
+    }
+    this.#isLoadingBefore = false;
+    this.#view.changed();
+  }
+
+  /** Loads the next page of newer replies. Does nothing unless `hasAfter`, or while it is loading one. */
+  async loadAfter(): Promise<void> {
+    const afterSeq = this.#lastSeq;
+    if (!this.#hasAfter || this.#isLoadingAfter) {
+      return;
+    }
+    this.#isLoadingAfter = true;
+    this.#view.changed();
+    try {
+      const page = await this.#page({ afterSeq });
+      if (this.#lastSeq === afterSeq) {
+        this.#append(page.messages);
+        this.#hasAfter = page.hasMore && page.messages.length > 0;
+        this.#present.joined(page.rev);
+      }
+      this.#error = undefined;
+    } catch (error) {
+      this.#failed(error);
+    }
+    this.#isLoadingAfter = false;
+    this.#view.changed();
+    await this.#catchUp();
+  }
+
+  /**
+   * Replaces the window with the replies around `seq`, which need not be a reply itself, or with the
+   * newest replies if the room has no such `seq`. Of several overlapping calls the last one wins.
+   */
+  loadAround(seq: number): Promise<void> {
+    return this.#begin(seq);
+  }
+
+  /** Replaces the window with the newest replies, unless it already ends with them. */
+  async loadNewest(): Promise<void> {
+    if (this.#hasAfter || (this.#isLoading && this.#aroundSeq !== undefined)) {
+      await this.#begin(undefined);
+    }
+  }
+
+  /** After `failed`: tries again. (It also does so by itself after each reconnect.) */
+  retry(): void {
+    if (this.#status === "failed") {
+      this.#status = "loading";
+      this.#view.changed();
+      void this.#begin(this.#aroundSeq);
+    }
+  }
+
+  close(): void {
+    this.#abort.abort();
+    for (const end of this.#ends) {
+      end();
+    }
+  }
+
+  get #lastSeq(): number {
+    return this.#replies.at(-1)?.seq ?? this.rootSeq;
+  }
+
+  /** Whether the window should end with the newest reply but may not. */
+  get #isBehind(): boolean {
+    return !this.#hasAfter && (this.#isUnsure || this.#knownSeq > this.#lastSeq);
+  }
+
+  #compute(): ThreadView {
+    const here = this.#root ? [this.#root, ...this.#replies] : this.#replies;
+    const shown = this.#preview.of(here);
+    const messages = this.#root ? shown.slice(1) : shown;
+    return {
+      status: this.#status,
+      ...(this.#root && shown[0] && { root: shown[0] }),
+      messages,
+      pending: this.#pending(),
+      hasBefore: this.#hasBefore,
+      loadingBefore: this.#isLoadingBefore,
+      hasAfter: this.#hasAfter,
+      loadingAfter: this.#isLoadingAfter,
+      ...(this.#error && { error: this.#error }),
+    };
+  }
+
+  /** What is on its way, without what is here already. */
+  #pending(): readonly OutboxEntry[] {
+    const { outbox, userId } = this.#client;
+    const own = this.#replies.filter((message) => message.userId === userId);
+    const placed = new Set(own.map((message) => message.clientId));
+    return outbox
+      .get()
+      .filter(
+        (entry) =>
+          entry.roomId === this.roomId &&
+          entry.threadSeq === this.rootSeq &&
+          !placed.has(entry.clientId),
+      );
+  }
+
+  #replace(states: readonly Message[]): void {
+    const bySeq = new Map(states.map((state) => [state.seq, state]));
+    const next = (message: Message) => {
+      const state = bySeq.get(message.seq);
+      return state ? newer(message, state) : message;
+    };
+    this.#root &&= next(this.#root);
+    this.#replies = this.#replies.map(next);
+    this.#view.changed();
+  }
+
+  #live(message: Message): void {
+    if (message.roomId !== this.roomId || message.threadSeq !== this.rootSeq) {
+      return;
+    }
+    const isNext =
+      this.#status === "ready" && !(this.#isLoading || this.#hasAfter || this.#isBehind);
+    this.#knownSeq = Math.max(this.#knownSeq, message.seq);
+    if (isNext) {
+      this.#append([message]);
+      this.#view.changed();
+    } else {
+      void this.#catchUp();
+    }
+  }
+
+  #append(messages: readonly Message[]): void {
+    const last = this.#lastSeq;
+    this.#replies = [...this.#replies, ...messages.filter((message) => message.seq > last)];
+  }
+
+  /** The server was restored from a backup: what is known of the thread may be wrong. */
+  #reload(): void {
+    this.#knownSeq = 0;
+    void this.#begin(this.#hasAfter ? this.#lastSeq : undefined);
+  }
+
+  /** Loads the root and a new window of replies. */
+  async #begin(aroundSeq: number | undefined): Promise<void> {
+    const generation = ++this.#generation;
+    this.#aroundSeq = aroundSeq;
+    this.#isLoading = true;
+    try {
+      const around =
+        aroundSeq === undefined ? undefined : await this.#page({ aroundSeq }).catch(ignoreNotFound);
+      // The replies first: what changes until the root is read is then a change of both.
+      const page = around ?? (await this.#page({}));
+      // The root may have expired before its replies.
+      const root = await this.#client.api.changes
+        .message(this.roomId, this.rootSeq)
+        .catch(ignoreNotFound);
+      if (generation !== this.#generation) {
+        return;
+      }
+      this.#root = root;
+      this.#replies = page.messages;
+      this.#hasBefore = page.hasBefore ?? page.hasMore;
+      this.#hasAfter = page.hasAfter ?? false;
+      this.#present.begin(page.rev);
+      this.#status = "ready";
+      this.#error = undefined;
+    } catch (error) {
+      if (generation !== this.#generation) {
+        return;
+      }
+      this.#status = this.#status === "ready" ? "ready" : "failed";
+      this.#failed(error);
+    }
+    this.#isLoading = false;
+    this.#view.changed();
+    await this.#catchUp();
+  }
+
+  /** Loads the replies after the newest one here, as long as there may be some. */
+  async #catchUp(): Promise<void> {
+    if (this.#isLoading || this.#status !== "ready" || !this.#isBehind) {
+      return;
+    }
+    const generation = this.#generation;
+    const isCurrent = () => generation === this.#generation && !this.#abort.signal.aborted;
+    this.#isLoading = true;
+    try {
+      for (let tries = 0; isCurrent() && this.#isBehind; ) {
+        const afterSeq = this.#lastSeq;
+        const page = await this.#page({ afterSeq });
+        if (!isCurrent()) {
+          return;
+        }
+        this.#append(page.messages);
+        this.#present.joined(page.rev);
+        this.#isUnsure = page.hasMore;
+        tries = this.#lastSeq > afterSeq ? 0 : tries + 1;
+        if (tries > MAX_RELOADS) {
+          throw new KodamaError(`the thread ends before ${this.#knownSeq}`);
+        }
+        if (this.#isBehind && tries > 0) {
+          await new Promise((resolve) => setTimeout(resolve, RELOAD_MS * tries));
+        }
+      }
+      this.#error = undefined;
+    } catch (error) {
+      this.#failed(error); // The next connection tries again.
+    }
+    if (isCurrent()) {
+      this.#isLoading = false;
+      this.#view.changed();
+    }
+  }
+
+  #failed(error: unknown): void {
+    this.#error = error instanceof Error ? error : new Error(String(error));
+  }
+
+  #page(range: HistoryRange): Promise<MessagePage> {
+    const { roomId, rootSeq: threadSeq } = this;
+    const { signal } = this.#abort;
+    return this.#client.api.messages(roomId, { threadSeq, limit: PAGE, ...range }, { signal });
+  }
+}
+
+function ignoreNotFound(error: unknown): undefined {
+  if (!(error instanceof ProblemError && error.status === 404)) {
+    throw error;
+  }
+}

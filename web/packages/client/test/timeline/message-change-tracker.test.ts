@@ -1,0 +1,224 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { ChangeFeed, type Changes } from "../../src/changes/change-feed.js";
+import type { ChangePage, ChangeRange, Message, Timeline } from "../../src/index.js";
+import { Present } from "../../src/timeline/message-change-tracker.js";
+import { elapse } from "../fake/clock.js";
+import { atEnd, Ear, startServer, until } from "../fake/harness.js";
+import { Random } from "../fake/random.js";
+import type { FakeServer, Fate } from "../fake/server.js";
+
+const ROOM = "r1";
+const REACTIONS = ["👍", "了解", "🎉"];
+let server: FakeServer;
+
+beforeEach(async () => {
+  server = await startServer();
+  server.room(ROOM, "ann", "bob");
+});
+
+function write(count: number): void {
+  for (let i = 0; i < count; i++) {
+    server.append(ROOM, "bob", crypto.randomUUID(), "old");
+  }
+}
+
+async function open(ear: Ear): Promise<Timeline> {
+  const timeline = ear.client.timeline(ROOM);
+  atEnd(() => timeline.close());
+  await until(() => expect(timeline.get().status).toBe("ready"));
+  return timeline;
+}
+
+/** What was asked for to catch up with changes. */
+const reads = () =>
+  server.queries.filter((url) => url.includes("/changes")).map((url) => url.replace(/^[^?]*/, ""));
+
+const at = (timeline: Timeline, seq: number) =>
+  timeline.get().messages.find((message) => message.seq === seq);
+
+/** What a fresh read of the same messages gives. */
+async function fresh(ear: Ear, timeline: Timeline): Promise<readonly Message[]> {
+  const afterSeq = (timeline.get().messages[0]?.seq ?? 1) - 1;
+  return (await ear.client.api.messages(ROOM, { afterSeq, limit: 200 })).messages;
+}
+
+describe("messages of a timeline", () => {
+  it("should be as they are now", async () => {
+    write(3);
+    const timeline = await open(await new Ear(server, "ann").online());
+    const [first] = timeline.get().messages;
+
+    server.change(ROOM, (room) => room.edit(2, "new"));
+    await until(() => expect(at(timeline, 2)).toMatchObject({ content: "new", rev: 1 }));
+    expect(at(timeline, 1)).toBe(first);
+
+    server.change(ROOM, (room) => room.delete(2));
+    await until(() => expect(at(timeline, 2)?.messageType).toBe("deleted"));
+  });
+
+  it("should have the buttons that their program gives them now", async () => {
+    write(2);
+    const timeline = await open(await new Ear(server, "ann").online());
+    const labels = () => at(timeline, 1)?.buttons?.map(({ label }) => label);
+
+    server.change(ROOM, (room) => room.answer(1, "Deploy?", "Yes", "No"));
+    await until(() => expect(labels()).toEqual(["Yes", "No"]));
+
+    server.change(ROOM, (room) => room.answer(1, "Deploying", "Stop"));
+    await until(() => expect(labels()).toEqual(["Stop"]));
+
+    server.change(ROOM, (room) => room.delete(1));
+    await until(() => expect(at(timeline, 1)?.messageType).toBe("deleted"));
+    expect(labels()).toBeUndefined();
+  });
+
+  it("should remember which reactions are one's own", async () => {
+    write(1);
+    const timeline = await open(await new Ear(server, "ann").online());
+    const mine = () => at(timeline, 1)?.reactions?.map((one) => [one.reaction, one.mine]);
+
+    server.change(ROOM, (room) => room.react(1, "ann", "👍"));
+    server.change(ROOM, (room) => room.react(1, "bob", "了解"));
+
+    await until(() =>
+      expect(mine()).toEqual([
+        ["👍", true],
+        ["了解", false],
+      ]),
+    );
+  });
+
+  it("should ask for changes that were lost, from the oldest message on that is here", async () => {
+    write(60);
+    const ann = await new Ear(server, "ann").online();
+    const timeline = await open(ann);
+    server.faults.outgoing = (frame) => (frame.type === "changes" ? "lose" : "pass");
+    server.change(ROOM, (room) => room.edit(20, "one"));
+    server.faults.outgoing = () => "pass";
+    server.change(ROOM, (room) => room.edit(21, "two"));
+
+    await until(() => expect(at(timeline, 20)?.content).toBe("one"));
+    expect(at(timeline, 21)?.content).toBe("two");
+    expect(reads()).toEqual(["?after_rev=0&min_seq=11&limit=200"]);
+  });
+
+  it("should have what was changed during an absence, and ask for nothing else", async () => {
+    write(3);
+    const timeline = await open(await new Ear(server, "ann").online());
+    server.closeAll(1012);
+    server.change(ROOM, (room) => room.edit(1, "meanwhile"));
+    await until(() => expect(at(timeline, 1)?.content).toBe("meanwhile"));
+    expect(reads()).toHaveLength(1);
+
+    server.closeAll(1012);
+    await until(() => expect(server.history).toHaveLength(3));
+    await until(() => expect(server.only.userId).toBe("ann"));
+    server.change(ROOM, (room) => room.edit(1, "again"));
+    await until(() => expect(at(timeline, 1)?.content).toBe("again"));
+    expect(reads()).toHaveLength(1);
+  });
+
+  it("should be read anew after a backup was restored", async () => {
+    write(3);
+    const timeline = await open(await new Ear(server, "ann").online());
+    server.change(ROOM, (room) => room.edit(1, "lost"));
+    await until(() => expect(at(timeline, 1)?.rev).toBe(1));
+    server.restore(ROOM, 3);
+    server.append(ROOM, "bob", crypto.randomUUID(), "new");
+    server.closeAll(1012);
+    await until(() => expect(at(timeline, 4)?.content).toBe("new"));
+    await until(() => expect(at(timeline, 1)?.rev).toBeUndefined());
+    server.change(ROOM, (room) => room.edit(2, "after it"));
+    await until(() => expect(at(timeline, 2)?.content).toBe("after it"));
+  });
+});
+
+describe("changes in several pages", () => {
+  // They would not say which reactions are one's own, of a message that the first page left out.
+  it("should not be mixed with those that come unasked", async () => {
+    const feed = new ChangeFeed();
+    const taken: string[] = [];
+    const asked: (number | undefined)[] = [];
+    const answers: ((page: ChangePage) => void)[] = [];
+    const present = new Present(feed, ROOM, {
+      first: () => 1,
+      replace: (states) => taken.push(...states.map(({ content }) => content)),
+      readAnew: () => {},
+      since: ({ afterRev }: ChangeRange) => {
+        asked.push(afterRev);
+        return new Promise((resolve) => answers.push(resolve));
+      },
+    });
+    atEnd(() => present.close());
+    const state = (content: string) => [{ content } as Message];
+    const unasked = (afterRev: number, rev: number, content: string): Changes => ({
+      type: "changes",
+      roomId: ROOM,
+      afterRev,
+      rev,
+      messages: state(content),
+    });
+
+    present.begin(0);
+    feed.changed(unasked(150, 201, "a jump"));
+    answers[0]?.({ messages: state("first page"), rev: 200, hasMore: true });
+    await until(() => expect(asked).toEqual([0, 200]));
+    feed.changed(unasked(199, 202, "between"));
+    answers[1]?.({ messages: state("second page"), rev: 202, hasMore: false });
+    await until(() => expect(taken).toEqual(["first page", "second page"]));
+    feed.changed(unasked(202, 203, "live"));
+
+    expect(taken).toEqual(["first page", "second page", "live"]);
+    expect(asked).toHaveLength(2);
+  });
+});
+
+describe("an old page and all changes", () => {
+  it.each(Array.from({ length: 12 }, (_, seed) => seed))(
+    "should be what a fresh page is, whatever is lost, late or repeated (seed %i)",
+    async (seed) => {
+      const random = new Random(seed);
+      write(120);
+      const ann = await new Ear(server, "ann").online();
+      const [timeline, other] = [await open(ann), await open(ann)];
+      server.faults.outgoing = (frame): Fate => {
+        if (frame.type === "welcome" || random.chance(0.5)) {
+          return "pass";
+        }
+        // A message never comes after its changes.
+        const late = frame.type === "message" ? "lose" : { delayMs: random.below(30) };
+        return random.pick(["lose", "twice", late]);
+      };
+
+      for (let i = 0; i < 150; i++) {
+        const seq = 1 + random.below(server.messages(ROOM).length);
+        const who = random.pick(["ann", "bob"]);
+        const deed = random.below(20);
+        if (deed === 0) {
+          void timeline.loadBefore();
+        } else if (deed === 1) {
+          server.closeAll(1012);
+        } else if (deed < 5) {
+          server.post(ROOM, "bob", "live");
+        } else if (deed < 15) {
+          server.change(ROOM, (room) => room.react(seq, who, random.pick(REACTIONS)));
+        } else if (deed < 19) {
+          server.change(ROOM, (room) => room.edit(seq, `edit ${i}`));
+        } else {
+          server.change(ROOM, (room) => room.delete(seq));
+        }
+        if (random.chance(0.3)) {
+          await elapse(random.below(8));
+        }
+      }
+      server.faults.outgoing = () => "pass";
+      // Somebody writes and changes something, some time: that tells what was lost last.
+      server.post(ROOM, "bob", "live");
+      server.change(ROOM, (room) => room.react(1, "bob", "👀"));
+
+      for (const one of [timeline, other]) {
+        await until(async () => expect(one.get().messages).toEqual(await fresh(ann, one)));
+      }
+    },
+  );
+});
