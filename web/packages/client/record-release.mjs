@@ -2,7 +2,7 @@
 // From then on `npm run typecheck` holds later versions to it, as
 // server/src/test/resources/releases/README.md says.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -30,14 +30,23 @@ execFileSync(
 const read = (module) => readFileSync(join(emitted, `${module}.d.ts`), "utf8");
 
 const index = read("index");
-const modules = [...index.matchAll(/from "\.\/(.*)\.js"/g)].map((found) => found[1]);
+const modulesOf = (pattern) => [...index.matchAll(pattern)].map((found) => found[1]);
+const typeModules = modulesOf(/\* from "\.\/(.*)\.js"/g);
+// `KodamaApi` and `AdminApi` inherit methods from classes that the package does not export.
+const baseModules = readdirSync(emitted, { recursive: true })
+  .filter((file) => /(api-base|methods)\.d\.ts$/.test(file))
+  .map((file) => file.replace(".d.ts", ""))
+  .sort();
+const modules = [...modulesOf(/from "\.\/(.*)\.js"/g), ...baseModules];
+const namedExports = new Set(index.replace(/ from ".*"/g, "").match(/\w+/g));
 const declarations = modules.map((module) =>
   hideConstructors(module, read(module).replace(PRIVATE, ""))
     .replace(/^import .*\n/gm, "")
+    .replace(/class ApiBase \{\n/, "$&    protected constructor(...own: any[]);\n")
     .replace(HOST, 'type Host = import("@kodama/client").KodamaClient;')
     .replace(
-      /^export (?=(?:declare )?(?:interface|type|class|const|function) (\w+))/gm,
-      (word, name) => (module === "types" || new RegExp(`\\b${name}\\b`).test(index) ? word : ""),
+      /^export (?=(?:declare )?(?:abstract )?(?:interface|type|class|const|function) (\w+))/gm,
+      (word, name) => (typeModules.includes(module) || namedExports.has(name) ? word : ""),
     ),
 );
 rmSync(emitted, { recursive: true });

@@ -1,12 +1,23 @@
 import type { KodamaApi } from "./api/kodama-api.js";
+import type { Message } from "./api/messages/types.js";
+import type { User } from "./api/users/types.js";
+import type { TokenSource } from "./auth/types.js";
 import { ChangeFeed } from "./changes/change-feed.js";
 import { ChangeOutbox, type LocalChanges } from "./changes/change-outbox.js";
+import type { StoredChange } from "./changes/types.js";
 import { comebackAfter } from "./connection/close-codes.js";
 import type { Link } from "./connection/connection.js";
 import { Deliveries } from "./connection/delivery-reporter.js";
 import type { ErrorFrame, ServerFrame } from "./connection/frames.js";
 import { Lifeline } from "./connection/reconnector.js";
 import { Signals } from "./connection/signals.js";
+import type {
+  ConnectionState,
+  Feature,
+  MarkedUnread,
+  RoomChange,
+  Welcome,
+} from "./connection/types.js";
 import {
   ClosedError,
   KodamaError,
@@ -14,35 +25,21 @@ import {
   RefusedError,
   UnauthenticatedError,
 } from "./errors.js";
+import type { KodamaEvents } from "./events.js";
 import type { LiveEvents } from "./live-events/live-events.js";
 import { checkContent, LEAST_LIMITS } from "./outbox/content-limits.js";
 import { Outbox } from "./outbox/outbox.js";
+import type { OutboxEntry, OutboxStore, SendOptions } from "./outbox/types.js";
 import { Emitter } from "./runtime/emitter.js";
 import { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
+import type { Readable } from "./runtime/types.js";
 import { Tab } from "./storage/tab.js";
+import type { Locks } from "./storage/types.js";
 import { MemoryCursors } from "./sync/memory-cursors.js";
 import { RoomStreams } from "./sync/room-streams.js";
+import type { CursorStore, StartAt } from "./sync/types.js";
 import type { ThreadSource } from "./timeline/thread.js";
 import { Timeline } from "./timeline/timeline.js";
-import type {
-  ConnectionState,
-  CursorStore,
-  Feature,
-  KodamaEvents,
-  Locks,
-  MarkedUnread,
-  Message,
-  OutboxEntry,
-  OutboxStore,
-  Readable,
-  RoomChange,
-  SendOptions,
-  StartAt,
-  StoredChange,
-  TokenSource,
-  User,
-  Welcome,
-} from "./types.js";
 
 export interface ClientOptions {
   /** Whose connection it is, and the API that goes with it; somebody must be signed in. */

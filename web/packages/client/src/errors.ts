@@ -1,4 +1,5 @@
-import type { ErrorCode, FullQuota } from "./types.js";
+import type { ErrorCode } from "./connection/types.js";
+import type { FullQuota } from "./http/types.js";
 
 /** Why a call did not succeed. `name` is the class's name and survives minification. */
 export class KodamaError extends Error {

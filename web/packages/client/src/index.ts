@@ -3,21 +3,41 @@
  * `KodamaApi` is the HTTP API, which both have as `api`.
  */
 
+export { AdminApi } from "./api/admin/admin-api.js";
+export type * from "./api/admin/types.js";
 export { FilesApi } from "./api/attachments/files-api.js";
+export type * from "./api/attachments/types.js";
+export type * from "./api/compliance/types.js";
 export { EmojiApi } from "./api/emoji/emoji-api.js";
-export { BotCareApi, BotsApi } from "./api/integrations/bots-api.js";
-export { AdminApi, type ApiOptions, KodamaApi } from "./api/kodama-api.js";
+export type * from "./api/emoji/types.js";
+export type * from "./api/importexport/types.js";
+export { BotCareApi } from "./api/integrations/admin-bots-api.js";
+export { BotsApi } from "./api/integrations/bots-api.js";
+export type * from "./api/integrations/types.js";
+export type * from "./api/invitations/types.js";
+export { type ApiOptions, KodamaApi } from "./api/kodama-api.js";
+export type * from "./api/mcp/types.js";
 export { MessageChangesApi } from "./api/messages/message-changes-api.js";
 export { isInRoom } from "./api/messages/placement.js";
 export { ThreadsApi } from "./api/messages/threads-api.js";
+export type * from "./api/messages/types.js";
+export type * from "./api/notifications/types.js";
 export { RoomCareApi } from "./api/rooms/admin-rooms-api.js";
+export type * from "./api/rooms/types.js";
+export type * from "./api/search/types.js";
 export { AccessApi } from "./api/signin/access-api.js";
+export type * from "./api/signin/types.js";
+export type * from "./api/users/types.js";
 export { Session, type SessionOptions } from "./auth/session.js";
 export { TokenSession, type TokenSessionOptions } from "./auth/token-session.js";
 export { IndexedDbTokenStore, MemoryTokenStore } from "./auth/token-store.js";
+export type * from "./auth/types.js";
+export type * from "./browser-globals.js";
 export type { LocalChanges } from "./changes/change-outbox.js";
 export { withChanges } from "./changes/pending-change.js";
+export type * from "./changes/types.js";
 export { type ClientOptions, KodamaClient } from "./client.js";
+export type * from "./connection/types.js";
 export {
   ClosedError,
   KodamaError,
@@ -27,14 +47,21 @@ export {
   RefusedError,
   UnauthenticatedError,
 } from "./errors.js";
+export type * from "./events.js";
+export type * from "./http/types.js";
 export { type LiveEvents, liveEvents, type Watch } from "./live-events/live-events.js";
+export type * from "./live-events/types.js";
 export { IndexedDbOutboxStore, MemoryOutboxStore } from "./outbox/outbox-store.js";
+export type * from "./outbox/types.js";
 export { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
+export type * from "./runtime/types.js";
 export { randomUuid } from "./runtime/uuid.js";
 export { Database, done } from "./storage/database.js";
 export { LeaseLocks, LocalLocks, WebLocks } from "./storage/locks.js";
+export type * from "./storage/types.js";
 export { MemoryCursors } from "./sync/memory-cursors.js";
+export type * from "./sync/types.js";
 export { firstPage } from "./timeline/pages.js";
 export { Thread } from "./timeline/thread.js";
 export { Timeline } from "./timeline/timeline.js";
-export type * from "./types.js";
+export type * from "./timeline/types.js";

@@ -1,23 +1,19 @@
 import { KodamaApi } from "../api/kodama-api.js";
-import { NetworkError, ProblemError, UnauthenticatedError } from "../errors.js";
-import { Cell } from "../runtime/readable.js";
-import { monotonicMs } from "../runtime/timing.js";
-import { detectStorage, type Storage } from "../storage/detect-storage.js";
 import type {
-  AccessToken,
   Credentials,
   FirstAccount,
   Grant,
-  Locks,
   PasswordReset,
-  Readable,
   Registration,
-  SessionState,
-  StoredSession,
-  TokenSource,
-  TokenStore,
-  User,
-} from "../types.js";
+} from "../api/signin/types.js";
+import type { User } from "../api/users/types.js";
+import { NetworkError, ProblemError, UnauthenticatedError } from "../errors.js";
+import { Cell } from "../runtime/readable.js";
+import { monotonicMs } from "../runtime/timing.js";
+import type { Readable } from "../runtime/types.js";
+import { detectStorage, type Storage } from "../storage/detect-storage.js";
+import type { Locks } from "../storage/types.js";
+import type { AccessToken, SessionState, StoredSession, TokenSource, TokenStore } from "./types.js";
 
 export interface SessionOptions {
   /** Scheme, host and port of the server; default: the page's own origin. */

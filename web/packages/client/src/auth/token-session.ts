@@ -1,5 +1,6 @@
 import { KodamaApi } from "../api/kodama-api.js";
-import type { AccessToken, TokenSource, User } from "../types.js";
+import type { User } from "../api/users/types.js";
+import type { AccessToken, TokenSource } from "./types.js";
 
 export interface TokenSessionOptions {
   /** Scheme, host and port of the server; default: the page's own origin. */

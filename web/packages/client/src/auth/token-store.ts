@@ -1,6 +1,6 @@
 import { Listeners } from "../runtime/readable.js";
 import { type Database, done } from "../storage/database.js";
-import type { StoredSession, TokenStore } from "../types.js";
+import type { StoredSession, TokenStore } from "./types.js";
 
 /** Forgets with the process. Several `Session`s that share one are as several tabs. */
 export class MemoryTokenStore implements TokenStore {

@@ -1,5 +1,6 @@
+import type { Message } from "../api/messages/types.js";
 import type { ServerFrame } from "../connection/frames.js";
-import type { Message, RoomPosition } from "../types.js";
+import type { RoomPosition } from "../connection/types.js";
 
 export type Changes = Extract<ServerFrame, { type: "changes" }>;
 

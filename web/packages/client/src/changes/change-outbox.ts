@@ -1,23 +1,17 @@
+import type { Message } from "../api/messages/types.js";
+import type { MarkedUnread } from "../connection/types.js";
 import { ClosedError, OutboxFullError, ProblemError } from "../errors.js";
 import { type ContentLimits, checkContent } from "../outbox/content-limits.js";
 import { OutboxJournal } from "../outbox/outbox-journal.js";
+import type { OutboxStore } from "../outbox/types.js";
 import { Backoff } from "../runtime/backoff.js";
 import { Computed } from "../runtime/readable.js";
 import { Timer, type Timing } from "../runtime/timing.js";
+import type { Readable } from "../runtime/types.js";
 import { randomUuid } from "../runtime/uuid.js";
-import type {
-  ChangeRefusal,
-  Deed,
-  MarkedUnread,
-  Message,
-  MessagePlace,
-  OutboxStore,
-  PendingChange,
-  Readable,
-  StoredChange,
-} from "../types.js";
 import { isIn, isPrivate, replaces } from "./pending-change.js";
 import { type ChangeCalls, sendChange } from "./send-change.js";
+import type { ChangeRefusal, Deed, MessagePlace, PendingChange, StoredChange } from "./types.js";
 
 /**
  * Changes of messages that are made here. Each shows at once in every timeline, is kept over a reload,

@@ -1,5 +1,6 @@
 import { placementOf } from "../api/messages/placement.js";
-import type { Deed, Message, PendingChange, PrivateDeed, Reaction } from "../types.js";
+import type { Message, Reaction } from "../api/messages/types.js";
+import type { Deed, PendingChange, PrivateDeed } from "./types.js";
 
 /** Whether it leaves the message as it is, so that the server tells of no change. */
 export function isPrivate(deed: Deed): deed is PrivateDeed {

@@ -1,8 +1,9 @@
 import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
+import type { Message } from "../api/messages/types.js";
 import { ProblemError } from "../errors.js";
-import type { Deed, Message, PendingChange } from "../types.js";
 import { isIn } from "./pending-change.js";
+import type { Deed, PendingChange } from "./types.js";
 
 /** The calls of the HTTP API that change a message, or what somebody keeps of it. */
 export type ChangeCalls = Pick<

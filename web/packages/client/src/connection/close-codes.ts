@@ -1,4 +1,4 @@
-import type { ErrorCode } from "../types.js";
+import type { ErrorCode } from "./types.js";
 
 /** The close codes that mean something to a client; the protocol says when the server sends them. */
 export const CloseCode = {

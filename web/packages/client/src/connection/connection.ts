@@ -1,7 +1,7 @@
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import type { ErrorCode, Feature } from "../types.js";
 import { CloseCode } from "./close-codes.js";
 import { type ClientFrame, parseFrames, type ServerFrame, writeFrame } from "./frames.js";
+import type { ErrorCode, Feature } from "./types.js";
 
 /** How a connection ended. */
 export interface ConnectionEnd {

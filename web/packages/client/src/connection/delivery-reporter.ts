@@ -1,5 +1,5 @@
+import type { Message } from "../api/messages/types.js";
 import { Timer } from "../runtime/timing.js";
-import type { Message } from "../types.js";
 import type { Link } from "./connection.js";
 
 /** Most rooms that the server is told of at once. */

@@ -1,22 +1,18 @@
+import type { ChangePage, Message, Placement } from "../api/messages/types.js";
+import type { User, UserPresence } from "../api/users/types.js";
 import { fromWire, toWire } from "../http/json.js";
+import type { Keep, LiveEvent } from "../live-events/types.js";
+import type { OutboxEntry } from "../outbox/types.js";
 import type {
-  ChangePage,
   ErrorCode,
   Feature,
-  Keep,
-  LiveEvent,
   MarkedUnread,
-  Message,
-  OutboxEntry,
-  Placement,
   ReadMark,
   RoomChange,
   StateChange,
   Typing,
-  User,
-  UserPresence,
   Welcome,
-} from "../types.js";
+} from "./types.js";
 
 /** What the client says, with its keys in camelCase. */
 export type ClientFrame =

@@ -1,18 +1,12 @@
+import type { AccessToken, TokenSource } from "../auth/types.js";
 import { UnauthenticatedError } from "../errors.js";
 import { Backoff } from "../runtime/backoff.js";
 import { Cell } from "../runtime/readable.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import type {
-  AccessToken,
-  ConnectionState,
-  Feature,
-  StopReason,
-  TokenSource,
-  Welcome,
-} from "../types.js";
 import { CloseCode, comebackAfter, isOneTooMany } from "./close-codes.js";
 import { Connection, type ConnectionEnd, type Link } from "./connection.js";
 import type { ServerFrame } from "./frames.js";
+import type { ConnectionState, Feature, StopReason, Welcome } from "./types.js";
 
 export interface LifelineOptions {
   readonly url: string;

@@ -1,8 +1,9 @@
+import type { Message } from "../api/messages/types.js";
 import { KodamaError } from "../errors.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import type { MarkedUnread, Message, ReadMark, RoomPosition, Typing } from "../types.js";
 import type { Link } from "./connection.js";
 import type { ErrorFrame } from "./frames.js";
+import type { MarkedUnread, ReadMark, RoomPosition, Typing } from "./types.js";
 
 export interface SignalsOptions {
   readonly userId: string;

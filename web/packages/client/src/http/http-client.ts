@@ -1,12 +1,7 @@
+import type { TokenSource } from "../auth/types.js";
 import { NetworkError, ProblemError } from "../errors.js";
-import type {
-  CallOptions,
-  DownloadOptions,
-  FullQuota,
-  TokenSource,
-  UploadOptions,
-} from "../types.js";
 import { fromWire } from "./json.js";
+import type { CallOptions, DownloadOptions, FullQuota, UploadOptions } from "./types.js";
 import { upload } from "./upload.js";
 
 /** Whoever has no patience ends it themselves. */
@@ -34,12 +29,32 @@ export class HttpCalls {
     this.#inNameOf = inNameOf;
   }
 
+  get<T>(path: string, options?: CallOptions): Promise<T> {
+    return this.#call("GET", path, undefined, options);
+  }
+
+  delete<T>(path: string, options?: CallOptions): Promise<T> {
+    return this.#call("DELETE", path, undefined, options);
+  }
+
+  post<T>(path: string, body?: object, options?: CallOptions): Promise<T> {
+    return this.#call("POST", path, body, options);
+  }
+
+  put<T>(path: string, body?: object, options?: CallOptions): Promise<T> {
+    return this.#call("PUT", path, body, options);
+  }
+
+  patch<T>(path: string, body?: object, options?: CallOptions): Promise<T> {
+    return this.#call("PATCH", path, body, options);
+  }
+
   /**
    * Makes the call; with a token that turns out to be no good, once more with another. (The server
    * did nothing when it answers 401, so that this is safe for every call.) A 401 with a page in it is
    * a proxy's, and says nothing of the token.
    */
-  async call<T>(method: string, path: string, body?: object, options?: CallOptions): Promise<T> {
+  async #call<T>(method: string, path: string, body?: object, options?: CallOptions): Promise<T> {
     const ask = (token?: string) =>
       this.#exchange(method, path, body, token, options?.signal, this.#timeoutMs);
     return (await this.#answer(await this.#authorised(ask), options?.signal)) as T;

@@ -1,8 +1,9 @@
 import type { Link } from "../connection/connection.js";
 import type { ClientFrame, ErrorFrame } from "../connection/frames.js";
+import type { Refusal, RoomChange } from "../connection/types.js";
 import { KodamaError, RefusedError } from "../errors.js";
 import { Timer, type Timing } from "../runtime/timing.js";
-import type { Keep, LiveEvent, Refusal, RoomChange } from "../types.js";
+import type { Keep, LiveEvent } from "./types.js";
 
 /** Most rooms whose events one connection may watch. */
 const MAX_ROOMS = 100;

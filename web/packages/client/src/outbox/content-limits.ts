@@ -1,5 +1,5 @@
+import type { Welcome } from "../connection/types.js";
 import { RefusedError } from "../errors.js";
-import type { Welcome } from "../types.js";
 
 export type ContentLimits = Pick<Welcome, "maxContent" | "maxContentOther">;
 

@@ -1,5 +1,5 @@
 import { KodamaError } from "../errors.js";
-import type { OutboxStore, StoredItem } from "../types.js";
+import type { OutboxStore, StoredItem } from "./types.js";
 
 /** Where an owner's entries are kept. */
 interface Home<Item extends StoredItem> {

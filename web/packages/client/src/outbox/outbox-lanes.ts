@@ -2,7 +2,7 @@ import { placementOf } from "../api/messages/placement.js";
 import type { Link } from "../connection/connection.js";
 import type { Backoff } from "../runtime/backoff.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import type { OutboxEntry } from "../types.js";
+import type { OutboxEntry } from "./types.js";
 
 /** A message in the outbox. */
 export interface OutboxItem {

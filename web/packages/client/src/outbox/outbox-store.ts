@@ -1,5 +1,5 @@
 import { type Database, done, OUTBOX_BY_OWNER } from "../storage/database.js";
-import type { OutboxStore, StoredEntry, StoredItem } from "../types.js";
+import type { OutboxStore, StoredEntry, StoredItem } from "./types.js";
 
 /** Forgets with the process. */
 export class MemoryOutboxStore<Item extends StoredItem = StoredEntry> implements OutboxStore<Item> {

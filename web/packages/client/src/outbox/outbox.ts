@@ -1,22 +1,17 @@
 import { placementOf } from "../api/messages/placement.js";
+import type { Message } from "../api/messages/types.js";
 import type { Link } from "../connection/connection.js";
 import type { ErrorFrame } from "../connection/frames.js";
+import type { Refusal } from "../connection/types.js";
 import { ClosedError, KodamaError, OutboxFullError, RefusedError } from "../errors.js";
 import { Backoff } from "../runtime/backoff.js";
 import { Computed } from "../runtime/readable.js";
 import { Timer, type Timing } from "../runtime/timing.js";
+import type { Readable } from "../runtime/types.js";
 import { isUuid, randomUuid } from "../runtime/uuid.js";
-import type {
-  Message,
-  OutboxEntry,
-  OutboxStore,
-  Readable,
-  Refusal,
-  SendOptions,
-  StoredEntry,
-} from "../types.js";
 import { OutboxJournal } from "./outbox-journal.js";
 import { type OutboxItem, OutboxLanes } from "./outbox-lanes.js";
+import type { OutboxEntry, OutboxStore, SendOptions, StoredEntry } from "./types.js";
 
 export interface OutboxOptions {
   readonly maxEntries: number;

@@ -1,4 +1,4 @@
-import type { Readable } from "../types.js";
+import type { Readable } from "./types.js";
 
 /** Tells whoever watches a value that it changed. A listener that throws does not stop the others. */
 export class Listeners {

@@ -1,8 +1,11 @@
 import { IndexedDbTokenStore, MemoryTokenStore } from "../auth/token-store.js";
+import type { TokenStore } from "../auth/types.js";
+import type { StoredChange } from "../changes/types.js";
 import { IndexedDbOutboxStore, MemoryOutboxStore } from "../outbox/outbox-store.js";
-import type { Locks, OutboxStore, StoredChange, TokenStore } from "../types.js";
+import type { OutboxStore } from "../outbox/types.js";
 import { Database } from "./database.js";
 import { LeaseLocks, LocalLocks, WebLocks } from "./locks.js";
+import type { Locks } from "./types.js";
 
 /** What this place has to keep things in. */
 export interface Storage {

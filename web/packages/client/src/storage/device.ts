@@ -1,5 +1,5 @@
 import { randomUuid } from "../runtime/uuid.js";
-import type { Locks } from "../types.js";
+import type { Locks } from "./types.js";
 
 /** A device id that is this client's alone, of all clients in this browser. */
 export interface Device {

@@ -1,7 +1,7 @@
 import { Timer } from "../runtime/timing.js";
 import { randomUuid } from "../runtime/uuid.js";
-import type { Locks } from "../types.js";
 import { type Database, done } from "./database.js";
+import type { Locks } from "./types.js";
 
 /** The Web Locks API: across tabs, and free by itself when a tab is gone. */
 export class WebLocks implements Locks {

@@ -1,9 +1,11 @@
+import type { StoredChange } from "../changes/types.js";
 import { KodamaError } from "../errors.js";
 import { MemoryOutboxStore } from "../outbox/outbox-store.js";
+import type { OutboxStore } from "../outbox/types.js";
 import { Timer, type Timing } from "../runtime/timing.js";
-import type { Locks, OutboxStore, StoredChange } from "../types.js";
 import { detectStorage } from "./detect-storage.js";
 import { claimDevice, type Device, deviceLock, newDeviceId } from "./device.js";
+import type { Locks } from "./types.js";
 
 export interface TabOptions {
   readonly userId: string;

@@ -1,4 +1,4 @@
-import type { CursorStore } from "../types.js";
+import type { CursorStore } from "./types.js";
 
 /** Forgets with the process. */
 export class MemoryCursors implements CursorStore {

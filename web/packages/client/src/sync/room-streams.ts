@@ -1,10 +1,12 @@
+import type { Message } from "../api/messages/types.js";
 import type { Link } from "../connection/connection.js";
 import type { ErrorFrame } from "../connection/frames.js";
+import type { RoomPosition } from "../connection/types.js";
 import { KodamaError } from "../errors.js";
 import { Backoff } from "../runtime/backoff.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import type { CursorStore, Gap, Message, RestoredRoom, RoomPosition, StartAt } from "../types.js";
 import { SeqCursor } from "./seq-cursor.js";
+import type { CursorStore, Gap, RestoredRoom, StartAt } from "./types.js";
 
 export interface RoomStreamsOptions {
   readonly startAt: StartAt;

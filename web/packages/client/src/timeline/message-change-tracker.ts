@@ -1,7 +1,7 @@
+import type { ChangePage, ChangeRange, Message } from "../api/messages/types.js";
 import type { ChangeFeed, ChangeListener, Changes } from "../changes/change-feed.js";
 import { ProblemError } from "../errors.js";
 import { Timer } from "../runtime/timing.js";
-import type { ChangePage, ChangeRange, Message } from "../types.js";
 
 /** Messages of a room that are kept as they are now. */
 export interface Kept {

@@ -1,6 +1,6 @@
 import { isInRoom } from "../api/messages/placement.js";
+import type { Message, MessagePage } from "../api/messages/types.js";
 import { SeqCursor } from "../sync/seq-cursor.js";
-import type { Message, MessagePage } from "../types.js";
 import { newer } from "./message-change-tracker.js";
 
 /** Past this many messages those farthest from the reader are let go; they can be loaded again. */

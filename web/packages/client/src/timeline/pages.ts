@@ -1,4 +1,4 @@
-import type { HistoryRange } from "../types.js";
+import type { HistoryRange } from "../api/messages/types.js";
 
 /** Messages in the newest page, which somebody waits for. */
 export const PAGE = 50;

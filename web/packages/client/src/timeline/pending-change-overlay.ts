@@ -1,5 +1,7 @@
+import type { Message } from "../api/messages/types.js";
 import { withChanges } from "../changes/pending-change.js";
-import type { Message, PendingChange, Readable } from "../types.js";
+import type { PendingChange } from "../changes/types.js";
+import type { Readable } from "../runtime/types.js";
 
 /** A message with changes, and what that looks like. */
 interface Shown {

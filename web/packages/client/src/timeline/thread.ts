@@ -1,16 +1,12 @@
+import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
 import { KodamaError, ProblemError } from "../errors.js";
+import type { OutboxEntry } from "../outbox/types.js";
 import { Computed } from "../runtime/readable.js";
-import type {
-  HistoryRange,
-  Message,
-  MessagePage,
-  OutboxEntry,
-  Readable,
-  ThreadView,
-} from "../types.js";
+import type { Readable } from "../runtime/types.js";
 import { newer, Present } from "./message-change-tracker.js";
 import { Preview } from "./pending-change-overlay.js";
 import type { TimelineSource } from "./timeline.js";
+import type { ThreadView } from "./types.js";
 
 /** Replies in a page. */
 const PAGE = 100;

@@ -1,22 +1,18 @@
 import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
+import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
+import type { PendingChange } from "../changes/types.js";
 import { KodamaError, ProblemError } from "../errors.js";
+import type { KodamaEvents } from "../events.js";
+import type { OutboxEntry } from "../outbox/types.js";
 import { Computed } from "../runtime/readable.js";
-import type {
-  HistoryRange,
-  KodamaEvents,
-  Message,
-  MessagePage,
-  OutboxEntry,
-  PendingChange,
-  Readable,
-  TimelineView,
-} from "../types.js";
+import type { Readable } from "../runtime/types.js";
 import { Present } from "./message-change-tracker.js";
 import { MessageWindow } from "./message-window.js";
 import { firstPage, NEXT_PAGE, PAGE } from "./pages.js";
 import { Preview } from "./pending-change-overlay.js";
+import type { TimelineView } from "./types.js";
 
 /** What a timeline needs of the client whose room it shows. */
 export interface TimelineSource {

@@ -1,11 +1,13 @@
 import { expect, it } from "vitest";
+import type { HistoryRange, Message } from "../../src/api/messages/types.js";
 import { ChangeFeed } from "../../src/changes/change-feed.js";
+import type { KodamaEvents } from "../../src/events.js";
 import { MemoryCursors, type PendingChange } from "../../src/index.js";
+import type { OutboxEntry } from "../../src/outbox/types.js";
 import { Emitter } from "../../src/runtime/emitter.js";
 import { Cell } from "../../src/runtime/readable.js";
 import { RoomStreams } from "../../src/sync/room-streams.js";
 import { Timeline, type TimelineSource } from "../../src/timeline/timeline.js";
-import type { HistoryRange, KodamaEvents, Message, OutboxEntry } from "../../src/types.js";
 import { examples, type Step } from "../fake/examples.js";
 import { atEnd, FAST, until } from "../fake/harness.js";
 

@@ -1,15 +1,9 @@
-import { type HttpCalls, query } from "../../http/http-client.js";
+import { query } from "../../http/http-client.js";
+import type { CallOptions, DownloadOptions, PageRange, UploadOptions } from "../../http/types.js";
 import { checkReadable } from "../../http/upload.js";
-import type {
-  Attachment,
-  CallOptions,
-  DownloadOptions,
-  FileLink,
-  FilePage,
-  PageRange,
-  StoredFiles,
-  UploadOptions,
-} from "../../types.js";
+import { ApiBase } from "../api-base.js";
+import { roomPath } from "../paths.js";
+import type { Attachment, FileLink, FilePage, StoredFiles } from "./types.js";
 
 /** From here on a file is worth more than one request. */
 const LARGE_BYTES = 1 << 20;
@@ -18,14 +12,7 @@ const LARGE_BYTES = 1 << 20;
  * Files of rooms. One is sent first, and then taken up by a message; until then only its sender sees
  * it, and after a day without a message it is gone.
  */
-export class FilesApi {
-  readonly #calls: HttpCalls;
-
-  /** @internal */
-  constructor(calls: HttpCalls) {
-    this.#calls = calls;
-  }
-
+export class FilesApi extends ApiBase {
   /**
    * Sends a file, however long that takes; without a name, under that of a `File`. A large one goes on
    * where it stopped when its connection breaks, for as long as something arrives within a minute or so;
@@ -37,13 +24,13 @@ export class FilesApi {
     if (file.size >= LARGE_BYTES || options.upload !== undefined) {
       // What cannot be loaded now, as without a connection, is not worth failing for: then it is one request.
       const part = await import("./resumable-upload.js").catch(() => undefined);
-      const upload = await part?.sendResumably(this.#calls, roomId, file, name ?? "", options);
+      const upload = await part?.sendResumably(this.http, roomId, file, name ?? "", options);
       if (upload !== undefined) {
         return this.uploaded(upload, options);
       }
     }
     try {
-      return await this.#calls.upload(query(path(roomId), { name }), file, options);
+      return await this.http.upload(query(path(roomId), { name }), file, options);
     } catch (error) {
       await checkReadable(file);
       throw error;
@@ -52,12 +39,12 @@ export class FilesApi {
 
   /** Has the server forget what has arrived of a file, by what `onUpload` told. */
   async giveUp(upload: string, options: CallOptions = {}): Promise<void> {
-    await this.#calls.tus("DELETE", upload, {}, undefined, options);
+    await this.http.tus("DELETE", upload, {}, undefined, options);
   }
 
   /** What a file became that `onUpload` told of, once all of it has arrived. */
   uploaded(upload: string, options?: CallOptions): Promise<Attachment> {
-    return this.#calls.call("GET", upload, undefined, options);
+    return this.http.get(upload, options);
   }
 
   /** Reads a file, or of a picture the preview that is so wide. */
@@ -65,12 +52,12 @@ export class FilesApi {
     fileId: string,
     options: DownloadOptions & { readonly preview?: number } = {},
   ): Promise<Blob> {
-    return this.#calls.file(query(`/files/${fileId}`, { preview: options.preview }), options);
+    return this.http.file(query(`/files/${fileId}`, { preview: options.preview }), options);
   }
 
   /** Takes back one that no message has. */
   remove(fileId: string, options?: CallOptions): Promise<void> {
-    return this.#calls.call("DELETE", `/files/${fileId}`, undefined, options);
+    return this.http.delete(`/files/${fileId}`, options);
   }
 
   /**
@@ -79,21 +66,20 @@ export class FilesApi {
    */
   async links(fileIds: readonly string[], options?: CallOptions): Promise<readonly FileLink[]> {
     const body = { file_ids: fileIds };
-    return (await this.#calls.call<{ links: FileLink[] }>("POST", "/files/links", body, options))
-      .links;
+    return (await this.http.post<{ links: FileLink[] }>("/files/links", body, options)).links;
   }
 
   /** How much room the caller's files take, in all rooms. */
   stored(options?: CallOptions): Promise<StoredFiles> {
-    return this.#calls.call("GET", "/users/me/files", undefined, options);
+    return this.http.get("/users/me/files", options);
   }
 
   /** Those of the newest message first. */
   list(roomId: string, range: PageRange = {}, options?: CallOptions): Promise<FilePage> {
-    return this.#calls.call("GET", query(path(roomId), { ...range }), undefined, options);
+    return this.http.get(query(path(roomId), { ...range }), options);
   }
 }
 
 function path(roomId: string): string {
-  return `/rooms/${encodeURIComponent(roomId)}/files`;
+  return `${roomPath(roomId)}/files`;
 }

@@ -1,8 +1,8 @@
 import { NetworkError, ProblemError } from "../../errors.js";
 import type { HttpCalls } from "../../http/http-client.js";
+import type { UploadOptions } from "../../http/types.js";
 import { checkReadable } from "../../http/upload.js";
 import { Backoff } from "../../runtime/backoff.js";
-import type { UploadOptions } from "../../types.js";
 
 /** What a server of an earlier version says to the first request. */
 const UNKNOWN = new Set([404, 405]);

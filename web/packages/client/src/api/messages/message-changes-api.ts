@@ -1,28 +1,17 @@
-import { type HttpCalls, query } from "../../http/http-client.js";
-import type {
-  CallOptions,
-  ChangePage,
-  ChangeRange,
-  Message,
-  PageRange,
-  ReactorPage,
-} from "../../types.js";
+import { query } from "../../http/http-client.js";
+import type { CallOptions, PageRange } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import { messagePath, roomPath } from "../paths.js";
+import type { ChangePage, ChangeRange, Message, ReactorPage } from "./types.js";
 
 /**
  * What becomes of messages after they were sent. Every call answers after the change is stored, and
  * the same call again changes nothing.
  */
-export class MessageChangesApi {
-  readonly #calls: HttpCalls;
-
-  /** @internal */
-  constructor(calls: HttpCalls) {
-    this.#calls = calls;
-  }
-
+export class MessageChangesApi extends ApiBase {
   /** One message as it is now. */
   message(roomId: string, seq: number, options?: CallOptions): Promise<Message> {
-    return this.#calls.call("GET", messagePath(roomId, seq), undefined, options);
+    return this.http.get(messagePath(roomId, seq), options);
   }
 
   /**
@@ -38,21 +27,21 @@ export class MessageChangesApi {
     rev?: number,
     options?: CallOptions,
   ): Promise<Message> {
-    return this.#calls.call("PATCH", messagePath(roomId, seq), { content, rev }, options);
+    return this.http.patch(messagePath(roomId, seq), { content, rev }, options);
   }
 
   /** For everybody. */
   delete(roomId: string, seq: number, options?: CallOptions): Promise<void> {
-    return this.#calls.call("DELETE", messagePath(roomId, seq), undefined, options);
+    return this.http.delete(messagePath(roomId, seq), options);
   }
 
   /** Adds one's own reaction: an emoji or a word. */
   react(roomId: string, seq: number, reaction: string, options?: CallOptions): Promise<void> {
-    return this.#calls.call("PUT", reactionPath(roomId, seq, reaction), undefined, options);
+    return this.http.put(reactionPath(roomId, seq, reaction), undefined, options);
   }
 
   unreact(roomId: string, seq: number, reaction: string, options?: CallOptions): Promise<void> {
-    return this.#calls.call("DELETE", reactionPath(roomId, seq, reaction), undefined, options);
+    return this.http.delete(reactionPath(roomId, seq, reaction), options);
   }
 
   /** Who reacted: the first of each reaction, or with `reaction` a page of one. */
@@ -63,21 +52,21 @@ export class MessageChangesApi {
     options?: CallOptions,
   ): Promise<ReactorPage> {
     const path = query(`${messagePath(roomId, seq)}/reactions`, { ...range });
-    return this.#calls.call("GET", path, undefined, options);
+    return this.http.get(path, options);
   }
 
   pin(roomId: string, seq: number, options?: CallOptions): Promise<void> {
-    return this.#calls.call("PUT", `${messagePath(roomId, seq)}/pin`, undefined, options);
+    return this.http.put(`${messagePath(roomId, seq)}/pin`, undefined, options);
   }
 
   unpin(roomId: string, seq: number, options?: CallOptions): Promise<void> {
-    return this.#calls.call("DELETE", `${messagePath(roomId, seq)}/pin`, undefined, options);
+    return this.http.delete(`${messagePath(roomId, seq)}/pin`, options);
   }
 
   /** Pinned last first. */
   async pins(roomId: string, options?: CallOptions): Promise<readonly Message[]> {
-    const path = `/rooms/${encodeURIComponent(roomId)}/pins`;
-    const answer = await this.#calls.call<{ messages: Message[] }>("GET", path, undefined, options);
+    const path = `${roomPath(roomId)}/pins`;
+    const answer = await this.http.get<{ messages: Message[] }>(path, options);
     return answer.messages;
   }
 
@@ -86,17 +75,13 @@ export class MessageChangesApi {
    * were at that `rev` then has what a fresh read gives.
    */
   since(roomId: string, range: ChangeRange, options?: CallOptions): Promise<ChangePage> {
-    const path = query(`/rooms/${encodeURIComponent(roomId)}/changes`, {
+    const path = query(`${roomPath(roomId)}/changes`, {
       after_rev: range.afterRev,
       min_seq: range.minSeq,
       limit: range.limit,
     });
-    return this.#calls.call("GET", path, undefined, options);
+    return this.http.get(path, options);
   }
-}
-
-function messagePath(roomId: string, seq: number): string {
-  return `/rooms/${encodeURIComponent(roomId)}/messages/${seq}`;
 }
 
 function reactionPath(roomId: string, seq: number, reaction: string): string {

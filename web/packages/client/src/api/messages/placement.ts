@@ -1,4 +1,4 @@
-import type { Placement } from "../../types.js";
+import type { Placement } from "./types.js";
 
 /** What there is to say of where a message belongs. */
 export function placementOf({ quoteSeq, threadSeq, inRoom, quiet }: Placement): Placement {

@@ -1,7 +1,7 @@
-import type { HttpCalls } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
 import type {
-  CallOptions,
   ConfirmedIdentity,
   Grant,
   Identity,
@@ -17,30 +17,21 @@ import type {
   SecondStep,
   SecondStepSetup,
   WayToProvider,
-} from "../../types.js";
+} from "./types.js";
 
 /**
  * Ways into an account besides its password. A call that answers a `Grant` signs nobody in by
  * itself: give it to `Session.enter`.
  */
-export class AccessApi {
-  readonly #calls: HttpCalls;
-
-  /** @internal */
-  constructor(calls: HttpCalls) {
-    this.#calls = calls;
-  }
-
+export class AccessApi extends ApiBase {
   /** Companies' providers at which people can sign in. */
   async providers(options?: CallOptions): Promise<readonly Provider[]> {
-    const path = "/auth/providers";
-    return (await this.#calls.call<{ providers: Provider[] }>("GET", path, undefined, options))
-      .providers;
+    return (await this.http.get<{ providers: Provider[] }>("/auth/providers", options)).providers;
   }
 
   /** The address of the provider's page, and a ticket for this browser to keep until it is back. */
   leaveFor(providerId: string, options?: CallOptions): Promise<WayToProvider> {
-    return this.#calls.call("POST", providerPath(providerId), undefined, options);
+    return this.http.post(providerPath(providerId), undefined, options);
   }
 
   /** Finds out who somebody is there. */
@@ -50,78 +41,75 @@ export class AccessApi {
     options?: CallOptions,
   ): Promise<ConfirmedIdentity> {
     const path = `${providerPath(providerId)}/identity`;
-    return this.#calls.call("POST", path, toWire(answer), options);
+    return this.http.post(path, toWire(answer), options);
   }
 
   /** Signs in whose account it opens; 404 when there is none. */
   signIn(identity: string, deviceId?: string, options?: CallOptions): Promise<Grant> {
-    return this.#calls.call("POST", "/auth/identity", toWire({ identity, deviceId }), options);
+    return this.http.post("/auth/identity", toWire({ identity, deviceId }), options);
   }
 
   /** Makes an account that it opens. */
   register(account: IdentityRegistration, options?: CallOptions): Promise<Grant> {
-    return this.#calls.call("POST", "/auth/identity/account", toWire(account), options);
+    return this.http.post("/auth/identity/account", toWire(account), options);
   }
 
   /** What opens the caller's account, the oldest first. */
   async identities(options?: CallOptions): Promise<readonly Identity[]> {
-    const path = "/auth/identities";
-    return (await this.#calls.call<{ identities: Identity[] }>("GET", path, undefined, options))
+    return (await this.http.get<{ identities: Identity[] }>("/auth/identities", options))
       .identities;
   }
 
   /** Has it open the caller's account too. */
   link(identity: string, proof: Proof, options?: CallOptions): Promise<void> {
     const body = { identity, ...proofBody(proof) };
-    return this.#calls.call("POST", "/auth/identities", body, options);
+    return this.http.post("/auth/identities", body, options);
   }
 
   unlink(identityId: string, options?: CallOptions): Promise<void> {
     const path = `/auth/identities/${encodeURIComponent(identityId)}`;
-    return this.#calls.call("DELETE", path, undefined, options);
+    return this.http.delete(path, options);
   }
 
   /** For a browser to sign in with a passkey; nobody is named. */
   passkeyOptions(options?: CallOptions): Promise<PasskeyOptions> {
-    return this.#calls.call("POST", "/auth/passkeys/options", undefined, options);
+    return this.http.post("/auth/passkeys/options", undefined, options);
   }
 
   signInByPasskey(
     answer: PasskeyAnswer & { readonly deviceId?: string | undefined },
     options?: CallOptions,
   ): Promise<Grant> {
-    return this.#calls.call("POST", "/auth/passkeys/sign-in", toWire(answer), options);
+    return this.http.post("/auth/passkeys/sign-in", toWire(answer), options);
   }
 
   /** The caller's, the oldest first. */
   async passkeys(options?: CallOptions): Promise<readonly Passkey[]> {
-    const path = "/auth/passkeys";
-    return (await this.#calls.call<{ passkeys: Passkey[] }>("GET", path, undefined, options))
-      .passkeys;
+    return (await this.http.get<{ passkeys: Passkey[] }>("/auth/passkeys", options)).passkeys;
   }
 
   /** For a browser to make one. */
   preparePasskey(proof: Proof, options?: CallOptions): Promise<PasskeyOptions> {
-    return this.#calls.call("POST", "/auth/passkeys/new", proofBody(proof), options);
+    return this.http.post("/auth/passkeys/new", proofBody(proof), options);
   }
 
   /** For a browser to make one with which somebody signs up. */
   preparePasskeyAccount(person: PasskeyPerson, options?: CallOptions): Promise<PasskeyOptions> {
-    return this.#calls.call("POST", "/auth/passkeys/account/new", toWire(person), options);
+    return this.http.post("/auth/passkeys/account/new", toWire(person), options);
   }
 
   /** Makes an account that it opens, without a password. */
   registerByPasskey(account: PasskeyRegistration, options?: CallOptions): Promise<Grant> {
-    return this.#calls.call("POST", "/auth/passkeys/account", toWire(account), options);
+    return this.http.post("/auth/passkeys/account", toWire(account), options);
   }
 
   addPasskey(answer: PasskeyAnswer, options?: CallOptions): Promise<void> {
-    return this.#calls.call("POST", "/auth/passkeys", toWire(answer), options);
+    return this.http.post("/auth/passkeys", toWire(answer), options);
   }
 
   removePasskey(passkeyId: string, options?: CallOptions): Promise<void> {
     const path = `/auth/passkeys/${encodeURIComponent(passkeyId)}`;
-    return this.#calls.call("DELETE", path, undefined, options);
+    return this.http.delete(path, options);
   }
 
   /**
@@ -129,16 +117,16 @@ export class AccessApi {
    * `second_step_required`, and a code of the authenticator app or for recovery.
    */
   signInBySecondStep(ticket: string, code: string, options?: CallOptions): Promise<Grant> {
-    return this.#calls.call("POST", "/auth/second-step/sign-in", { ticket, code }, options);
+    return this.http.post("/auth/second-step/sign-in", { ticket, code }, options);
   }
 
   secondStep(options?: CallOptions): Promise<SecondStep> {
-    return this.#calls.call("GET", "/auth/second-step", undefined, options);
+    return this.http.get("/auth/second-step", options);
   }
 
   /** Begins to set up an authenticator app. */
   prepareSecondStep(password: string, options?: CallOptions): Promise<SecondStepSetup> {
-    return this.#calls.call("POST", "/auth/second-step", { password }, options);
+    return this.http.post("/auth/second-step", { password }, options);
   }
 
   /** Asks for codes from now on; the answer is the recovery codes, told this once. */
@@ -149,12 +137,11 @@ export class AccessApi {
   ): Promise<readonly string[]> {
     const path = "/auth/second-step";
     const body = { ticket, code };
-    return (await this.#calls.call<{ recoveryCodes: string[] }>("PUT", path, body, options))
-      .recoveryCodes;
+    return (await this.http.put<{ recoveryCodes: string[] }>(path, body, options)).recoveryCodes;
   }
 
   turnSecondStepOff(password: string, options?: CallOptions): Promise<void> {
-    return this.#calls.call("POST", "/auth/second-step/end", { password }, options);
+    return this.http.post("/auth/second-step/end", { password }, options);
   }
 }
 

@@ -1,0 +1,35 @@
+import { query } from "../../http/http-client.js";
+import type { CallOptions, UploadOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type { Export, Import } from "./types.js";
+
+/** The `AdminApi` methods for imports and exports. */
+export abstract class AdminImportExportMethods extends ApiBase {
+  /** Brings what people wrote in another chat; `import` says how far it is. */
+  beginImport(
+    file: Blob,
+    options: UploadOptions & { readonly dryRun?: boolean } = {},
+  ): Promise<Import> {
+    const name = options.name ?? (file instanceof File ? file.name : undefined);
+    const path = query("/admin/imports", { name, dry_run: String(options.dryRun === true) });
+    return this.http.upload(path, file, options);
+  }
+
+  import(importId: string, options?: CallOptions): Promise<Import> {
+    const path = `/admin/imports/${encodeURIComponent(importId)}`;
+    return this.http.get(path, options);
+  }
+
+  /** Has all rooms written, private ones too; `url` is where a browser fetches them, once. */
+  beginExport(
+    format: "html" | "mattermost" | "kodama",
+    options?: CallOptions,
+  ): Promise<Export & { readonly url: string }> {
+    return this.http.post(query("/admin/exports", { format }), undefined, options);
+  }
+
+  export(exportId: string, options?: CallOptions): Promise<Export> {
+    const path = `/admin/exports/${encodeURIComponent(exportId)}`;
+    return this.http.get(path, options);
+  }
+}

@@ -1,0 +1,16 @@
+import { query } from "../../http/http-client.js";
+import type { DownloadOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import { roomPath } from "../paths.js";
+
+/** The `KodamaApi` methods for exports. */
+export abstract class ImportExportMethods extends ApiBase {
+  /** All messages and files of a room as a ZIP. */
+  exportRoom(
+    roomId: string,
+    format: "html" | "mattermost" | "kodama",
+    options?: DownloadOptions,
+  ): Promise<Blob> {
+    return this.http.file(query(`${roomPath(roomId)}/export`, { format }), options);
+  }
+}

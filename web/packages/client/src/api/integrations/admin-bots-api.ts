@@ -1,0 +1,38 @@
+import { toWire } from "../../http/json.js";
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type { Bot, BotChange, BotKeys, NewBot } from "./types.js";
+
+/** Accounts of programs, for administrators. */
+export class BotCareApi extends ApiBase {
+  async list(options?: CallOptions): Promise<readonly Bot[]> {
+    return (await this.http.get<{ bots: Bot[] }>("/admin/bots", options)).bots;
+  }
+
+  add(bot: NewBot, options?: CallOptions): Promise<Bot & BotKeys> {
+    return this.http.post("/admin/bots", toWire(bot), options);
+  }
+
+  /** The answer has a `secret` where the bot had no address before. */
+  change(
+    userId: string,
+    change: BotChange,
+    options?: CallOptions,
+  ): Promise<Bot & Pick<BotKeys, "secret">> {
+    return this.http.patch(botPath(userId), toWire(change), options);
+  }
+
+  /** Gives a bot new keys; the old ones end at once. */
+  renew(userId: string, options?: CallOptions): Promise<BotKeys> {
+    return this.http.post(`${botPath(userId)}/token`, undefined, options);
+  }
+
+  /** Its messages stay. */
+  remove(userId: string, options?: CallOptions): Promise<void> {
+    return this.http.delete(botPath(userId), options);
+  }
+}
+
+function botPath(userId: string): string {
+  return `/admin/bots/${encodeURIComponent(userId)}`;
+}

@@ -1,0 +1,77 @@
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import { roomPath } from "../paths.js";
+import type {
+  AddedListener,
+  AddedWebhook,
+  Integrations,
+  Listener,
+  Untold,
+  Webhook,
+} from "./types.js";
+
+/** The `KodamaApi` methods for incoming and outgoing webhooks. */
+export abstract class WebhookMethods extends ApiBase {
+  /** The room's outgoing webhooks without their URLs; for every member. */
+  integrations(roomId: string, options?: CallOptions): Promise<Integrations> {
+    return this.http.get(`${roomPath(roomId)}/integrations`, options);
+  }
+
+  /** Programs that hear what is said in a room; for its owner and admins. */
+  async listeners(roomId: string, options?: CallOptions): Promise<readonly Listener[]> {
+    const path = `${roomPath(roomId)}/listeners`;
+    return (await this.http.get<{ listeners: Listener[] }>(path, options)).listeners;
+  }
+
+  addListener(roomId: string, url: string, options?: CallOptions): Promise<AddedListener> {
+    return this.http.post(`${roomPath(roomId)}/listeners`, { url }, options);
+  }
+
+  /** Takes over an outgoing webhook. A paused one resumes, and receives the messages it missed. */
+  confirmListener(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+    const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/confirm`;
+    return this.http.post(path, undefined, options);
+  }
+
+  removeListener(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+    const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}`;
+    return this.http.delete(path, options);
+  }
+
+  /** What a program did not hear within a day. */
+  async untold(
+    roomId: string,
+    listenerId: string,
+    options?: CallOptions,
+  ): Promise<readonly Untold[]> {
+    const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/untold`;
+    return (await this.http.get<{ untold: Untold[] }>(path, options)).untold;
+  }
+
+  /** Tells a program once more what it did not hear within a day. */
+  tellAgain(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+    const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/untold`;
+    return this.http.post(path, undefined, options);
+  }
+
+  /** Addresses at which programs write into a room; for its owner and admins. */
+  async webhooks(roomId: string, options?: CallOptions): Promise<readonly Webhook[]> {
+    const path = `${roomPath(roomId)}/webhooks`;
+    return (await this.http.get<{ webhooks: Webhook[] }>(path, options)).webhooks;
+  }
+
+  /** Whatever writes to Slack can write to its address. With a `url`, which is called for them, it may give buttons. */
+  makeWebhook(
+    roomId: string,
+    name: string,
+    options: CallOptions & { readonly url?: string | undefined } = {},
+  ): Promise<AddedWebhook> {
+    const { url } = options;
+    return this.http.post(`${roomPath(roomId)}/webhooks`, { name, url }, options);
+  }
+
+  endWebhook(roomId: string, webhookId: string, options?: CallOptions): Promise<void> {
+    const path = `${roomPath(roomId)}/webhooks/${encodeURIComponent(webhookId)}`;
+    return this.http.delete(path, options);
+  }
+}

@@ -1,0 +1,16 @@
+import { query } from "../../http/http-client.js";
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type { ListEncoding, PeoplePreview } from "./types.js";
+
+/** The `AdminApi` methods for bulk invitations. */
+export abstract class AdminInvitationMethods extends ApiBase {
+  /** Reads a CSV of people, up to 1,000 and 1 MiB; nothing is changed. */
+  previewPeople(
+    list: Blob,
+    options: CallOptions & { readonly encoding?: ListEncoding | undefined } = {},
+  ): Promise<PeoplePreview> {
+    const path = query("/admin/people/preview", { encoding: options.encoding });
+    return this.http.post(path, list, options);
+  }
+}

@@ -1,0 +1,16 @@
+/** A program that asks in the person's name. */
+export interface Assistant {
+  readonly assistantId: string;
+  readonly name: string;
+  readonly createdAt: string;
+  /** To the hour; absent for never. */
+  readonly usedAt?: string;
+  /** Present if it was created with a token that an administrator or an API key issued. */
+  readonly expiresAt?: string;
+}
+
+/** A new one; its token is told this once. */
+export interface AddedAssistant extends Assistant {
+  readonly token: string;
+  readonly url: string;
+}

@@ -1,0 +1,78 @@
+import { query } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
+import type { CallOptions, PageRange } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import { roomPath } from "../paths.js";
+import type {
+  Accepted,
+  DeviceCursor,
+  HistoryRange,
+  MessageList,
+  MessagePage,
+  NewMessage,
+} from "./types.js";
+
+/** The `KodamaApi` methods for messages, read markers and device cursors. */
+export abstract class MessageMethods extends ApiBase {
+  /** Without a live connection. `KodamaClient.send` repeats by itself; prefer it. */
+  sendMessage(roomId: string, message: NewMessage, options?: CallOptions): Promise<Accepted> {
+    return this.http.post(`${roomPath(roomId)}/messages`, toWire(message), options);
+  }
+
+  messages(roomId: string, range: HistoryRange = {}, options?: CallOptions): Promise<MessagePage> {
+    const path = query(`${roomPath(roomId)}/messages`, {
+      after_seq: range.afterSeq,
+      before_seq: range.beforeSeq,
+      around_seq: range.aroundSeq,
+      thread_seq: range.threadSeq,
+      in_room: range.inRoom && "true",
+      limit: range.limit,
+    });
+    return this.http.get(path, options);
+  }
+
+  /** Moves the caller's read marker forward, never back. */
+  markRead(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.post(`${roomPath(roomId)}/read`, { seq }, options);
+  }
+
+  /**
+   * Moves the caller's read marker back to just before a message. Others go on seeing how far the
+   * caller had read.
+   */
+  markUnread(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.post(`${roomPath(roomId)}/unread`, { seq }, options);
+  }
+
+  /**
+   * Reports mentions of the caller as seen: at most 200 messages, or all of the room. Moving a read marker
+   * does not do this. Idempotent.
+   */
+  markMentionsRead(
+    roomId: string,
+    which: { readonly seqs: readonly number[] } | { readonly all: true },
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.http.post(`${roomPath(roomId)}/mentions/read`, which, options);
+  }
+
+  /** Messages that name the caller, `@all` included, newest first, as they are now. */
+  mentions(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
+    return this.http.get(query("/mentions", { ...range }), options);
+  }
+
+  async cursors(deviceId: string, options?: CallOptions): Promise<readonly DeviceCursor[]> {
+    const path = query("/sync", { device_id: deviceId });
+    const answer = await this.http.get<{ rooms: DeviceCursor[] }>(path, options);
+    return answer.rooms;
+  }
+
+  /** Acknowledges for a device, by room id. */
+  putCursors(
+    deviceId: string,
+    cursors: Readonly<Record<string, number>>,
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.http.put("/sync", { device_id: deviceId, cursors }, options);
+  }
+}

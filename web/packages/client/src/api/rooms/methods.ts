@@ -1,0 +1,99 @@
+import { query } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
+import type { CallOptions, PageRange } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import { roomPath } from "../paths.js";
+import type {
+  Channel,
+  EventPage,
+  EventRange,
+  EventsFrom,
+  MemberPage,
+  NewRoom,
+  Role,
+  Room,
+  RoomPage,
+  RoomRange,
+} from "./types.js";
+
+/** The `KodamaApi` methods for rooms and their members. */
+export abstract class RoomMethods extends ApiBase {
+  /** The maker becomes a member without being named. A direct room that exists is returned. */
+  createRoom(room: NewRoom, options?: CallOptions): Promise<Room> {
+    return this.http.post("/rooms", toWire(room), options);
+  }
+
+  /** The caller's rooms, newest activity first; `limit` 1 to 500, default 100. */
+  rooms(range: RoomRange = {}, options?: CallOptions): Promise<RoomPage> {
+    return this.http.get(query("/rooms", { ...range }), options);
+  }
+
+  room(roomId: string, options?: CallOptions): Promise<Room> {
+    return this.http.get(roomPath(roomId), options);
+  }
+
+  /** The owner alone archives a room or brings it back. */
+  updateRoom(
+    roomId: string,
+    change: {
+      readonly name?: string | undefined;
+      readonly archived?: boolean | undefined;
+      readonly eventsFrom?: EventsFrom | undefined;
+    },
+    options?: CallOptions,
+  ): Promise<Room> {
+    return this.http.patch(roomPath(roomId), toWire(change), options);
+  }
+
+  deleteRoom(roomId: string, options?: CallOptions): Promise<void> {
+    return this.http.delete(roomPath(roomId), options);
+  }
+
+  /** Public channels with that anywhere in their name, best matches first; all without it. */
+  async channels(text?: string, options?: CallOptions): Promise<readonly Channel[]> {
+    const path = query("/channels", { query: text });
+    const answer = await this.http.get<{ channels: Channel[] }>(path, options);
+    return answer.channels;
+  }
+
+  join(roomId: string, options?: CallOptions): Promise<void> {
+    return this.http.post(`${roomPath(roomId)}/join`, undefined, options);
+  }
+
+  leave(roomId: string, options?: CallOptions): Promise<void> {
+    return this.http.post(`${roomPath(roomId)}/leave`, undefined, options);
+  }
+
+  members(roomId: string, range: PageRange = {}, options?: CallOptions): Promise<MemberPage> {
+    const path = query(`${roomPath(roomId)}/members`, { ...range });
+    return this.http.get(path, options);
+  }
+
+  /** Who joined and left, and the room's names. */
+  events(roomId: string, range: EventRange = {}, options?: CallOptions): Promise<EventPage> {
+    const path = query(`${roomPath(roomId)}/events`, {
+      from_seq: range.fromSeq,
+      to_seq: range.toSeq,
+      limit: range.limit,
+    });
+    return this.http.get(path, options);
+  }
+
+  /** Adds a member, or changes the role of one; who makes another one `owner` becomes an admin. */
+  putMember(
+    roomId: string,
+    userId: string,
+    role: Role = "member",
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.http.put(memberPath(roomId, userId), { role }, options);
+  }
+
+  removeMember(roomId: string, userId: string, options?: CallOptions): Promise<void> {
+    return this.http.delete(memberPath(roomId, userId), options);
+  }
+}
+
+function memberPath(roomId: string, userId: string): string {
+  return `${roomPath(roomId)}/members/${encodeURIComponent(userId)}`;
+}

@@ -1,0 +1,25 @@
+import { query } from "../../http/http-client.js";
+import type { CallOptions, PageRange } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type { MessageList } from "../messages/types.js";
+
+/** The `KodamaApi` methods for saved messages. */
+export abstract class SavedMessageMethods extends ApiBase {
+  /** Keeps a message for later, seen by the caller alone. */
+  saveMessage(messageId: string, options?: CallOptions): Promise<void> {
+    return this.http.put(savedPath(messageId), undefined, options);
+  }
+
+  unsaveMessage(messageId: string, options?: CallOptions): Promise<void> {
+    return this.http.delete(savedPath(messageId), options);
+  }
+
+  /** What the caller saved, saved last first, as it is now. */
+  savedMessages(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
+    return this.http.get(query("/saved", { ...range }), options);
+  }
+}
+
+function savedPath(messageId: string): string {
+  return `/saved/${encodeURIComponent(messageId)}`;
+}

@@ -1,0 +1,100 @@
+import { query } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import { adminUserPath } from "../paths.js";
+import type { CredentialPage, ExpectedIdentity, Identity, ResetLink, SignIn } from "./types.js";
+
+/** The `AdminApi` methods for other users' credentials, sessions and external identities. */
+export abstract class AdminSignInMethods extends ApiBase {
+  /** Up to 10,000; without `expiresIn` (in seconds) the server's own lifetime. */
+  async createTokens(
+    userIds: readonly string[],
+    expiresIn?: number,
+    options?: CallOptions,
+  ): Promise<
+    readonly {
+      readonly userId: string;
+      readonly accessToken: string;
+      readonly expiresIn?: number;
+    }[]
+  > {
+    const body = { user_ids: userIds, expires_in: expiresIn };
+    const answer = await this.http.post<{
+      tokens: { userId: string; accessToken: string; expiresIn?: number }[];
+    }>("/admin/tokens", body, options);
+    return answer.tokens;
+  }
+
+  /** A link with which somebody who forgot their password chooses another; good for a day. */
+  resetPassword(
+    userId: string,
+    options: CallOptions & { readonly language?: "en" | "ja" | undefined } = {},
+  ): Promise<ResetLink> {
+    const { language } = options;
+    const path = query(`${adminUserPath(userId)}/reset`, { language });
+    return this.http.post(path, undefined, options);
+  }
+
+  /** Asks somebody for the password alone again, who has lost their authenticator app. */
+  takeSecondStepAway(userId: string, options?: CallOptions): Promise<void> {
+    const path = `${adminUserPath(userId)}/second-step`;
+    return this.http.delete(path, options);
+  }
+
+  /** Where somebody is signed in, the sign-in used last first. */
+  async signIns(userId: string, options?: CallOptions): Promise<readonly SignIn[]> {
+    const path = `${adminUserPath(userId)}/sign-ins`;
+    return (await this.http.get<{ signIns: SignIn[] }>(path, options)).signIns;
+  }
+
+  /** A page of a user's sessions, tokens, links and webhooks, without their secrets. */
+  credentials(userId: string, cursor?: string, options?: CallOptions): Promise<CredentialPage> {
+    const path = `${adminUserPath(userId)}/credentials`;
+    const query = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
+    return this.http.get(path + query, options);
+  }
+
+  revokeCredential(userId: string, credentialId: string, options?: CallOptions): Promise<void> {
+    const path = `${adminUserPath(userId)}/credentials`;
+    return this.http.delete(`${path}/${encodeURIComponent(credentialId)}`, options);
+  }
+
+  /** Ends one session of a user, or without `signInId` revokes all of the user's credentials. */
+  endSignIn(userId: string, signInId?: string, options?: CallOptions): Promise<void> {
+    const all = `${adminUserPath(userId)}/sign-ins`;
+    const path = signInId === undefined ? all : `${all}/${encodeURIComponent(signInId)}`;
+    return this.http.delete(path, options);
+  }
+
+  /** Which accounts at companies' providers open somebody's account. */
+  async identities(userId: string, options?: CallOptions): Promise<readonly Identity[]> {
+    const path = identitiesPath(userId);
+    const answer = await this.http.get<Identities>(path, options);
+    return answer.identities;
+  }
+
+  /** Has the first who comes from there open somebody's account; the answer is all of theirs. */
+  async expectIdentity(
+    userId: string,
+    expected: ExpectedIdentity,
+    options?: CallOptions,
+  ): Promise<readonly Identity[]> {
+    const path = identitiesPath(userId);
+    const answer = await this.http.post<Identities>(path, toWire(expected), options);
+    return answer.identities;
+  }
+
+  endIdentity(userId: string, identityId: string, options?: CallOptions): Promise<void> {
+    const path = `${identitiesPath(userId)}/${encodeURIComponent(identityId)}`;
+    return this.http.delete(path, options);
+  }
+}
+
+interface Identities {
+  readonly identities: readonly Identity[];
+}
+
+function identitiesPath(userId: string): string {
+  return `${adminUserPath(userId)}/identities`;
+}

@@ -1,0 +1,51 @@
+import { query } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type { ProfileChange, Self, User, UserPresence } from "./types.js";
+
+/** The `KodamaApi` methods for users and profiles. */
+export abstract class UserMethods extends ApiBase {
+  me(options?: CallOptions): Promise<Self> {
+    return this.http.get("/users/me", options);
+  }
+
+  /** Changes the caller's name and profile; everybody who is online hears of it. */
+  updateMe(change: ProfileChange, options?: CallOptions): Promise<Self> {
+    const { status, workingHours } = change;
+    const body = {
+      ...toWire(change),
+      // On the wire an empty object takes away, and null leaves what is there.
+      status: status === null ? {} : status,
+      working_hours: workingHours === undefined ? undefined : toWire(workingHours ?? {}),
+    };
+    return this.http.patch("/users/me", body, options);
+  }
+
+  /** A PNG, JPEG, WebP or GIF of at most 12 MiB; the server keeps a small square of its middle. */
+  setPicture(picture: Blob, options?: CallOptions): Promise<Self> {
+    return this.http.put("/users/me/picture", picture, options);
+  }
+
+  removePicture(options?: CallOptions): Promise<Self> {
+    return this.http.delete("/users/me/picture", options);
+  }
+
+  /** Users with that anywhere in their names, best matches first; `limit` 1 to 100, default 20. */
+  async findUsers(
+    text: string,
+    options: CallOptions & { readonly limit?: number | undefined } = {},
+  ): Promise<readonly User[]> {
+    const path = query("/users", { query: text, limit: options.limit });
+    return (await this.http.get<{ users: User[] }>(path, options)).users;
+  }
+
+  user(userId: string, options?: CallOptions): Promise<User> {
+    return this.http.get(`/users/${encodeURIComponent(userId)}`, options);
+  }
+
+  presence(userId: string, options?: CallOptions): Promise<UserPresence> {
+    const path = `/users/${encodeURIComponent(userId)}/presence`;
+    return this.http.get(path, options);
+  }
+}
