@@ -99,6 +99,7 @@ function hideConstructors(module, text) {
   const source = readFileSync(join(import.meta.dirname, "src", `${module}.ts`), "utf8");
   return source
     .split(/(?=^export class )/m)
+    .filter((part) => part.startsWith("export class "))
     .filter((part) => /@internal \*\/\s+constructor|private constructor/.test(part))
     .map((part) => /^export class (\w+)/.exec(part)[1])
     .reduce(
