@@ -1,21 +1,21 @@
 /** What the page around the frame and the frame say to each other. */
 
 /** From the frame: it is there, or wants the next token. */
-export interface Question {
+export interface TokenRequest {
   readonly kodama: "token";
 }
 
 /** From the page around it. */
-export interface Answer {
+export interface TokenResponse {
   readonly kodama: "token";
   /** Absent when the application gives none: nobody is signed in there. */
   readonly token?: string | undefined;
   readonly roomId: string;
-  readonly look: Look;
+  readonly look: Theme;
 }
 
 /** As the page around it looks, in values of CSS. */
-export interface Look {
+export interface Theme {
   readonly color: string;
   readonly background: string;
   readonly font: string;

@@ -1,10 +1,10 @@
 import { KodamaClient, type Timeline, TokenSession, UnauthenticatedError } from "@kodama/client";
-import { line } from "./message-item";
-import type { Answer, Look, Question } from "./protocol";
-import { LANGUAGE, words } from "./texts";
+import { messageItem } from "./message-item";
+import type { Theme, TokenRequest, TokenResponse } from "./protocol";
+import { LANGUAGE, texts } from "./texts";
 
 const get = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
-const talk = get("talk");
+const scroller = get("talk");
 const list = get("messages");
 const earlier = get<HTMLButtonElement>("earlier");
 const notice = get("notice");
@@ -13,26 +13,26 @@ const text = get<HTMLTextAreaElement>("text");
 const send = get<HTMLButtonElement>("send");
 
 /** So near the end that whoever reads there wants to see what comes. */
-const NEAR_END = 40;
+const NEAR_END_PX = 40;
 
 const names = new Map<string, string>();
 
 /** The page around this one has the token, the room, and how all of it is to look. */
-function ask(): Promise<Answer> {
+function requestToken(): Promise<TokenResponse> {
   return new Promise((resolve) => {
-    const hear = ({ source, data }: MessageEvent<Answer>) => {
+    const onMessage = ({ source, data }: MessageEvent<TokenResponse>) => {
       if (source === parent && data?.kodama === "token") {
-        removeEventListener("message", hear);
+        removeEventListener("message", onMessage);
         resolve(data);
       }
     };
-    addEventListener("message", hear);
+    addEventListener("message", onMessage);
     // Whoever is around it may know that it is there; nothing else is told.
-    parent.postMessage({ kodama: "token" } satisfies Question, "*");
+    parent.postMessage({ kodama: "token" } satisfies TokenRequest, "*");
   });
 }
 
-function wear({ color, background, font, accent }: Look): void {
+function applyTheme({ color, background, font, accent }: Theme): void {
   const { style } = document.documentElement;
   style.setProperty("--color", color);
   style.setProperty("--background", background);
@@ -42,12 +42,12 @@ function wear({ color, background, font, accent }: Look): void {
   }
 }
 
-function say(words: string): void {
-  notice.textContent = words;
-  notice.hidden = words === "";
+function showNotice(message: string): void {
+  notice.textContent = message;
+  notice.hidden = message === "";
 }
 
-async function learnNames(client: KodamaClient, roomId: string): Promise<void> {
+async function loadMemberNames(client: KodamaClient, roomId: string): Promise<void> {
   let cursor: string | undefined;
   do {
     const page = await client.api.members(roomId, { cursor, limit: 200 });
@@ -58,19 +58,19 @@ async function learnNames(client: KodamaClient, roomId: string): Promise<void> {
   } while (cursor && names.size < 1_000);
 }
 
-function show(client: KodamaClient, timeline: Timeline): void {
+function render(client: KodamaClient, timeline: Timeline): void {
   const { messages, pending, hasBefore, hasAfter } = timeline.get();
-  const wasAtEnd = talk.scrollHeight - talk.scrollTop - talk.clientHeight < NEAR_END;
-  const fromEnd = talk.scrollHeight - talk.scrollTop;
+  const wasAtEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_END_PX;
+  const fromEnd = scroller.scrollHeight - scroller.scrollTop;
   earlier.hidden = !hasBefore;
-  const lines = messages.map((message) =>
-    line(message, names.get(message.userId) ?? "", message.userId === client.userId),
+  const items = messages.map((message) =>
+    messageItem(message, names.get(message.userId) ?? "", message.userId === client.userId),
   );
-  const waiting = hasAfter
+  const pendingItems = hasAfter
     ? []
-    : pending.map((entry) => line(entry, names.get(client.userId) ?? "", true));
-  list.replaceChildren(...lines, ...waiting);
-  talk.scrollTop = wasAtEnd ? talk.scrollHeight : talk.scrollHeight - fromEnd;
+    : pending.map((entry) => messageItem(entry, names.get(client.userId) ?? "", true));
+  list.replaceChildren(...items, ...pendingItems);
+  scroller.scrollTop = wasAtEnd ? scroller.scrollHeight : scroller.scrollHeight - fromEnd;
   const last = messages.at(-1);
   if (last && wasAtEnd && !document.hidden) {
     client.read(last.roomId, last.seq);
@@ -78,35 +78,35 @@ function show(client: KodamaClient, timeline: Timeline): void {
 }
 
 async function open(): Promise<void> {
-  say(words.connecting);
-  const first = await ask();
-  wear(first.look);
-  let given: string | undefined = first.token;
+  showNotice(texts.connecting);
+  const first = await requestToken();
+  applyTheme(first.look);
+  let initialToken: string | undefined = first.token;
   const session = await TokenSession.open({
     baseUrl: new URL("..", location.href).href.replace(/\/$/, ""),
     token: async () => {
-      const token = given ?? (await ask()).token;
-      given = undefined;
+      const token = initialToken ?? (await requestToken()).token;
+      initialToken = undefined;
       if (!token) {
-        throw new UnauthenticatedError("nobody is signed in around this");
+        throw new UnauthenticatedError("not signed in on the host page");
       }
       return token;
     },
   });
   const client = new KodamaClient({ session });
   const { roomId } = first;
-  await learnNames(client, roomId);
+  await loadMemberNames(client, roomId);
   const timeline = client.timeline(roomId);
-  const update = () => show(client, timeline);
+  const update = () => render(client, timeline);
   timeline.subscribe(update);
-  client.on("message", ({ roomId: where, userId }) => {
-    if (where === roomId && !names.has(userId)) {
-      void learnNames(client, roomId).then(update);
+  client.on("message", ({ roomId: messageRoomId, userId }) => {
+    if (messageRoomId === roomId && !names.has(userId)) {
+      void loadMemberNames(client, roomId).then(update);
     }
   });
   client.connection.subscribe(() => {
     const { status } = client.connection.get();
-    say(status === "online" || status === "connecting" ? "" : words.offline);
+    showNotice(status === "online" || status === "connecting" ? "" : texts.offline);
   });
   earlier.onclick = () => void timeline.loadBefore();
   form.onsubmit = (event) => {
@@ -114,7 +114,7 @@ async function open(): Promise<void> {
     if (text.value.trim() !== "") {
       client.send(roomId, text.value);
       text.value = "";
-      talk.scrollTop = talk.scrollHeight;
+      scroller.scrollTop = scroller.scrollHeight;
     }
   };
   text.onkeydown = (event) => {
@@ -125,17 +125,17 @@ async function open(): Promise<void> {
     }
   };
   client.start();
-  say("");
+  showNotice("");
   text.disabled = false;
   send.disabled = false;
   update();
 }
 
 document.documentElement.lang = LANGUAGE;
-earlier.textContent = words.earlier;
-text.placeholder = words.write;
-text.setAttribute("aria-label", words.write);
-send.textContent = words.send;
+earlier.textContent = texts.earlier;
+text.placeholder = texts.write;
+text.setAttribute("aria-label", texts.write);
+send.textContent = texts.send;
 open().catch((error: unknown) => {
-  say(error instanceof UnauthenticatedError ? words.signedOut : words.missing);
+  showNotice(error instanceof UnauthenticatedError ? texts.signedOut : texts.missing);
 });

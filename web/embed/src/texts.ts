@@ -1,5 +1,5 @@
 /** What the frame says, in the language of whoever looks at it. */
-const WORDS = {
+const TRANSLATIONS = {
   en: {
     write: "Write a message",
     send: "Send",
@@ -25,4 +25,4 @@ const WORDS = {
 } as const;
 
 export const LANGUAGE = navigator.language.startsWith("ja") ? "ja" : "en";
-export const words = WORDS[LANGUAGE];
+export const texts = TRANSLATIONS[LANGUAGE];

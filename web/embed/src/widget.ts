@@ -1,4 +1,4 @@
-import type { Answer, Look, Question } from "./protocol";
+import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 
 /**
  * Puts one room into a page, where this script stands:
@@ -21,18 +21,18 @@ frame.setAttribute("allow", "clipboard-write");
 Object.assign(frame.style, { border: "0", width: "100%", height: "100%", minHeight: "20rem" });
 script.after(frame);
 
-function look(): Look {
-  const around = getComputedStyle(frame.parentElement ?? document.body);
+function pageTheme(): Theme {
+  const parentStyle = getComputedStyle(frame.parentElement ?? document.body);
   return {
-    color: around.color,
-    background: background(frame.parentElement),
-    font: around.fontFamily,
+    color: parentStyle.color,
+    background: backgroundBehind(frame.parentElement),
+    font: parentStyle.fontFamily,
     accent: accent ?? "",
   };
 }
 
 /** What is seen behind the frame. */
-function background(from: Element | null): string {
+function backgroundBehind(from: Element | null): string {
   for (let element = from; element; element = element.parentElement) {
     const { backgroundColor } = getComputedStyle(element);
     if (backgroundColor !== "transparent" && !/, 0\)$/.test(backgroundColor)) {
@@ -42,15 +42,20 @@ function background(from: Element | null): string {
   return "white";
 }
 
-async function ask(): Promise<string | undefined> {
-  const answer = await fetch(token ?? "", { headers: { Accept: "text/plain" } });
-  return answer.ok ? (await answer.text()).trim() : undefined;
+async function fetchToken(): Promise<string | undefined> {
+  const response = await fetch(token ?? "", { headers: { Accept: "text/plain" } });
+  return response.ok ? (await response.text()).trim() : undefined;
 }
 
-addEventListener("message", async ({ source, origin, data }: MessageEvent<Question>) => {
+addEventListener("message", async ({ source, origin, data }: MessageEvent<TokenRequest>) => {
   if (source === frame.contentWindow && origin === server && data?.kodama === "token") {
-    const given = await ask().catch(() => undefined);
-    const answer: Answer = { kodama: "token", token: given, roomId: room ?? "", look: look() };
-    frame.contentWindow?.postMessage(answer, server);
+    const accessToken = await fetchToken().catch(() => undefined);
+    const response: TokenResponse = {
+      kodama: "token",
+      token: accessToken,
+      roomId: room ?? "",
+      look: pageTheme(),
+    };
+    frame.contentWindow?.postMessage(response, server);
   }
 });

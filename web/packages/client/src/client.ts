@@ -5,11 +5,11 @@ import type { TokenSource } from "./auth/types.js";
 import { ChangeFeed } from "./changes/change-feed.js";
 import { ChangeOutbox, type LocalChanges } from "./changes/change-outbox.js";
 import type { StoredChange } from "./changes/types.js";
-import { comebackAfter } from "./connection/close-codes.js";
-import type { Link } from "./connection/connection.js";
-import { Deliveries } from "./connection/delivery-reporter.js";
+import * as CloseCode from "./connection/close-codes.js";
+import type { FrameSender } from "./connection/connection.js";
+import { DeliveryReporter } from "./connection/delivery-reporter.js";
 import type { ErrorFrame, ServerFrame } from "./connection/frames.js";
-import { Lifeline } from "./connection/reconnector.js";
+import { Reconnector } from "./connection/reconnector.js";
 import { Signals } from "./connection/signals.js";
 import type {
   ConnectionState,
@@ -27,11 +27,11 @@ import {
 } from "./errors.js";
 import type { KodamaEvents } from "./events.js";
 import type { LiveEvents } from "./live-events/live-events.js";
-import { checkContent, LEAST_LIMITS } from "./outbox/content-limits.js";
+import { checkContent, DEFAULT_LIMITS } from "./outbox/content-limits.js";
 import { Outbox } from "./outbox/outbox.js";
 import type { OutboxEntry, OutboxStore, SendOptions } from "./outbox/types.js";
 import { Emitter } from "./runtime/emitter.js";
-import { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
+import { DEFAULT_TIMING, sleep, type Timing } from "./runtime/timing.js";
 import type { Readable } from "./runtime/types.js";
 import { Tab } from "./storage/tab.js";
 import type { Locks } from "./storage/types.js";
@@ -89,19 +89,19 @@ export class KodamaClient {
   readonly userId: string;
   readonly #events = new Emitter<KodamaEvents>();
   readonly #tab: Tab;
-  readonly #lifeline: Lifeline;
+  readonly #reconnector: Reconnector;
   readonly #outbox: Outbox;
   readonly #streams: RoomStreams;
   readonly #feed = new ChangeFeed();
   readonly #changes: ChangeOutbox;
   readonly #signals: Signals;
-  readonly #deliveries: Deliveries;
+  readonly #deliveryReporter: DeliveryReporter;
   readonly #cursors: CursorStore;
   readonly #timing: Timing;
   #live: LiveEvents | undefined;
-  #limits = LEAST_LIMITS;
-  #link: Link | undefined;
-  #booting: Promise<string | undefined> | undefined;
+  #limits = DEFAULT_LIMITS;
+  #link: FrameSender | undefined;
+  #initialization: Promise<string | undefined> | undefined;
   #running: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -112,7 +112,7 @@ export class KodamaClient {
   constructor(options: ClientOptions) {
     const { session } = options;
     if (!session.user) {
-      throw new UnauthenticatedError("nobody is signed in");
+      throw new UnauthenticatedError("not signed in");
     }
     const webSocket = options.webSocket ?? globalThis.WebSocket;
     if (!webSocket) {
@@ -135,16 +135,16 @@ export class KodamaClient {
       changeStore: options.changes,
       locks: options.locks,
     });
-    this.#lifeline = new Lifeline({
+    this.#reconnector = new Reconnector({
       ...common,
-      url: options.url ?? liveUrl(this.api.baseUrl),
+      url: options.url ?? webSocketUrl(this.api.baseUrl),
       tokens: session,
       features: options.features,
       webSocket,
       wakeUps: options.wakeUps ?? globalThis,
-      onWelcome: (link, welcome) => this.#welcomed(link, welcome),
-      onFrame: (frame) => this.#heard(frame),
-      onDown: (end) => this.#down(end.code),
+      onWelcome: (link, welcome) => this.#onWelcome(link, welcome),
+      onFrame: (frame) => this.#onFrame(frame),
+      onClose: (end) => this.#onDisconnect(end.code),
     });
     this.#outbox = new Outbox({
       ...common,
@@ -156,16 +156,16 @@ export class KodamaClient {
       api: this.api,
       maxEntries: options.maxOutbox ?? 1_000,
       limits: () => this.#limits,
-      onMessage: (message) => this.#told(message),
-      onUnread: (mark) => this.#unread(mark),
-      onRefused: (change) => this.#events.emit("refused", change),
+      onMessage: (message) => this.#onMessageUpdate(message),
+      onUnread: (mark) => this.#onUnread(mark),
+      onRejected: (change) => this.#events.emit("refused", change),
     });
     this.#streams = new RoomStreams({
       ...common,
       startAt: options.startAt ?? "live",
       maxCatchUp: options.maxCatchUp ?? Number.POSITIVE_INFINITY,
       cursors: this.#cursors,
-      onMessage: (message) => this.#received(message),
+      onMessage: (message) => this.#onMessage(message),
       onGap: (gap) => {
         this.#outbox.forgetAcked(gap.roomId);
         this.#events.emit("gap", gap);
@@ -181,12 +181,12 @@ export class KodamaClient {
       ...common,
       onTyping: (typing) => this.#events.emit("typing", typing),
     });
-    this.#deliveries = new Deliveries(options.isShown ?? isPageVisible);
+    this.#deliveryReporter = new DeliveryReporter(options.isShown ?? isPageVisible);
   }
 
   /** Where the connection stands. */
   get connection(): Readable<ConnectionState> {
-    return this.#lifeline.state;
+    return this.#reconnector.state;
   }
 
   /** Every message that was sent from here and is not confirmed, in the order sent. */
@@ -210,8 +210,8 @@ export class KodamaClient {
   /** Connects, and stays connected. Takes the connection back after `stopped`. Idempotent. */
   start(): void {
     if (!this.#running && !this.#closing) {
-      this.#running = this.#lifeline
-        .run(() => this.#boot())
+      this.#running = this.#reconnector
+        .run(() => this.#initialize())
         .finally(() => {
           this.#running = undefined;
         });
@@ -223,7 +223,7 @@ export class KodamaClient {
    * tab's. Cannot be started again. Idempotent.
    */
   close(): void {
-    this.#closing ??= this.#end();
+    this.#closing ??= this.#shutDown();
   }
 
   /** Closes, and removes what this device keeps of the user. For signing out. */
@@ -239,13 +239,13 @@ export class KodamaClient {
 
   /** Resolves when this device keeps what was sent so far, or after a few seconds where it cannot. */
   async kept(): Promise<void> {
-    await this.#booting;
-    await Promise.race([this.#outbox.settled, pause(this.#timing.storeWaitMs)]);
+    await this.#initialization;
+    await Promise.race([this.#outbox.settled, sleep(this.#timing.storeWaitMs)]);
   }
 
   /** Tries to connect now instead of at the end of the wait. */
   reconnectNow(): void {
-    this.#lifeline.hurry();
+    this.#reconnector.reconnectNow();
   }
 
   /**
@@ -265,7 +265,7 @@ export class KodamaClient {
     }
     const entry = this.#outbox.add(roomId, content, options);
     this.#signals.typing(roomId, false);
-    void this.#boot();
+    void this.#initialize();
     return entry;
   }
 
@@ -293,7 +293,7 @@ export class KodamaClient {
 
   /** Moves the user's read marker of a room forward; merged, and repeated after a reconnect. */
   read(roomId: string, seq: number): void {
-    this.#changes.wasRead(roomId);
+    this.#changes.cancelUnread(roomId);
     this.#signals.read(roomId, seq);
   }
 
@@ -327,9 +327,9 @@ export class KodamaClient {
   }
 
   /** @internal Its live events, which only `liveEvents` can make, so that others do not load them. */
-  live(make: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents {
+  live(create: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents {
     if (!this.#live) {
-      this.#live = make(this.#timing, (error) => this.#events.emit("error", error));
+      this.#live = create(this.#timing, (error) => this.#events.emit("error", error));
       if (this.#link) {
         this.#live.connected(this.#link);
       }
@@ -341,11 +341,11 @@ export class KodamaClient {
   // Beginning and end
 
   /** The device, then what it has kept; once, but again when the device was in use. */
-  #boot(): Promise<string | undefined> {
-    this.#booting ??= (async () => {
-      const device = await this.#tab.enter();
+  #initialize(): Promise<string | undefined> {
+    this.#initialization ??= (async () => {
+      const device = await this.#tab.open();
       if (device === undefined) {
-        this.#booting = undefined;
+        this.#initialization = undefined;
         return undefined;
       }
       const { store, changes } = await this.#tab.stores();
@@ -359,34 +359,34 @@ export class KodamaClient {
       });
       return device;
     })();
-    return this.#booting;
+    return this.#initialization;
   }
 
-  async #end(): Promise<void> {
-    this.#lifeline.stop("closed");
+  async #shutDown(): Promise<void> {
+    this.#reconnector.stop("closed");
     // What was sent is kept, even if there was no time to begin; then it may be another tab's.
-    await this.#booting;
+    await this.#initialization;
     const written = Promise.all([this.#outbox.close(), this.#changes.close()]);
-    await Promise.race([written, pause(this.#timing.storeWaitMs)]);
-    this.#tab.leave();
+    await Promise.race([written, sleep(this.#timing.storeWaitMs)]);
+    this.#tab.close();
   }
 
   // -------------------------------------------------------------------------------------------
   // What the server says
 
-  #welcomed(link: Link, welcome: Welcome): void {
+  #onWelcome(link: FrameSender, welcome: Welcome): void {
     if (welcome.userId !== this.userId) {
       // Somebody else has signed in meanwhile, in another tab.
-      this.#lifeline.stop("unauthenticated");
+      this.#reconnector.stop("unauthenticated");
       return;
     }
-    const isAgain = this.#link === link;
+    const isRenewal = this.#link === link;
     this.#link = link;
-    this.#limits = welcome.maxContent === undefined ? LEAST_LIMITS : welcome;
+    this.#limits = welcome.maxContent === undefined ? DEFAULT_LIMITS : welcome;
     const { rooms, moreRooms } = welcome;
     const known = this.#streams.rooms();
     this.#streams.connected(link);
-    if (isAgain) {
+    if (isRenewal) {
       this.#streams.positions(rooms);
     } else {
       this.#streams.resumed(rooms);
@@ -395,33 +395,33 @@ export class KodamaClient {
     this.#feed.connected(rooms);
     this.#changes.connected();
     this.#signals.connected(link, rooms);
-    this.#deliveries.connected(link);
+    this.#deliveryReporter.connected(link);
     this.#outbox.connected(link);
     this.#events.emit("welcome", welcome);
     const listed = new Set(rooms.map((room) => room.roomId));
     const unlisted = new Set(known.filter((roomId) => !listed.has(roomId)));
     if (moreRooms) {
-      void this.#findOthers(link, unlisted);
+      void this.#syncUnlistedRooms(link, unlisted);
     } else {
-      this.#lost(unlisted);
+      this.#removeRooms(unlisted);
     }
   }
 
-  #down(code: number): void {
+  #onDisconnect(code: number): void {
     this.#link = undefined;
-    if (comebackAfter(code) === "narrow") {
+    if (code === CloseCode.FRAME_TOO_LARGE) {
       this.#outbox.frameTooLarge();
     }
     this.#outbox.disconnected();
     this.#changes.disconnected();
     this.#streams.disconnected();
     this.#signals.disconnected();
-    this.#deliveries.disconnected();
+    this.#deliveryReporter.disconnected();
     this.#live?.disconnected();
   }
 
   /** Rooms that were known and that a welcome with room for them did not list. */
-  async #findOthers(link: Link, unlisted: Set<string>): Promise<void> {
+  async #syncUnlistedRooms(link: FrameSender, unlisted: Set<string>): Promise<void> {
     try {
       let cursor: string | undefined;
       while (unlisted.size > 0) {
@@ -435,7 +435,7 @@ export class KodamaClient {
           break;
         }
       }
-      this.#lost(unlisted);
+      this.#removeRooms(unlisted);
     } catch (cause) {
       // Their next message tells of what was missed.
       this.#events.emit("error", new KodamaError("the rooms could not be listed", { cause }));
@@ -443,17 +443,17 @@ export class KodamaClient {
   }
 
   /** The user left these, or was removed, while nothing was heard. */
-  #lost(roomIds: Iterable<string>): void {
+  #removeRooms(roomIds: Iterable<string>): void {
     const known = new Set(this.#streams.rooms());
     for (const roomId of roomIds) {
       // Several frames may be refused for the same reason.
       if (known.has(roomId)) {
-        this.#changed({ roomId, change: "removed" });
+        this.#onRoomChange({ roomId, change: "removed" });
       }
     }
   }
 
-  #heard(frame: Exclude<ServerFrame, { type: "welcome" | "reconnect" }>): void {
+  #onFrame(frame: Exclude<ServerFrame, { type: "welcome" | "reconnect" }>): void {
     switch (frame.type) {
       case "message": {
         const { type: _, ...message } = frame;
@@ -468,7 +468,7 @@ export class KodamaClient {
         this.#streams.changed(frame.roomId, frame.messages);
         this.#feed.changed(frame);
         for (const message of frame.messages) {
-          this.#changes.heard(message);
+          this.#changes.confirm(message);
           this.#events.emit("changed", message);
         }
         break;
@@ -476,17 +476,17 @@ export class KodamaClient {
         this.#outbox.ack(frame.clientId);
         break;
       case "error":
-        this.#refused(frame);
+        this.#onErrorFrame(frame);
         break;
       case "read": {
         const { type: _, ...mark } = frame;
-        this.#signals.heardRead(mark);
+        this.#signals.onRead(mark);
         this.#events.emit("read", mark);
         break;
       }
       case "unread": {
         const { type: _, ...mark } = frame;
-        this.#unread(mark);
+        this.#onUnread(mark);
         break;
       }
       case "state": {
@@ -495,7 +495,7 @@ export class KodamaClient {
         break;
       }
       case "typing":
-        this.#signals.heardTyping(frame);
+        this.#signals.onTyping(frame);
         break;
       case "presence": {
         const { type: _, ...presence } = frame;
@@ -507,12 +507,12 @@ export class KodamaClient {
         break;
       case "event": {
         const { type: _, ...event } = frame;
-        this.#live?.heard(event);
+        this.#live?.onEvent(event);
         break;
       }
       case "room": {
         const { type: _, ...change } = frame;
-        this.#changed(change);
+        this.#onRoomChange(change);
         break;
       }
       case "pong":
@@ -520,44 +520,44 @@ export class KodamaClient {
     }
   }
 
-  #unread(mark: MarkedUnread): void {
-    this.#signals.heardUnread(mark);
+  #onUnread(mark: MarkedUnread): void {
+    this.#signals.onUnread(mark);
     this.#events.emit("unread", mark);
   }
 
   /** What a message is now, as an answer says. */
-  #told(message: Message): void {
-    this.#feed.told(message);
+  #onMessageUpdate(message: Message): void {
+    this.#feed.updated(message);
     this.#events.emit("changed", message);
   }
 
-  #received(message: Message): void {
-    this.#signals.heardMessage(message);
+  #onMessage(message: Message): void {
+    this.#signals.onMessage(message);
     this.#events.emit("message", message);
     // Last, so that who shows both never has a moment with neither.
     if (message.userId === this.userId) {
       this.#outbox.confirm(message);
     } else {
-      this.#deliveries.received(message);
+      this.#deliveryReporter.received(message);
     }
   }
 
-  #refused(frame: ErrorFrame): void {
+  #onErrorFrame(frame: ErrorFrame): void {
     const { clientId } = frame;
     if (clientId !== undefined) {
-      this.#outbox.refused({ ...frame, clientId });
+      this.#outbox.onError({ ...frame, clientId });
       return;
     }
-    if (this.#live?.refused(frame)) {
+    if (this.#live?.onError(frame)) {
       return;
     }
-    this.#streams.refused(frame);
-    this.#signals.refused(frame);
+    this.#streams.onError(frame);
+    this.#signals.onError(frame);
     const cause = new RefusedError(frame.code, frame.message);
     this.#events.emit("error", new KodamaError(`the server says ${cause.message}`, { cause }));
   }
 
-  #changed(change: RoomChange): void {
+  #onRoomChange(change: RoomChange): void {
     const { roomId, lastSeq } = change;
     if (change.change === "removed" || change.change === "deleted") {
       this.#streams.remove(roomId);
@@ -579,7 +579,7 @@ export class KodamaClient {
         error instanceof ProblemError &&
         (error.code === "not_found" || error.code === "not_allowed")
       ) {
-        this.#lost([roomId]);
+        this.#removeRooms([roomId]);
       }
     }
   }
@@ -589,10 +589,6 @@ function isPageVisible(): boolean {
   return globalThis.document?.visibilityState !== "hidden";
 }
 
-function liveUrl(baseUrl: string): string {
+function webSocketUrl(baseUrl: string): string {
   return `${baseUrl.replace(/^http/, "ws").replace(/\/+$/, "")}/ws`;
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -62,3 +62,8 @@ export class OutboxFullError extends KodamaError {
 export class ClosedError extends KodamaError {
   override readonly name = "ClosedError";
 }
+
+/** Returns a thrown value as an `Error`. */
+export function toError(error: unknown): Error {
+  return error instanceof Error ? error : new Error(String(error));
+}

@@ -8,7 +8,7 @@ import {
   MemoryCursors,
 } from "../src/index.js";
 import { elapse } from "./fake/clock.js";
-import { Ear, FAST, startServer, until, upTo } from "./fake/harness.js";
+import { FAST, startServer, TestClient, until, upTo } from "./fake/harness.js";
 import { Random } from "./fake/random.js";
 import { type FakeServer, Faults } from "./fake/server.js";
 
@@ -18,7 +18,7 @@ const USERS = ["ann", "bob", "cid"];
 const CLOSE_CODES = [1000, 1001, 1006, 1011, 1012, 1013, 4401, 4408, 4429];
 
 /** Everything that can go wrong does, now and then. */
-function misfortune(random: Random, server: FakeServer): Faults {
+function randomFaults(random: Random, server: FakeServer): Faults {
   const faults = new Faults();
   faults.refuseUpgrade = () => random.chance(0.2);
   faults.incoming = (frame, connection) => {
@@ -68,20 +68,20 @@ function misfortune(random: Random, server: FakeServer): Faults {
 }
 
 /** A user with one tab that is reloaded now and then. */
-class Person {
+class SimulatedUser {
   readonly #factory = new IDBFactory();
   readonly #locks = new LocalLocks();
   readonly #cursors: Cursors = new MemoryCursors();
-  readonly heard: string[] = [];
+  readonly received: string[] = [];
   readonly sent = new Map<string, string[]>(ROOMS.map((room) => [room, []]));
-  ear: Ear;
+  tab: TestClient;
 
   constructor(
     readonly name: string,
     private readonly server: FakeServer,
     private readonly random: Random,
   ) {
-    this.ear = this.#open();
+    this.tab = this.#open();
   }
 
   send(): void {
@@ -89,17 +89,17 @@ class Person {
     const texts = this.sent.get(room) ?? [];
     const text = `${this.name} ${texts.length + 1}`;
     texts.push(text);
-    this.ear.client.send(room, text);
+    this.tab.client.send(room, text);
   }
 
   /** Nothing is awaited: what is being written, sent and answered is cut off. */
   reload(): void {
-    this.ear.client.close();
-    this.ear = this.#open();
+    this.tab.client.close();
+    this.tab = this.#open();
   }
 
-  #open(): Ear {
-    const ear = new Ear(this.server, this.name, {
+  #open(): TestClient {
+    const testClient = new TestClient(this.server, this.name, {
       deviceId: "tab",
       outbox: new IndexedDbOutboxStore(new Database(this.#factory), this.name),
       locks: this.#locks,
@@ -108,8 +108,10 @@ class Person {
       random: this.random.next,
       timing: { ...FAST, deviceWaitMs: 2_000, ackTimeoutMs: 120, welcomeTimeoutMs: 150 },
     });
-    ear.client.on("message", (message) => this.heard.push(`${message.roomId} ${message.seq}`));
-    return ear;
+    testClient.client.on("message", (message) =>
+      this.received.push(`${message.roomId} ${message.seq}`),
+    );
+    return testClient;
   }
 }
 
@@ -122,13 +124,13 @@ describe("whatever happens", () => {
       for (const room of ROOMS) {
         server.room(room, ...USERS);
       }
-      server.faults = misfortune(random, server);
-      const people = USERS.map((name) => new Person(name, server, random));
+      server.faults = randomFaults(random, server);
+      const users = USERS.map((name) => new SimulatedUser(name, server, random));
       for (let step = 0; step < MESSAGES; step++) {
-        const person = random.pick(people);
-        person.send();
+        const user = random.pick(users);
+        user.send();
         if (random.chance(0.03)) {
-          person.reload();
+          user.reload();
         }
         if (random.chance(0.4)) {
           await elapse(random.below(20));
@@ -140,19 +142,19 @@ describe("whatever happens", () => {
       const total = () => ROOMS.reduce((sum, room) => sum + server.messages(room).length, 0);
       await until(() => {
         expect(total()).toBe(MESSAGES);
-        for (const person of people) {
-          expect(person.ear.client.outbox.get()).toEqual([]);
-          expect(person.heard).toHaveLength(MESSAGES);
+        for (const user of users) {
+          expect(user.tab.client.outbox.get()).toEqual([]);
+          expect(user.received).toHaveLength(MESSAGES);
         }
       }, 10_000);
       for (const room of ROOMS) {
-        for (const person of people) {
+        for (const user of users) {
           // Each once, in the order sent.
-          const stored = server.messages(room).filter((m) => m.user_id === person.name);
-          expect(stored.map((m) => m.content)).toEqual(person.sent.get(room));
+          const stored = server.messages(room).filter((m) => m.user_id === user.name);
+          expect(stored.map((m) => m.content)).toEqual(user.sent.get(room));
           // Each once, in the order of the room.
-          const heard = person.heard.filter((line) => line.startsWith(`${room} `));
-          expect(heard).toEqual(server.messages(room).map((m) => `${room} ${m.seq}`));
+          const received = user.received.filter((line) => line.startsWith(`${room} `));
+          expect(received).toEqual(server.messages(room).map((m) => `${room} ${m.seq}`));
         }
       }
     },

@@ -3,14 +3,20 @@ import WebSocket from "ws";
 import { type ClientFrame, parseFrames, writeFrame } from "../src/connection/frames.js";
 import { fromWire } from "../src/http/json.js";
 import { KodamaApi, type PasskeyAnswer, ProblemError, type Proof } from "../src/index.js";
-import { type Exchange, examples, type FrameExample, faults, meaning } from "./fake/examples.js";
+import {
+  type Exchange,
+  examples,
+  expectedFrames,
+  type FrameExample,
+  schemaViolations,
+} from "./fake/examples.js";
 import { atEnd, startServer, until } from "./fake/harness.js";
 
 const clientFrames = examples<FrameExample>("client-frames.json").filter((one) => !one.refused);
 
 describe("the examples of docs/wire", () => {
   it.each(clientFrames)("should write $case", (example) => {
-    for (const frame of meaning(example)) {
+    for (const frame of expectedFrames(example)) {
       expect(JSON.parse(writeFrame(fromWire(frame) as ClientFrame))).toEqual(frame);
     }
   });
@@ -18,20 +24,20 @@ describe("the examples of docs/wire", () => {
   it.each(examples<FrameExample>("server-frames.json"))("should read $case", (example) => {
     const frames = parseFrames(example.text ?? JSON.stringify(example.frame));
 
-    expect(frames).toMatchObject(fromWire(meaning(example)) as object[]);
+    expect(frames).toMatchObject(fromWire(expectedFrames(example)) as object[]);
   });
 
   it("should be what the fake server keeps to", async () => {
     const server = await startServer();
-    const frames = clientFrames.filter((one) => one.frame).flatMap(meaning);
+    const frames = clientFrames.filter((one) => one.frame).flatMap(expectedFrames);
     const rooms = frames.flatMap((frame) => frame["room_ids"] ?? frame["room_id"]);
     for (const room of new Set(rooms)) {
       server.room(String(room), "me");
     }
     const socket = new WebSocket(`${server.baseUrl.replace("http", "ws")}/ws`);
     atEnd(() => socket.terminate());
-    const heard: Record<string, unknown>[] = [];
-    socket.on("message", (data) => heard.push(JSON.parse(String(data))));
+    const received: Record<string, unknown>[] = [];
+    socket.on("message", (data) => received.push(JSON.parse(String(data))));
     await new Promise((resolve) => socket.on("open", resolve));
 
     for (const frame of frames) {
@@ -39,7 +45,7 @@ describe("the examples of docs/wire", () => {
       socket.send(JSON.stringify({ ...frame, ...token }));
     }
 
-    const types = () => new Set(heard.map((frame) => frame["type"]));
+    const types = () => new Set(received.map((frame) => frame["type"]));
     const answers = [
       "welcome",
       "ack",
@@ -52,10 +58,10 @@ describe("the examples of docs/wire", () => {
       "pong",
     ];
     await until(() => expect(types()).toEqual(new Set(answers)));
-    const known = examples<FrameExample>("server-frames.json").flatMap(meaning);
-    for (const frame of heard) {
+    const known = examples<FrameExample>("server-frames.json").flatMap(expectedFrames);
+    for (const frame of received) {
       const alike = known.filter((one) => one["type"] === frame["type"]);
-      expect(faults(frame, alike), JSON.stringify(frame)).toEqual([]);
+      expect(schemaViolations(frame, alike), JSON.stringify(frame)).toEqual([]);
     }
   });
 });
@@ -238,7 +244,7 @@ describe("the bodies of docs/wire", () => {
     const known = exchanges.filter((one) => one.operation === operation && one.status < 400);
     expect(response.status).toBe(200);
     expect(
-      faults(
+      schemaViolations(
         await response.json(),
         known.map(({ means, answer }) => means ?? answer),
       ),

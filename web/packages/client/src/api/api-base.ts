@@ -1,12 +1,12 @@
-import type { HttpCalls } from "../http/http-client.js";
+import type { HttpClient } from "../http/http-client.js";
 
 /** The base class of every group of HTTP API methods. */
 export abstract class ApiBase {
   /** @internal */
-  protected readonly http: HttpCalls;
+  protected readonly http: HttpClient;
 
   /** @internal */
-  constructor(http: HttpCalls) {
+  constructor(http: HttpClient) {
     this.http = http;
   }
 }

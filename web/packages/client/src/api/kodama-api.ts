@@ -1,5 +1,5 @@
 import type { TokenSource } from "../auth/types.js";
-import { HttpCalls } from "../http/http-client.js";
+import { HttpClient } from "../http/http-client.js";
 import type { CallOptions } from "../http/types.js";
 import { AdminApi } from "./admin/admin-api.js";
 import type { Stats } from "./admin/types.js";
@@ -74,22 +74,22 @@ export class KodamaApi extends ApiBase {
 
   constructor(options: ApiOptions = {}) {
     const baseUrl = options.baseUrl ?? globalThis.location?.origin ?? "";
-    const calls = new HttpCalls(
+    const http = new HttpClient(
       baseUrl,
       options.fetch ?? globalThis.fetch.bind(globalThis),
       options.timeoutMs ?? 30_000,
       options.tokens,
       options.inNameOf,
     );
-    super(calls);
+    super(http);
     this.baseUrl = baseUrl;
-    this.admin = new AdminApi(calls);
-    this.access = new AccessApi(calls);
-    this.changes = new MessageChangesApi(calls);
-    this.threads = new ThreadsApi(calls);
-    this.files = new FilesApi(calls);
-    this.emoji = new EmojiApi(calls);
-    this.bots = new BotsApi(calls);
+    this.admin = new AdminApi(http);
+    this.access = new AccessApi(http);
+    this.changes = new MessageChangesApi(http);
+    this.threads = new ThreadsApi(http);
+    this.files = new FilesApi(http);
+    this.emoji = new EmojiApi(http);
+    this.bots = new BotsApi(http);
   }
 
   /** For admins. */

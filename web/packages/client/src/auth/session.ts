@@ -25,12 +25,12 @@ export interface SessionOptions {
   readonly fetch?: typeof fetch | undefined;
 }
 
-const LOCK = "kodama:session";
+const LOCK_NAME = "kodama:session";
 
 /** Well within the time that a lock may be held. */
 const REFRESH_TIMEOUT_MS = 15_000;
 /** A refresh that failed so soon is repeated at once: both tries end while the lock is held. */
-const REPEAT_WITHIN_MS = 4_000;
+const RETRY_WINDOW_MS = 4_000;
 const LOGOUT_TIMEOUT_MS = 5_000;
 
 /**
@@ -44,7 +44,7 @@ const LOGOUT_TIMEOUT_MS = 5_000;
 export class Session implements TokenSource {
   /** The HTTP API as whoever is signed in. */
   readonly api: KodamaApi;
-  readonly #open: KodamaApi;
+  readonly #anonymousApi: KodamaApi;
   readonly #fetch: typeof fetch | undefined;
   readonly #state = new Cell<SessionState>({ status: "restoring" });
   readonly #store: Promise<TokenStore>;
@@ -58,7 +58,11 @@ export class Session implements TokenSource {
   constructor(options: SessionOptions = {}) {
     const { baseUrl, store, locks } = options;
     this.#fetch = options.fetch;
-    this.#open = new KodamaApi({ baseUrl, fetch: options.fetch, timeoutMs: REFRESH_TIMEOUT_MS });
+    this.#anonymousApi = new KodamaApi({
+      baseUrl,
+      fetch: options.fetch,
+      timeoutMs: REFRESH_TIMEOUT_MS,
+    });
     this.api = new KodamaApi({ baseUrl, fetch: options.fetch, tokens: this });
     let detected: Promise<Storage> | undefined;
     const storage = () => {
@@ -86,27 +90,27 @@ export class Session implements TokenSource {
   }
 
   login(credentials: Credentials): Promise<User> {
-    return this.#begin(() => this.#open.login(credentials));
+    return this.#signIn(() => this.#anonymousApi.login(credentials));
   }
 
   /** Makes an account and signs in as it. */
   register(account: Registration): Promise<User> {
-    return this.#begin(() => this.#open.register(account));
+    return this.#signIn(() => this.#anonymousApi.register(account));
   }
 
   /** Makes the first account of a new server and signs in as it. */
   setUp(account: FirstAccount): Promise<User> {
-    return this.#begin(() => this.#open.setUp(account));
+    return this.#signIn(() => this.#anonymousApi.setUp(account));
   }
 
   /** Chooses a new password by a code from an administrator, and signs in. */
   resetPassword(reset: PasswordReset): Promise<User> {
-    return this.#begin(() => this.#open.resetPassword(reset));
+    return this.#signIn(() => this.#anonymousApi.resetPassword(reset));
   }
 
   /** Signs in by any other call that lets somebody in, made without a token. */
   enter(signIn: (api: KodamaApi) => Promise<Grant>): Promise<User> {
-    return this.#begin(() => signIn(this.#open));
+    return this.#signIn(() => signIn(this.#anonymousApi));
   }
 
   /** Signs out all tabs. The server is told as well as it can be; this never rejects. */
@@ -115,14 +119,14 @@ export class Session implements TokenSource {
     let ended = this.#current;
     try {
       const store = await this.#store;
-      await (await this.#locks).hold(LOCK, async () => {
+      await (await this.#locks).hold(LOCK_NAME, async () => {
         ended = (await store.load()) ?? ended;
         await store.save(undefined);
       });
     } catch {
       // The store is out of order; what this tab knows is forgotten all the same.
     }
-    this.#adopt(undefined);
+    this.#setCurrent(undefined);
     if (ended) {
       await this.#revoke(ended).catch(() => {});
     }
@@ -132,18 +136,18 @@ export class Session implements TokenSource {
    * A token that is good for a while. While the server cannot be reached, one that is good for less
    * than that will do.
    */
-  async accessToken(refused?: string): Promise<AccessToken> {
+  async accessToken(rejected?: string): Promise<AccessToken> {
     await this.#restore();
     let session = this.#current;
     if (!session) {
-      throw signedOut();
+      throw signedOutError();
     }
-    if (!isUsable(session, refused)) {
-      session = await this.#renew(refused);
+    if (!isUsable(session, rejected)) {
+      session = await this.#renew(rejected);
     }
-    if (session.accessToken === refused) {
+    if (session.accessToken === rejected) {
       // That renewal was under way before the token it had brought was refused.
-      session = await this.#renew(refused);
+      session = await this.#renew(rejected);
     }
     return { value: session.accessToken, expiresAtMs: session.expiresAtMs };
   }
@@ -156,132 +160,132 @@ export class Session implements TokenSource {
 
   /** Once, but again after it failed. */
   #restore(): Promise<void> {
-    this.#restored ??= this.#read().catch((error: unknown) => {
+    this.#restored ??= this.#load().catch((error: unknown) => {
       this.#restored = undefined;
       throw error;
     });
     return this.#restored;
   }
 
-  async #read(): Promise<void> {
+  async #load(): Promise<void> {
     const store = await this.#store;
     if (!this.#unwatch && !this.#closed) {
       this.#unwatch = store.watch(() => void this.#reload(store));
     }
-    this.#adopt(await store.load());
+    this.#setCurrent(await store.load());
   }
 
   async #reload(store: TokenStore): Promise<void> {
     try {
-      this.#adopt(await store.load());
+      this.#setCurrent(await store.load());
     } catch {
       // The next use reads it again, under the lock.
     }
   }
 
-  async #begin(signIn: () => Promise<Grant>): Promise<User> {
+  async #signIn(signIn: () => Promise<Grant>): Promise<User> {
     await this.#restore().catch(() => {});
-    const session = kept(await signIn());
+    const session = toStoredSession(await signIn());
     const store = await this.#store;
-    await (await this.#locks).hold(LOCK, () => store.save(session));
-    this.#adopt(session);
+    await (await this.#locks).hold(LOCK_NAME, () => store.save(session));
+    this.#setCurrent(session);
     return session.user;
   }
 
   /** One renewal at a time in this tab, and under the lock one in all tabs. */
-  #renew(refused: string | undefined): Promise<StoredSession> {
+  #renew(rejected: string | undefined): Promise<StoredSession> {
     this.#renewal ??= this.#locks
-      .then((locks) => locks.hold(LOCK, () => this.#renewLocked(refused)))
+      .then((locks) => locks.hold(LOCK_NAME, () => this.#renewLocked(rejected)))
       .finally(() => {
         this.#renewal = undefined;
       });
     return this.#renewal;
   }
 
-  async #renewLocked(refused: string | undefined): Promise<StoredSession> {
+  async #renewLocked(rejected: string | undefined): Promise<StoredSession> {
     const store = await this.#store;
     const stored = await store.load();
     if (!stored) {
-      this.#adopt(undefined);
-      throw signedOut();
+      this.#setCurrent(undefined);
+      throw signedOutError();
     }
-    if (isUsable(stored, refused)) {
-      this.#adopt(stored);
+    if (isUsable(stored, rejected)) {
+      this.#setCurrent(stored);
       return stored;
     }
     let renewed: StoredSession;
     try {
-      renewed = await this.#exchange(stored.refreshToken);
+      renewed = await this.#refresh(stored.refreshToken);
     } catch (error) {
-      if (isOver(error)) {
+      if (isSessionEnded(error)) {
         const now = await store.load();
         if (now && now.refreshToken !== stored.refreshToken) {
           // This tab slept for longer than a lock is kept, and in another somebody signed in again.
-          return await this.#renewLocked(refused);
+          return await this.#renewLocked(rejected);
         }
         await store.save(undefined);
-        this.#adopt(undefined);
-        throw signedOut(error);
+        this.#setCurrent(undefined);
+        throw signedOutError(error);
       }
-      if (stored.accessToken !== refused && stored.expiresAtMs > Date.now()) {
-        this.#adopt(stored);
+      if (stored.accessToken !== rejected && stored.expiresAtMs > Date.now()) {
+        this.#setCurrent(stored);
         return stored;
       }
       throw error;
     }
     // First of all: the old refresh token must not be found by anybody any more.
     await store.save(renewed);
-    this.#adopt(renewed);
+    this.#setCurrent(renewed);
     return renewed;
   }
 
   /** The next tokens for this one; asked for once more when the first answer may have been lost. */
-  async #exchange(refreshToken: string): Promise<StoredSession> {
-    const sinceMs = monotonicMs();
+  async #refresh(refreshToken: string): Promise<StoredSession> {
+    const startMs = monotonicMs();
     try {
-      return kept(await this.#open.refresh(refreshToken));
+      return toStoredSession(await this.#anonymousApi.refresh(refreshToken));
     } catch (error) {
-      if (!isLost(error) || monotonicMs() - sinceMs > REPEAT_WITHIN_MS) {
+      if (!isResponseLost(error) || monotonicMs() - startMs > RETRY_WINDOW_MS) {
         throw error;
       }
-      return kept(await this.#open.refresh(refreshToken));
+      return toStoredSession(await this.#anonymousApi.refresh(refreshToken));
     }
   }
 
   async #revoke(session: StoredSession): Promise<void> {
     let { accessToken, refreshToken } = session;
     if (session.expiresAtMs <= Date.now()) {
-      ({ accessToken, refreshToken } = await this.#open.refresh(refreshToken));
+      ({ accessToken, refreshToken } = await this.#anonymousApi.refresh(refreshToken));
     }
     const tokens = { accessToken: async () => ({ value: accessToken }) };
     const api = new KodamaApi({ baseUrl: this.api.baseUrl, fetch: this.#fetch, tokens });
     await api.logout(refreshToken, { signal: AbortSignal.timeout(LOGOUT_TIMEOUT_MS) });
   }
 
-  #adopt(session: StoredSession | undefined): void {
+  #setCurrent(session: StoredSession | undefined): void {
     this.#current = session;
     const before = this.#state.get();
     if (!session) {
       if (before.status !== "signed_out") {
         this.#state.set({ status: "signed_out" });
       }
-    } else if (before.status !== "signed_in" || !isSame(before.user, session.user)) {
+    } else if (before.status !== "signed_in" || !isSameUser(before.user, session.user)) {
       this.#state.set({ status: "signed_in", user: session.user });
     }
   }
 }
 
-function signedOut(cause?: unknown): UnauthenticatedError {
-  return new UnauthenticatedError("nobody is signed in", { cause });
+function signedOutError(cause?: unknown): UnauthenticatedError {
+  return new UnauthenticatedError("not signed in", { cause });
 }
 
 /** Whether the server itself says that the session has ended. */
-function isOver(error: unknown): boolean {
+function isSessionEnded(error: unknown): boolean {
   return error instanceof ProblemError && error.code === "invalid_refresh_token";
 }
 
 /** Whether what came back, if anything, was not from the server, which may have done its work. */
-function isLost(error: unknown): boolean {
+function isResponseLost(error: unknown): boolean {
   return error instanceof NetworkError || (error instanceof ProblemError && error.code === "");
 }
 
@@ -290,25 +294,25 @@ function isLost(error: unknown): boolean {
  *
  * @throws NetworkError when this is not what the server answers
  */
-function kept(grant: Grant): StoredSession {
+function toStoredSession(grant: Grant): StoredSession {
   if (!grant?.user?.userId || !grant.accessToken || !grant.refreshToken || !(grant.expiresIn > 0)) {
-    throw new NetworkError("somebody else than the server has answered");
+    throw new NetworkError("unexpected response");
   }
-  const lifeMs = grant.expiresIn * 1000;
-  const expiresAtMs = Date.now() + lifeMs;
+  const lifetimeMs = grant.expiresIn * 1000;
+  const expiresAtMs = Date.now() + lifetimeMs;
   return {
     user: grant.user,
     accessToken: grant.accessToken,
     refreshToken: grant.refreshToken,
     expiresAtMs,
-    renewAtMs: expiresAtMs - Math.min(lifeMs / 5, 60_000),
+    renewAtMs: expiresAtMs - Math.min(lifetimeMs / 5, 60_000),
   };
 }
 
-function isUsable(session: StoredSession, refused: string | undefined): boolean {
-  return session.accessToken !== refused && Date.now() < session.renewAtMs;
+function isUsable(session: StoredSession, rejected: string | undefined): boolean {
+  return session.accessToken !== rejected && Date.now() < session.renewAtMs;
 }
 
-function isSame(a: User, b: User): boolean {
+function isSameUser(a: User, b: User): boolean {
   return a.userId === b.userId && a.username === b.username && a.displayName === b.displayName;
 }

@@ -14,7 +14,7 @@ export interface TokenSessionOptions {
 }
 
 /** Renewed when so much of its life is left. */
-const LAST_PART = 0.2;
+const RENEWAL_MARGIN = 0.2;
 
 /**
  * Somebody who is signed in to the application that embeds the chat, and never signs in here: what
@@ -22,13 +22,13 @@ const LAST_PART = 0.2;
  */
 export class TokenSession implements TokenSource {
   readonly api: KodamaApi;
-  readonly #ask: TokenSessionOptions["token"];
+  readonly #fetchToken: TokenSessionOptions["token"];
   #user: User | undefined;
   #current: (AccessToken & { readonly renewAtMs: number }) | undefined;
-  #asked: Promise<void> | undefined;
+  #renewal: Promise<void> | undefined;
 
   private constructor(options: TokenSessionOptions) {
-    this.#ask = options.token;
+    this.#fetchToken = options.token;
     this.api = new KodamaApi({ baseUrl: options.baseUrl, fetch: options.fetch, tokens: this });
   }
 
@@ -43,28 +43,28 @@ export class TokenSession implements TokenSource {
     return this.#user;
   }
 
-  async accessToken(refused?: string): Promise<AccessToken> {
+  async accessToken(rejected?: string): Promise<AccessToken> {
     let current = this.#current;
-    if (!current || current.value === refused || current.renewAtMs <= Date.now()) {
-      this.#asked ??= this.#renew().finally(() => {
-        this.#asked = undefined;
+    if (!current || current.value === rejected || current.renewAtMs <= Date.now()) {
+      this.#renewal ??= this.#renew().finally(() => {
+        this.#renewal = undefined;
       });
-      await this.#asked;
+      await this.#renewal;
       current = this.#current;
     }
     return current as AccessToken;
   }
 
   async #renew(): Promise<void> {
-    const answer = await this.#ask();
+    const response = await this.#fetchToken();
     const { accessToken, expiresIn } =
-      typeof answer === "string" ? { accessToken: answer, expiresIn: undefined } : answer;
-    const lifeMs = expiresIn === undefined ? Number.POSITIVE_INFINITY : expiresIn * 1000;
+      typeof response === "string" ? { accessToken: response, expiresIn: undefined } : response;
+    const lifetimeMs = expiresIn === undefined ? Number.POSITIVE_INFINITY : expiresIn * 1000;
     const now = Date.now();
     this.#current = {
       value: accessToken,
-      expiresAtMs: expiresIn === undefined ? undefined : now + lifeMs,
-      renewAtMs: now + lifeMs * (1 - LAST_PART),
+      expiresAtMs: expiresIn === undefined ? undefined : now + lifetimeMs,
+      renewAtMs: now + lifetimeMs * (1 - RENEWAL_MARGIN),
     };
   }
 }

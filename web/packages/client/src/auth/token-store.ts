@@ -47,7 +47,7 @@ export class IndexedDbTokenStore implements TokenStore {
       },
       "strict",
     );
-    this.#announce();
+    this.#broadcastChange();
   }
 
   watch(changed: () => void): () => void {
@@ -59,7 +59,7 @@ export class IndexedDbTokenStore implements TokenStore {
     return () => channel.close();
   }
 
-  #announce(): void {
+  #broadcastChange(): void {
     if (typeof BroadcastChannel !== "undefined") {
       const channel = new BroadcastChannel(this.#channelName);
       channel.postMessage("changed");

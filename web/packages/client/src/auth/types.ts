@@ -18,11 +18,11 @@ export interface TokenSource {
   /**
    * A token that is still good for a while.
    *
-   * @param refused a token that the server took no more, or that is about to expire: the answer is
+   * @param rejected a token that the server took no more, or that is about to expire: the answer is
    *     another one
    * @throws UnauthenticatedError when there can be none any more; anything else: try again later
    */
-  accessToken(refused?: string): Promise<AccessToken>;
+  accessToken(rejected?: string): Promise<AccessToken>;
 }
 
 /** What is kept of a sign-in. */

@@ -2,7 +2,7 @@ import type { Message } from "../api/messages/types.js";
 import type { ServerFrame } from "../connection/frames.js";
 import type { RoomPosition } from "../connection/types.js";
 
-export type Changes = Extract<ServerFrame, { type: "changes" }>;
+export type ChangesFrame = Extract<ServerFrame, { type: "changes" }>;
 
 /** Whoever keeps messages of a room as they are now. */
 export interface ChangeListener {
@@ -10,9 +10,9 @@ export interface ChangeListener {
   connected(rev: number | undefined): void;
   /** Messages come next that were read when the room stood there. */
   joined(rev: number): void;
-  changed(changes: Changes): void;
+  changed(changes: ChangesFrame): void;
   /** One message as it is now, wherever the room stands. */
-  told(message: Message): void;
+  updated(message: Message): void;
 }
 
 /** Tells listeners what the live connection says of changes in their room. */
@@ -36,25 +36,25 @@ export class ChangeFeed {
     }
     const revs = new Map(rooms.map((room) => [room.roomId, room.lastRev]));
     for (const roomId of [...this.#listeners.keys()]) {
-      this.#tell(roomId, (listener) => listener.connected(revs.get(roomId)));
+      this.#notify(roomId, (listener) => listener.connected(revs.get(roomId)));
     }
   }
 
   joined(roomId: string, rev: number): void {
-    this.#tell(roomId, (listener) => listener.joined(rev));
+    this.#notify(roomId, (listener) => listener.joined(rev));
   }
 
-  changed(changes: Changes): void {
-    this.#tell(changes.roomId, (listener) => listener.changed(changes));
+  changed(changes: ChangesFrame): void {
+    this.#notify(changes.roomId, (listener) => listener.changed(changes));
   }
 
-  told(message: Message): void {
-    this.#tell(message.roomId, (listener) => listener.told(message));
+  updated(message: Message): void {
+    this.#notify(message.roomId, (listener) => listener.updated(message));
   }
 
-  #tell(roomId: string, tell: (listener: ChangeListener) => void): void {
+  #notify(roomId: string, callback: (listener: ChangeListener) => void): void {
     for (const listener of [...(this.#listeners.get(roomId) ?? [])]) {
-      tell(listener);
+      callback(listener);
     }
   }
 }

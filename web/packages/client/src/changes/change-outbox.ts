@@ -9,8 +9,8 @@ import { Computed } from "../runtime/readable.js";
 import { Timer, type Timing } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { randomUuid } from "../runtime/uuid.js";
-import { isIn, isPrivate, replaces } from "./pending-change.js";
-import { type ChangeCalls, sendChange } from "./send-change.js";
+import { isApplied, isPrivate, supersedes } from "./pending-change.js";
+import { type ChangeApi, sendChange } from "./send-change.js";
 import type { ChangeRefusal, Deed, MessagePlace, PendingChange, StoredChange } from "./types.js";
 
 /**
@@ -30,8 +30,8 @@ export interface LocalChanges {
   pin(message: MessagePlace): PendingChange;
   unpin(message: MessagePlace): PendingChange;
   /** Keeps a message for later, seen by this user alone. */
-  save(message: SavedPlace): PendingChange;
-  unsave(message: SavedPlace): PendingChange;
+  save(message: SavedMessageRef): PendingChange;
+  unsave(message: SavedMessageRef): PendingChange;
   /** The thread that the message begins. */
   follow(message: MessagePlace): PendingChange;
   unfollow(message: MessagePlace): PendingChange;
@@ -44,10 +44,10 @@ export interface LocalChanges {
 }
 
 /** A message that can be saved. */
-export type SavedPlace = Pick<Message, "roomId" | "seq" | "messageId">;
+export type SavedMessageRef = Pick<Message, "roomId" | "seq" | "messageId">;
 
 export interface ChangeOutboxOptions {
-  readonly api: ChangeCalls;
+  readonly api: ChangeApi;
   readonly maxEntries: number;
   readonly limits: () => ContentLimits;
   readonly timing: Timing;
@@ -55,19 +55,19 @@ export interface ChangeOutboxOptions {
   /** A message as the server has it now. */
   readonly onMessage: (message: Message) => void;
   readonly onUnread: (mark: MarkedUnread) => void;
-  readonly onRefused: (change: PendingChange) => void;
+  readonly onRejected: (change: PendingChange) => void;
   readonly onError: (error: Error) => void;
 }
 
 interface Item {
   change: PendingChange;
   /** Whether the server has told of the message with this change in it. */
-  isSeen: boolean;
+  isConfirmed: boolean;
   readonly timer: Timer;
 }
 
 /** How long a change that the server has taken is shown before it tells of it. */
-const SETTLE_MS = 3_000;
+const CONFIRM_TIMEOUT_MS = 3_000;
 
 /** A change that the server fails at this often does not hold up the others any longer. */
 const MAX_FAILURES = 5;
@@ -78,14 +78,14 @@ export class ChangeOutbox implements LocalChanges {
   readonly #items = new Map<string, Item>();
   readonly #journal: OutboxJournal<StoredChange>;
   /** Runs until the server may be asked again. */
-  readonly #pause = new Timer();
+  readonly #retryTimer = new Timer();
   /** Runs until a change cannot be taken back any more. */
-  readonly #due = new Timer();
+  readonly #undoTimer = new Timer();
   readonly #backoff: Backoff;
   readonly #pending = new Computed<readonly PendingChange[]>(() =>
     Array.from(this.#items.values(), (item) => item.change),
   );
-  #link = new AbortController();
+  #connection = new AbortController();
   #isRunning = false;
   #running = Promise.resolve();
   #isClosed = false;
@@ -95,7 +95,7 @@ export class ChangeOutbox implements LocalChanges {
     this.#journal = new OutboxJournal(options.onError);
     const { timing, random } = options;
     this.#backoff = new Backoff(timing.backoffBaseMs, timing.backoffCapMs, random);
-    this.#link.abort();
+    this.#connection.abort();
   }
 
   get pending(): Readable<readonly PendingChange[]> {
@@ -130,11 +130,11 @@ export class ChangeOutbox implements LocalChanges {
     return this.#add(message, { kind: "unpin" });
   }
 
-  save(message: SavedPlace): PendingChange {
+  save(message: SavedMessageRef): PendingChange {
     return this.#add(message, { kind: "save", messageId: message.messageId });
   }
 
-  unsave(message: SavedPlace): PendingChange {
+  unsave(message: SavedMessageRef): PendingChange {
     return this.#add(message, { kind: "unsave", messageId: message.messageId });
   }
 
@@ -153,12 +153,12 @@ export class ChangeOutbox implements LocalChanges {
   }
 
   /** The user has read a room again: what was to be unread there, and is not on its way, is so no more. */
-  wasRead(roomId: string): void {
+  cancelUnread(roomId: string): void {
     for (const item of this.#items.values()) {
       const { change } = item;
-      const isOver = change.deed.kind === "markUnread" && change.state === "queued";
-      if (isOver && change.roomId === roomId) {
-        this.#drop(item);
+      const isCancelable = change.deed.kind === "markUnread" && change.state === "queued";
+      if (isCancelable && change.roomId === roomId) {
+        this.#remove(item);
       }
     }
   }
@@ -168,17 +168,17 @@ export class ChangeOutbox implements LocalChanges {
     if (!item || item.change.state === "sent" || item.change.state === "stored") {
       return false;
     }
-    this.#drop(item);
+    this.#remove(item);
     return true;
   }
 
   async flush(): Promise<void> {
-    const held = [...this.#items.values()].filter(({ change }) => isHeld(change));
-    for (const item of held) {
-      this.#become(item, { dueAtMs: undefined });
+    const undoable = [...this.#items.values()].filter(({ change }) => isUndoable(change));
+    for (const item of undoable) {
+      this.#update(item, { dueAtMs: undefined });
     }
     // At once and not in turn: the page may be about to go.
-    await Promise.all([this.#pump(), ...held.map((item) => this.#send(item))]);
+    await Promise.all([this.#pump(), ...undoable.map((item) => this.#send(item))]);
   }
 
   // -------------------------------------------------------------------------------------------
@@ -186,10 +186,10 @@ export class ChangeOutbox implements LocalChanges {
 
   /** Begins to keep changes, after taking in what that owner has. Called once, before connecting. */
   async open(store: OutboxStore<StoredChange>, owner: string): Promise<void> {
-    const kept = await this.#journal.open(store, owner);
+    const stored = await this.#journal.open(store, owner);
     const later = [...this.#items];
     this.#items.clear();
-    this.#takeIn(kept);
+    this.#restore(stored);
     for (const [clientId, item] of later) {
       this.#items.set(clientId, item);
     }
@@ -198,7 +198,7 @@ export class ChangeOutbox implements LocalChanges {
 
   /** Takes over what another owner has left. */
   async adopt(from: string): Promise<void> {
-    this.#takeIn(await this.#journal.adopt(from));
+    this.#restore(await this.#journal.adopt(from));
     void this.#pump();
   }
 
@@ -213,28 +213,28 @@ export class ChangeOutbox implements LocalChanges {
   }
 
   connected(): void {
-    if (!this.#isClosed && this.#link.signal.aborted) {
-      this.#link = new AbortController();
+    if (!this.#isClosed && this.#connection.signal.aborted) {
+      this.#connection = new AbortController();
     }
-    this.#pause.stop();
+    this.#retryTimer.stop();
     void this.#pump();
   }
 
   disconnected(): void {
-    this.#link.abort();
-    this.#pause.stop();
-    this.#due.stop();
+    this.#connection.abort();
+    this.#retryTimer.stop();
+    this.#undoTimer.stop();
   }
 
   /** The server has told what a message is now. */
-  heard(message: Message): void {
+  confirm(message: Message): void {
     for (const item of this.#items.values()) {
       const { roomId, seq, deed, state } = item.change;
-      const isHere = roomId === message.roomId && seq === message.seq;
-      if (isHere && !isPrivate(deed) && isIn(message, deed)) {
-        item.isSeen = true;
+      const isSameMessage = roomId === message.roomId && seq === message.seq;
+      if (isSameMessage && !isPrivate(deed) && isApplied(message, deed)) {
+        item.isConfirmed = true;
         if (state === "stored") {
-          this.#drop(item);
+          this.#remove(item);
         }
       }
     }
@@ -252,7 +252,7 @@ export class ChangeOutbox implements LocalChanges {
         change.roomId === roomId &&
         change.seq === seq &&
         change.state !== "sent" &&
-        replaces(deed, change.deed),
+        supersedes(deed, change.deed),
     );
     if (this.#items.size - before.length >= this.#options.maxEntries) {
       throw new OutboxFullError(`${this.#options.maxEntries} changes wait already`);
@@ -263,55 +263,59 @@ export class ChangeOutbox implements LocalChanges {
       roomId,
       seq,
       deed: before.reduce(
-        (next, { change: known }) => (known.state === "queued" ? basedOn(next, known) : next),
+        (next, { change: known }) => (known.state === "queued" ? rebase(next, known) : next),
         deed,
       ),
       createdAtMs,
       state: "queued",
       ...(undoMs > 0 && { dueAtMs: createdAtMs + undoMs }),
     };
-    const item = { change, isSeen: false, timer: new Timer() };
+    const item = { change, isConfirmed: false, timer: new Timer() };
     this.#items.set(change.clientId, item);
     // One that can still be taken back leaves the earlier ones as they were.
     for (const other of undoMs > 0 ? [] : before) {
-      this.#drop(other);
+      this.#remove(other);
     }
-    this.#keep(item);
+    this.#persist(item);
     this.#pending.changed();
     void this.#pump();
     return change;
   }
 
-  #takeIn(kept: readonly StoredChange[]): void {
-    for (const { owner: _, order: __, ...change } of kept) {
+  #restore(stored: readonly StoredChange[]): void {
+    for (const { owner: _, order: __, ...change } of stored) {
       if (!this.#items.has(change.clientId)) {
         const state = change.refusal ? "refused" : "queued";
-        const item = { change: { ...change, state } as const, isSeen: false, timer: new Timer() };
+        const item = {
+          change: { ...change, state } as const,
+          isConfirmed: false,
+          timer: new Timer(),
+        };
         this.#items.set(change.clientId, item);
       }
     }
-    if (kept.length > 0) {
+    if (stored.length > 0) {
       this.#pending.changed();
     }
   }
 
-  #keep({ change: { clientId } }: Item): void {
-    void this.#journal.keep(() => {
+  #persist({ change: { clientId } }: Item): void {
+    void this.#journal.put(() => {
       const change = this.#items.get(clientId)?.change;
       if (!change || change.state === "stored") {
         return undefined;
       }
-      const { state: _, dueAtMs: __, ...kept } = change;
-      return kept;
+      const { state: _, dueAtMs: __, ...stored } = change;
+      return stored;
     });
   }
 
-  #become(item: Item, next: Partial<PendingChange>): void {
+  #update(item: Item, next: Partial<PendingChange>): void {
     item.change = { ...item.change, ...next };
     this.#pending.changed();
   }
 
-  #drop(item: Item): void {
+  #remove(item: Item): void {
     const { clientId, state } = item.change;
     item.timer.stop();
     if (this.#items.delete(clientId)) {
@@ -335,13 +339,13 @@ export class ChangeOutbox implements LocalChanges {
   }
 
   async #run(): Promise<void> {
-    while (!this.#link.signal.aborted && !this.#pause.isSet) {
+    while (!this.#connection.signal.aborted && !this.#retryTimer.isSet) {
       const queued = [...this.#items.values()].filter(({ change }) => change.state === "queued");
-      const next = queued.find(({ change }) => !isHeld(change));
+      const next = queued.find(({ change }) => !isUndoable(change));
       if (next === undefined) {
         const due = Math.min(...queued.map(({ change }) => change.dueAtMs ?? 0));
         if (queued.length > 0) {
-          this.#due.set(due - Date.now(), () => this.#pump());
+          this.#undoTimer.set(due - Date.now(), () => this.#pump());
         }
         break;
       }
@@ -351,72 +355,72 @@ export class ChangeOutbox implements LocalChanges {
   }
 
   async #send(item: Item): Promise<void> {
-    const { signal } = this.#link;
+    const { signal } = this.#connection;
     if (signal.aborted || item.change.state !== "queued") {
       return;
     }
-    this.#become(item, { state: "sent" });
+    this.#update(item, { state: "sent" });
     try {
       const message = await sendChange(this.#options.api, item.change, signal);
       this.#backoff.reset();
-      this.#stored(item, message);
+      this.#onStored(item, message);
     } catch (error) {
-      this.#failed(item, error, signal);
+      this.#onFailure(item, error, signal);
     }
   }
 
-  #stored(item: Item, message: Message | undefined): void {
+  #onStored(item: Item, message: Message | undefined): void {
     const { clientId, roomId, seq, deed } = item.change;
     this.#journal.remove(clientId);
-    this.#become(item, { state: "stored" });
+    this.#update(item, { state: "stored" });
     if (message) {
       for (const other of this.#items.values()) {
         const { change } = other;
         if (change.roomId === roomId && change.seq === seq && change.state === "queued") {
-          other.change = { ...change, deed: basedOn(change.deed, { deed, now: message }) };
+          other.change = { ...change, deed: rebase(change.deed, { deed, now: message }) };
         }
       }
       this.#options.onMessage(message);
     }
-    if (message || item.isSeen || isPrivate(deed)) {
-      this.#drop(item);
+    if (message || item.isConfirmed || isPrivate(deed)) {
+      this.#remove(item);
     } else {
-      item.timer.set(Math.min(SETTLE_MS, this.#options.timing.confirmTimeoutMs), () =>
-        this.#drop(item),
+      item.timer.set(Math.min(CONFIRM_TIMEOUT_MS, this.#options.timing.confirmTimeoutMs), () =>
+        this.#remove(item),
       );
     }
   }
 
-  #failed(item: Item, error: unknown, signal: AbortSignal): void {
+  #onFailure(item: Item, error: unknown, signal: AbortSignal): void {
     if (signal.aborted) {
-      this.#become(item, { state: "queued" });
+      this.#update(item, { state: "queued" });
       return;
     }
-    const refusal = refusalOf(error, this.#backoff.failures);
+    const refusal = toRefusal(error, this.#backoff.failures);
     if (refusal) {
       this.#backoff.reset();
-      this.#become(item, { state: "refused", refusal });
+      this.#update(item, { state: "refused", refusal });
       if (item.change.deed.kind === "edit") {
-        this.#keep(item); // Somebody has written it.
+        this.#persist(item); // Somebody has written it.
       } else {
-        this.#drop(item);
+        this.#remove(item);
       }
-      this.#options.onRefused(item.change);
+      this.#options.onRejected(item.change);
       return;
     }
-    this.#become(item, { state: "queued" });
+    this.#update(item, { state: "queued" });
     const retryAfterMs = error instanceof ProblemError ? error.retryAfterMs : undefined;
     const waitMs = Math.max(this.#backoff.next(), retryAfterMs ?? 0);
-    this.#pause.set(waitMs, () => this.#pump());
+    this.#retryTimer.set(waitMs, () => this.#pump());
   }
 }
 
-function isHeld({ state, dueAtMs }: PendingChange): boolean {
+function isUndoable({ state, dueAtMs }: PendingChange): boolean {
   return state === "queued" && dueAtMs !== undefined && dueAtMs > Date.now();
 }
 
 /** An edit goes on from what another one of the same message has begun with, or has made of it. */
-function basedOn(deed: Deed, before: { readonly deed: Deed; readonly now?: Message }): Deed {
+function rebase(deed: Deed, before: { readonly deed: Deed; readonly now?: Message }): Deed {
   if (deed.kind !== "edit" || before.deed.kind !== "edit") {
     return deed;
   }
@@ -425,7 +429,7 @@ function basedOn(deed: Deed, before: { readonly deed: Deed; readonly now?: Messa
 }
 
 /** Why the server does not take it, if it never will. A page of a proxy has no code and says nothing. */
-function refusalOf(error: unknown, failures: number): ChangeRefusal | undefined {
+function toRefusal(error: unknown, failures: number): ChangeRefusal | undefined {
   if (!(error instanceof ProblemError) || error.code === "") {
     return undefined;
   }

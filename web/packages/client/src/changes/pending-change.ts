@@ -22,7 +22,7 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
     state === "refused" ||
     isPrivate(deed) ||
     message.messageType === "deleted" ||
-    isIn(message, deed)
+    isApplied(message, deed)
   ) {
     return message;
   }
@@ -31,10 +31,10 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
     case "edit": {
       // The places of names are those of the old text.
       const { mentions: _, ...rest } = message;
-      return { ...rest, ...written(message, deed.content), editedAt: now };
+      return { ...rest, ...editedContent(message, deed.content), editedAt: now };
     }
     case "delete":
-      return deleted(message);
+      return toTombstone(message);
     case "pin":
       return { ...message, pinnedAt: now };
     case "unpin": {
@@ -43,28 +43,31 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
     }
     case "react":
     case "unreact":
-      return { ...message, reactions: reacted(message.reactions ?? [], deed, selfId) };
+      return { ...message, reactions: applyReaction(message.reactions ?? [], deed, selfId) };
   }
 }
 
 /** What stands in a message of files alone is their names. */
-function written(message: Message, content: string): Pick<Message, "content" | "messageType"> {
+function editedContent(
+  message: Message,
+  content: string,
+): Pick<Message, "content" | "messageType"> {
   const { files = [], messageType } = message;
-  return leavesFiles(message, content)
+  return leavesOnlyFiles(message, content)
     ? { messageType: "file", content: files.map(({ name }) => name).join("\n") }
     : { messageType: messageType === "file" ? "text" : messageType, content };
 }
 
-function leavesFiles({ files }: Message, content: string): boolean {
+function leavesOnlyFiles({ files }: Message, content: string): boolean {
   return content === "" && files !== undefined;
 }
 
 /** Whether a message is already as a change would have it. */
-export function isIn(message: Message, deed: Exclude<Deed, PrivateDeed>): boolean {
-  const known = "reaction" in deed && message.reactions?.find((one) => isSame(one, deed));
+export function isApplied(message: Message, deed: Exclude<Deed, PrivateDeed>): boolean {
+  const known = "reaction" in deed && message.reactions?.find((one) => isSameReaction(one, deed));
   switch (deed.kind) {
     case "edit":
-      return leavesFiles(message, deed.content)
+      return leavesOnlyFiles(message, deed.content)
         ? message.messageType === "file"
         : message.content === deed.content;
     case "delete":
@@ -82,7 +85,7 @@ export function isIn(message: Message, deed: Exclude<Deed, PrivateDeed>): boolea
 }
 
 /** Whether the later of two changes of one message leaves nothing of the earlier. */
-export function replaces(later: Deed, earlier: Deed): boolean {
+export function supersedes(later: Deed, earlier: Deed): boolean {
   if (isPrivate(later) || isPrivate(earlier)) {
     return later.kind.replace(/^un/, "") === earlier.kind.replace(/^un/, "");
   }
@@ -90,14 +93,14 @@ export function replaces(later: Deed, earlier: Deed): boolean {
     return true;
   }
   if ("reaction" in later && "reaction" in earlier) {
-    return isSame(later, earlier);
+    return isSameReaction(later, earlier);
   }
   const isPin = (deed: Deed) => deed.kind === "pin" || deed.kind === "unpin";
   return later.kind === earlier.kind || (isPin(later) && isPin(earlier));
 }
 
 /** What is left of a message that was deleted. */
-function deleted(message: Message): Message {
+function toTombstone(message: Message): Message {
   const { roomId, seq, messageId, userId, clientId, timestamp, rev, replies } = message;
   const { threadSeq, inRoom } = message;
   return {
@@ -110,12 +113,12 @@ function deleted(message: Message): Message {
   };
 }
 
-function reacted(
+function applyReaction(
   reactions: readonly Reaction[],
   deed: Extract<Deed, { reaction: string }>,
   selfId: string,
 ): readonly Reaction[] {
-  const known = reactions.find((one) => isSame(one, deed));
+  const known = reactions.find((one) => isSameReaction(one, deed));
   const others = known?.userIds.filter((userId) => userId !== selfId) ?? [];
   if (deed.kind === "unreact") {
     return reactions
@@ -131,10 +134,11 @@ function reacted(
     : [...reactions, next];
 }
 
-type Sign = { readonly reaction: string };
+type HasReaction = { readonly reaction: string };
 
 /** The server adds or takes away the sign that asks for a picture. */
-function isSame(one: Sign, other: Sign): boolean {
-  const bare = ({ reaction }: Sign) => reaction.normalize("NFC").replaceAll("\ufe0f", "");
-  return bare(one) === bare(other);
+function isSameReaction(one: HasReaction, other: HasReaction): boolean {
+  const normalize = ({ reaction }: HasReaction) =>
+    reaction.normalize("NFC").replaceAll("\ufe0f", "");
+  return normalize(one) === normalize(other);
 }

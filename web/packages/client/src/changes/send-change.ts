@@ -2,18 +2,18 @@ import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { Message } from "../api/messages/types.js";
 import { ProblemError } from "../errors.js";
-import { isIn } from "./pending-change.js";
+import { isApplied } from "./pending-change.js";
 import type { Deed, PendingChange } from "./types.js";
 
 /** The calls of the HTTP API that change a message, or what somebody keeps of it. */
-export type ChangeCalls = Pick<
+export type ChangeApi = Pick<
   KodamaApi,
   "changes" | "threads" | "saveMessage" | "unsaveMessage" | "markUnread"
 >;
 
 /** Has the server make a change; answers with the message where the server does. */
 export async function sendChange(
-  api: ChangeCalls,
+  api: ChangeApi,
   { roomId, seq, deed }: PendingChange,
   signal: AbortSignal,
 ): Promise<Message | undefined> {
@@ -50,21 +50,21 @@ async function edit(
   { content, rev, editedAt }: Extract<Deed, { kind: "edit" }>,
   signal: AbortSignal,
 ): Promise<Message> {
-  for (let base = rev; ; ) {
+  for (let baseRev = rev; ; ) {
     try {
-      return await api.edit(roomId, seq, content, base, { signal });
+      return await api.edit(roomId, seq, content, baseRev, { signal });
     } catch (error) {
       if (!(error instanceof ProblemError) || error.code !== "changed") {
         throw error;
       }
-      const now = await api.message(roomId, seq, { signal });
-      if (isIn(now, { kind: "edit", content, rev })) {
-        return now; // The answer to an earlier attempt was lost.
+      const current = await api.message(roomId, seq, { signal });
+      if (isApplied(current, { kind: "edit", content, rev })) {
+        return current; // The answer to an earlier attempt was lost.
       }
-      if (now.editedAt !== editedAt || now.rev === base) {
+      if (current.editedAt !== editedAt || current.rev === baseRev) {
         throw error;
       }
-      base = now.rev ?? 0;
+      baseRev = current.rev ?? 0;
     }
   }
 }

@@ -1,5 +1,5 @@
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import { CloseCode } from "./close-codes.js";
+import * as CloseCode from "./close-codes.js";
 import { type ClientFrame, parseFrames, type ServerFrame, writeFrame } from "./frames.js";
 import type { ErrorCode, Feature } from "./types.js";
 
@@ -8,7 +8,7 @@ export interface ConnectionEnd {
   readonly code: number;
   readonly cause: string;
   /** From the welcome to the end; undefined when there was no welcome. */
-  readonly livedMs: number | undefined;
+  readonly uptimeMs: number | undefined;
   /** What the server said instead of a welcome, if it said anything. */
   readonly refusal?: ErrorCode | undefined;
 }
@@ -27,7 +27,7 @@ export interface ConnectionOptions {
 }
 
 /** What may be said to the server while a connection is up. */
-export interface Link {
+export interface FrameSender {
   /** False when it was not sent: the connection is over, or does not take more at the moment. */
   send(frame: ClientFrame): boolean;
 }
@@ -40,19 +40,19 @@ const MAX_BUFFERED_BYTES = 1024 * 1024;
  * do not show a page the server's pings, so that it asks with a `ping` of its own when nothing was
  * heard for the server's heartbeat, and takes further silence for the end.
  */
-export class Connection implements Link {
+export class Connection implements FrameSender {
   /** Resolves once, never rejects. */
   readonly ended: Promise<ConnectionEnd>;
   readonly #options: ConnectionOptions;
   readonly #socket: WebSocket;
   readonly #watchdog = new Timer();
   #resolveEnded!: (end: ConnectionEnd) => void;
-  #isOver = false;
+  #isClosed = false;
   #welcomedAtMs: number | undefined;
-  #refusal: ErrorCode | undefined;
+  #errorCode: ErrorCode | undefined;
   #heartbeatMs = 0;
-  #heardAtMs = monotonicMs();
-  #askedAtMs: number | undefined;
+  #lastReceivedAtMs = monotonicMs();
+  #pingSentAtMs: number | undefined;
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
@@ -60,22 +60,22 @@ export class Connection implements Link {
       this.#resolveEnded = resolve;
     });
     this.#socket = new options.webSocket(options.url, "kodama.v1");
-    this.#socket.onopen = () => this.#hello(options.token);
-    this.#socket.onmessage = (event) => this.#heard(event.data);
-    this.#socket.onclose = (event) => this.#end(event.code, event.reason || "closed");
+    this.#socket.onopen = () => this.#sendHello(options.token);
+    this.#socket.onmessage = (event) => this.#onMessage(event.data);
+    this.#socket.onclose = (event) => this.#onClose(event.code, event.reason || "closed");
     // What went wrong is not told to pages; `close` follows.
     this.#socket.onerror = () => {};
     this.#watchdog.set(options.timing.welcomeTimeoutMs, () =>
-      this.end(CloseCode.ABNORMAL, "no welcome in time"),
+      this.close(CloseCode.ABNORMAL, "no welcome in time"),
     );
   }
 
   /** Keeps the connection beyond the life of its token. False when it cannot be said now. */
   renew(token: string): boolean {
-    return this.#welcomedAtMs !== undefined && this.#hello(token);
+    return this.#welcomedAtMs !== undefined && this.#sendHello(token);
   }
 
-  #hello(token: string): boolean {
+  #sendHello(token: string): boolean {
     const { deviceId, features } = this.#options;
     return this.send({
       type: "hello",
@@ -90,7 +90,7 @@ export class Connection implements Link {
 
   send(frame: ClientFrame): boolean {
     const socket = this.#socket;
-    if (this.#isOver || socket.readyState !== 1 || socket.bufferedAmount > MAX_BUFFERED_BYTES) {
+    if (this.#isClosed || socket.readyState !== 1 || socket.bufferedAmount > MAX_BUFFERED_BYTES) {
       return false;
     }
     socket.send(writeFrame(frame));
@@ -99,36 +99,36 @@ export class Connection implements Link {
 
   /** Asks now whether the server is there: after a change of network, or when a page is shown again. */
   probe(): void {
-    if (!this.#isOver && this.#welcomedAtMs !== undefined && this.#askedAtMs === undefined) {
-      this.#ask();
+    if (!this.#isClosed && this.#welcomedAtMs !== undefined && this.#pingSentAtMs === undefined) {
+      this.#ping();
     }
   }
 
   /** Ends it from this side. The server need not answer: a dead one could not. Idempotent. */
-  end(code: number, cause: string): void {
-    if (!this.#isOver) {
-      this.#end(code, cause);
+  close(code: number, cause: string): void {
+    if (!this.#isClosed) {
+      this.#onClose(code, cause);
       this.#socket.close(CloseCode.NORMAL);
     }
   }
 
-  #end(code: number, cause: string): void {
-    if (this.#isOver) {
+  #onClose(code: number, cause: string): void {
+    if (this.#isClosed) {
       return;
     }
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#watchdog.stop();
     const since = this.#welcomedAtMs;
-    const livedMs = since === undefined ? undefined : monotonicMs() - since;
-    this.#resolveEnded({ code, cause, livedMs, refusal: this.#refusal });
+    const uptimeMs = since === undefined ? undefined : monotonicMs() - since;
+    this.#resolveEnded({ code, cause, uptimeMs, refusal: this.#errorCode });
   }
 
-  #heard(data: unknown): void {
-    if (this.#isOver) {
+  #onMessage(data: unknown): void {
+    if (this.#isClosed) {
       return;
     }
-    this.#heardAtMs = monotonicMs();
-    this.#askedAtMs = undefined;
+    this.#lastReceivedAtMs = monotonicMs();
+    this.#pingSentAtMs = undefined;
     let frames: ServerFrame[];
     try {
       frames = typeof data === "string" ? parseFrames(data) : [];
@@ -137,13 +137,13 @@ export class Connection implements Link {
       return;
     }
     for (const frame of frames) {
-      if (this.#isOver) {
+      if (this.#isClosed) {
         return;
       }
       if (frame.type === "welcome") {
-        this.#welcomed(frame.heartbeatMs);
+        this.#onWelcome(frame.heartbeatMs);
       } else if (frame.type === "error" && this.#welcomedAtMs === undefined) {
-        this.#refusal = frame.code;
+        this.#errorCode = frame.code;
       }
       if (frame.type !== "pong") {
         this.#options.onFrame(frame);
@@ -151,39 +151,39 @@ export class Connection implements Link {
     }
   }
 
-  #welcomed(heartbeatMs: number): void {
+  #onWelcome(heartbeatMs: number): void {
     this.#welcomedAtMs ??= monotonicMs();
     this.#heartbeatMs = Math.max(1, heartbeatMs);
-    this.#watch(this.#heartbeatMs);
+    this.#scheduleCheck(this.#heartbeatMs);
   }
 
-  #watch(delayMs: number): void {
-    this.#watchdog.set(delayMs, () => this.#check());
+  #scheduleCheck(delayMs: number): void {
+    this.#watchdog.set(delayMs, () => this.#checkHeartbeat());
   }
 
   /** The timer may fire late, in hidden tabs and after sleep: what counts is the clock. */
-  #check(): void {
+  #checkHeartbeat(): void {
     const now = monotonicMs();
-    if (this.#askedAtMs !== undefined) {
-      const leftMs = this.#askedAtMs + this.#options.timing.silenceGraceMs - now;
-      if (leftMs <= 0) {
-        this.end(CloseCode.NO_HEARTBEAT, "the server is silent");
+    if (this.#pingSentAtMs !== undefined) {
+      const remainingMs = this.#pingSentAtMs + this.#options.timing.silenceGraceMs - now;
+      if (remainingMs <= 0) {
+        this.close(CloseCode.NO_HEARTBEAT, "the server is silent");
       } else {
-        this.#watch(leftMs);
+        this.#scheduleCheck(remainingMs);
       }
       return;
     }
-    const silentMs = now - this.#heardAtMs;
-    if (silentMs >= this.#heartbeatMs) {
-      this.#ask();
+    const idleMs = now - this.#lastReceivedAtMs;
+    if (idleMs >= this.#heartbeatMs) {
+      this.#ping();
     } else {
-      this.#watch(this.#heartbeatMs - silentMs);
+      this.#scheduleCheck(this.#heartbeatMs - idleMs);
     }
   }
 
-  #ask(): void {
+  #ping(): void {
     this.send({ type: "ping" });
-    this.#askedAtMs = monotonicMs();
-    this.#watch(this.#options.timing.silenceGraceMs);
+    this.#pingSentAtMs = monotonicMs();
+    this.#scheduleCheck(this.#options.timing.silenceGraceMs);
   }
 }

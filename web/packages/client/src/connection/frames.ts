@@ -102,11 +102,11 @@ type Fields = Record<string, unknown>;
 
 function parseFrame(line: string): ServerFrame | undefined {
   const frame = fromWire(JSON.parse(line)) as Fields;
-  const check = typeof frame?.["type"] === "string" ? CHECKS.get(frame["type"]) : undefined;
-  if (!check) {
+  const validate = typeof frame?.["type"] === "string" ? VALIDATORS.get(frame["type"]) : undefined;
+  if (!validate) {
     return undefined;
   }
-  if (!check(frame)) {
+  if (!validate(frame)) {
     throw new Error(`a frame of type ${frame["type"]} lacks a field`);
   }
   if (frame["type"] === "welcome") {
@@ -116,7 +116,7 @@ function parseFrame(line: string): ServerFrame | undefined {
 }
 
 const text = (...values: unknown[]) => values.every((value) => typeof value === "string");
-const count = (...values: unknown[]) =>
+const isCount = (...values: unknown[]) =>
   values.every((value) => Number.isSafeInteger(value) && (value as number) >= 0);
 const isMessage = (value: unknown) => {
   const message = value as Fields | null;
@@ -124,7 +124,7 @@ const isMessage = (value: unknown) => {
     typeof message === "object" &&
     message !== null &&
     text(message["roomId"], message["userId"], message["clientId"], message["content"]) &&
-    count(message["seq"])
+    isCount(message["seq"])
   );
 };
 
@@ -136,27 +136,28 @@ const isUser = (value: unknown) => {
 const isMessages = (value: unknown) => Array.isArray(value) && value.every(isMessage);
 
 /** What a frame must hold for the client to rely on it. */
-const CHECKS = new Map<string, (frame: Fields) => boolean>([
+const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   [
     "welcome",
-    (f) => text(f["userId"], f["sessionId"]) && count(f["heartbeatMs"]) && isPositions(f["rooms"]),
+    (f) =>
+      text(f["userId"], f["sessionId"]) && isCount(f["heartbeatMs"]) && isPositions(f["rooms"]),
   ],
   ["ack", (f) => text(f["clientId"])],
   ["message", isMessage],
   ["sync", (f) => text(f["roomId"]) && isMessages(f["messages"])],
   [
     "changes",
-    (f) => text(f["roomId"]) && count(f["afterRev"], f["rev"]) && isMessages(f["messages"]),
+    (f) => text(f["roomId"]) && isCount(f["afterRev"], f["rev"]) && isMessages(f["messages"]),
   ],
-  ["read", (f) => text(f["roomId"], f["userId"]) && count(f["seq"])],
-  ["unread", (f) => text(f["roomId"]) && count(f["readSeq"], f["unread"])],
+  ["read", (f) => text(f["roomId"], f["userId"]) && isCount(f["seq"])],
+  ["unread", (f) => text(f["roomId"]) && isCount(f["readSeq"], f["unread"])],
   ["state", (f) => text(f["changed"])],
   ["typing", (f) => text(f["roomId"], f["userId"]) && typeof f["isTyping"] === "boolean"],
   ["presence", (f) => text(f["userId"], f["status"])],
   ["people", (f) => Array.isArray(f["users"]) && f["users"].every(isUser)],
   ["event", (f) => text(f["roomId"], f["name"])],
   ["room", (f) => text(f["roomId"], f["change"])],
-  ["reconnect", (f) => count(f["afterMs"])],
+  ["reconnect", (f) => isCount(f["afterMs"])],
   ["pong", () => true],
   ["error", (f) => text(f["code"])],
 ]);
@@ -164,6 +165,8 @@ const CHECKS = new Map<string, (frame: Fields) => boolean>([
 function isPositions(value: unknown): boolean {
   return (
     Array.isArray(value) &&
-    value.every((room: Fields) => text(room?.["roomId"]) && count(room["lastSeq"], room["readSeq"]))
+    value.every(
+      (room: Fields) => text(room?.["roomId"]) && isCount(room["lastSeq"], room["readSeq"]),
+    )
   );
 }

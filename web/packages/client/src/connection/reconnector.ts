@@ -3,12 +3,12 @@ import { UnauthenticatedError } from "../errors.js";
 import { Backoff } from "../runtime/backoff.js";
 import { Cell } from "../runtime/readable.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import { CloseCode, comebackAfter, isOneTooMany } from "./close-codes.js";
-import { Connection, type ConnectionEnd, type Link } from "./connection.js";
+import * as CloseCode from "./close-codes.js";
+import { Connection, type ConnectionEnd, type FrameSender } from "./connection.js";
 import type { ServerFrame } from "./frames.js";
 import type { ConnectionState, Feature, StopReason, Welcome } from "./types.js";
 
-export interface LifelineOptions {
+export interface ReconnectorOptions {
   readonly url: string;
   readonly tokens: TokenSource;
   readonly features?: readonly Feature[] | undefined;
@@ -18,32 +18,32 @@ export interface LifelineOptions {
   readonly timing: Timing;
   readonly random: () => number;
   /** After each hello, the renewing ones too. */
-  readonly onWelcome: (link: Link, welcome: Welcome) => void;
+  readonly onWelcome: (link: FrameSender, welcome: Welcome) => void;
   readonly onFrame: (frame: Exclude<ServerFrame, { type: "welcome" | "reconnect" }>) => void;
   /** A connection has ended, whether it was ever welcome or not. */
-  readonly onDown: (end: ConnectionEnd) => void;
+  readonly onClose: (end: ConnectionEnd) => void;
   readonly onError: (error: Error) => void;
 }
 
 /** So many new tokens in a row that the server does not take are not bad luck. */
-const MAX_REFUSED_TOKENS = 3;
+const MAX_REJECTED_TOKENS = 3;
 
 /** So many moves in a row, and the usual waits apply. */
-const MAX_MOVES = 3;
+const MAX_REDIRECTS = 3;
 
 /** Between two tries to renew a token. */
-const MIN_RENEWAL_MS = 1_000;
+const MIN_RENEWAL_INTERVAL_MS = 1_000;
 
 /** From one connection to the next. */
-interface Attempt {
+interface RetryState {
   readonly backoff: Backoff;
   /** The token that the server took no more. */
-  refusedToken: string | undefined;
-  refusedTokens: number;
+  rejectedToken: string | undefined;
+  rejectedCount: number;
   /** Monotonic: when the server said to come back, with jitter in it already. */
-  movingAtMs: number | undefined;
+  redirectAtMs: number | undefined;
   /** Moves in a row without a connection that lasted. */
-  moves: number;
+  redirects: number;
 }
 
 /**
@@ -51,23 +51,23 @@ interface Attempt {
  * it has ended, after a wait with full jitter or when the server said, until it is stopped or a close
  * code says not to come back.
  */
-export class Lifeline {
+export class Reconnector {
   readonly state = new Cell<ConnectionState>({ status: "idle" });
-  readonly #options: LifelineOptions;
+  readonly #options: ReconnectorOptions;
   readonly #renewTimer = new Timer();
-  readonly #moveTimer = new Timer();
+  readonly #redirectTimer = new Timer();
   #connection: Connection | undefined;
   /** Ends the wait before the next attempt. */
-  #hurry: (() => void) | undefined;
+  #endWait: (() => void) | undefined;
   #unlisten: (() => void) | undefined;
 
-  constructor(options: LifelineOptions) {
+  constructor(options: ReconnectorOptions) {
     this.#options = options;
   }
 
   /** Begins: the device id is asked for first, and without one it stops as replaced. */
   async run(deviceId: () => Promise<string | undefined>): Promise<void> {
-    this.#connecting(1);
+    this.#setConnecting(1);
     const device = await deviceId();
     if (this.#isStopped) {
       return;
@@ -78,17 +78,17 @@ export class Lifeline {
     }
     this.#unlisten ??= this.#listenForWakeUps();
     const { backoffBaseMs, backoffCapMs } = this.#options.timing;
-    const attempt: Attempt = {
+    const attempt: RetryState = {
       backoff: new Backoff(backoffBaseMs, backoffCapMs, this.#options.random),
-      refusedToken: undefined,
-      refusedTokens: 0,
-      movingAtMs: undefined,
-      moves: 0,
+      rejectedToken: undefined,
+      rejectedCount: 0,
+      redirectAtMs: undefined,
+      redirects: 0,
     };
     while (!this.#isStopped) {
-      this.#connecting(attempt.backoff.failures + 1);
+      this.#setConnecting(attempt.backoff.failures + 1);
       const end = await this.#connect(device, attempt);
-      if (!this.#isStopped && this.#mayReturn(end, attempt)) {
+      if (!this.#isStopped && this.#shouldReconnect(end, attempt)) {
         await this.#wait(end, attempt);
       }
     }
@@ -99,49 +99,48 @@ export class Lifeline {
     this.state.set({ status: "stopped", reason });
     this.#unlisten?.();
     this.#unlisten = undefined;
-    this.#connection?.end(CloseCode.NORMAL, reason);
-    this.#hurry?.();
+    this.#connection?.close(CloseCode.NORMAL, reason);
+    this.#endWait?.();
   }
 
   /** Ends the wait, if it is waiting. */
-  hurry(): void {
-    this.#hurry?.();
+  reconnectNow(): void {
+    this.#endWait?.();
   }
 
   get #isStopped(): boolean {
     return this.state.get().status === "stopped";
   }
 
-  #connecting(attempt: number): void {
+  #setConnecting(attempt: number): void {
     const before = this.state.get();
     if (before.status !== "connecting" || before.attempt !== attempt) {
       this.state.set({ status: "connecting", attempt });
     }
   }
 
-  #mayReturn(end: ConnectionEnd, attempt: Attempt): boolean {
-    const comeback = comebackAfter(end.code);
-    if (comeback === "stop") {
+  #shouldReconnect(end: ConnectionEnd, attempt: RetryState): boolean {
+    if (end.code === CloseCode.REPLACED) {
       this.stop("replaced");
       return false;
     }
-    if (comeback === "renew" && attempt.refusedTokens >= MAX_REFUSED_TOKENS) {
+    if (end.code === CloseCode.UNAUTHENTICATED && attempt.rejectedCount >= MAX_REJECTED_TOKENS) {
       this.stop("unauthenticated");
       return false;
     }
-    if ((end.livedMs ?? 0) >= this.#options.timing.stableAfterMs) {
+    if ((end.uptimeMs ?? 0) >= this.#options.timing.stableAfterMs) {
       attempt.backoff.reset();
-      attempt.moves = 0;
+      attempt.redirects = 0;
     }
     return true;
   }
 
   /** One connection, from asking for a token to its end. */
-  async #connect(deviceId: string, attempt: Attempt): Promise<ConnectionEnd> {
+  async #connect(deviceId: string, attempt: RetryState): Promise<ConnectionEnd> {
     let connection: Connection;
     let current: { token: AccessToken };
     try {
-      current = { token: await this.#options.tokens.accessToken(attempt.refusedToken) };
+      current = { token: await this.#options.tokens.accessToken(attempt.rejectedToken) };
       if (this.#isStopped) {
         return notOpened("stopped");
       }
@@ -158,17 +157,17 @@ export class Lifeline {
     const end = await connection.ended;
     this.#connection = undefined;
     this.#renewTimer.stop();
-    this.#moveTimer.stop();
-    if (comebackAfter(end.code) === "renew") {
-      attempt.refusedToken = current.token.value;
-      attempt.refusedTokens++;
+    this.#redirectTimer.stop();
+    if (end.code === CloseCode.UNAUTHENTICATED) {
+      attempt.rejectedToken = current.token.value;
+      attempt.rejectedCount++;
     }
-    this.#options.onDown(end);
+    this.#options.onClose(end);
     return end;
   }
 
-  #open(deviceId: string, token: string, attempt: Attempt): Connection {
-    attempt.movingAtMs = undefined;
+  #open(deviceId: string, token: string, attempt: RetryState): Connection {
+    attempt.redirectAtMs = undefined;
     const { url, features, webSocket, timing, onError, onFrame, onWelcome } = this.#options;
     const connection = new Connection({
       url,
@@ -180,8 +179,8 @@ export class Lifeline {
       onError,
       onFrame: (frame) => {
         if (frame.type === "welcome") {
-          attempt.refusedToken = undefined;
-          attempt.refusedTokens = 0;
+          attempt.rejectedToken = undefined;
+          attempt.rejectedCount = 0;
           const { sessionId, serverId } = frame;
           const before = this.state.get();
           if (before.status !== "online" || before.sessionId !== sessionId) {
@@ -190,7 +189,7 @@ export class Lifeline {
           const { type: _, ...welcome } = frame;
           onWelcome(connection, welcome);
         } else if (frame.type === "reconnect") {
-          this.#move(connection, frame.afterMs, attempt);
+          this.#redirect(connection, frame.afterMs, attempt);
         } else {
           onFrame(frame);
         }
@@ -199,35 +198,37 @@ export class Lifeline {
     return connection;
   }
 
-  async #wait(end: ConnectionEnd, attempt: Attempt): Promise<void> {
-    const { movingAtMs, backoff } = attempt;
-    attempt.movingAtMs = undefined;
+  async #wait(end: ConnectionEnd, attempt: RetryState): Promise<void> {
+    const { redirectAtMs, backoff } = attempt;
+    attempt.redirectAtMs = undefined;
     // The server's hint has its jitter in it; but a fleet that only sends on is not believed.
-    const isMove = movingAtMs !== undefined && ++attempt.moves <= MAX_MOVES;
-    const waitMs = isMove ? Math.max(0, movingAtMs - monotonicMs()) : backoff.next();
+    const isRedirect = redirectAtMs !== undefined && ++attempt.redirects <= MAX_REDIRECTS;
+    const waitMs = isRedirect ? Math.max(0, redirectAtMs - monotonicMs()) : backoff.next();
     const { code: closeCode, cause } = end;
     this.state.set({
       status: "waiting",
       retryAtMs: Date.now() + waitMs,
       closeCode,
       cause,
-      ...(isOneTooMany(end) && { reason: "too_many_devices" }),
+      ...(isDeviceLimitReached(end) && { reason: "too_many_devices" }),
     });
     await new Promise<void>((resolve) => {
       const timer = new Timer();
-      this.#hurry = () => {
+      this.#endWait = () => {
         timer.stop();
         resolve();
       };
       timer.set(waitMs, resolve);
     });
-    this.#hurry = undefined;
+    this.#endWait = undefined;
   }
 
   /** The server goes away: leave it when it said, instead of when it is gone. */
-  #move(connection: Connection, afterMs: number, attempt: Attempt): void {
-    attempt.movingAtMs = monotonicMs() + afterMs;
-    this.#moveTimer.set(afterMs, () => connection.end(CloseCode.RESTARTING, "asked to reconnect"));
+  #redirect(connection: Connection, afterMs: number, attempt: RetryState): void {
+    attempt.redirectAtMs = monotonicMs() + afterMs;
+    this.#redirectTimer.set(afterMs, () =>
+      connection.close(CloseCode.RESTARTING, "asked to reconnect"),
+    );
   }
 
   /** Says hello with a new token before the old one dies, so that the connection outlives it. */
@@ -236,8 +237,11 @@ export class Lifeline {
     if (expiresAtMs === undefined) {
       return;
     }
-    const leftMs = expiresAtMs - Date.now();
-    const waitMs = Math.max(MIN_RENEWAL_MS, leftMs - Math.min(leftMs / 5, 60_000));
+    const remainingMs = expiresAtMs - Date.now();
+    const waitMs = Math.max(
+      MIN_RENEWAL_INTERVAL_MS,
+      remainingMs - Math.min(remainingMs / 5, 60_000),
+    );
     this.#renewTimer.set(waitMs, () => void this.#renew(connection, current));
   }
 
@@ -267,9 +271,9 @@ export class Lifeline {
         return;
       }
       this.#connection?.probe();
-      if (event.type !== "offline" && this.#hurry) {
+      if (event.type !== "offline" && this.#endWait) {
         // Many clients behind one router come back at the same moment.
-        setTimeout(() => this.#hurry?.(), random() * timing.backoffBaseMs);
+        setTimeout(() => this.#endWait?.(), random() * timing.backoffBaseMs);
       }
     };
     const names = ["online", "offline", "visibilitychange"];
@@ -284,6 +288,11 @@ export class Lifeline {
   }
 }
 
+/** Returns whether the server closed the connection because the user has too many devices connected. */
+function isDeviceLimitReached({ code, refusal }: ConnectionEnd): boolean {
+  return code === CloseCode.TRY_AGAIN_LATER && refusal === "rate_limited";
+}
+
 function notOpened(cause: string): ConnectionEnd {
-  return { code: CloseCode.ABNORMAL, cause, livedMs: undefined };
+  return { code: CloseCode.ABNORMAL, cause, uptimeMs: undefined };
 }

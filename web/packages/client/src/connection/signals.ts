@@ -1,7 +1,7 @@
 import type { Message } from "../api/messages/types.js";
 import { KodamaError } from "../errors.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
-import type { Link } from "./connection.js";
+import type { FrameSender } from "./connection.js";
 import type { ErrorFrame } from "./frames.js";
 import type { MarkedUnread, ReadMark, RoomPosition, Typing } from "./types.js";
 
@@ -13,13 +13,13 @@ export interface SignalsOptions {
 }
 
 /** Most users whose presence one connection may watch. */
-const MAX_WATCHED = 1_000;
+const MAX_WATCHED_USERS = 1_000;
 
 /** Most read marks sent at once; the server takes some 20 signals a second. */
-const MAX_READS = 5;
+const READ_BATCH_SIZE = 5;
 
 /** Most people of whom it is remembered that they type; what others do is not told. */
-const MAX_TYPING = 500;
+const MAX_TYPING_USERS = 500;
 
 /**
  * What is of the moment: read marks, typing, presence. Read marks and the list of watched users are
@@ -27,32 +27,32 @@ const MAX_TYPING = 500;
  */
 export class Signals {
   readonly #options: SignalsOptions;
-  #link: Link | undefined;
-  #heldUntilMs = 0;
+  #link: FrameSender | undefined;
+  #pausedUntilMs = 0;
 
   /** How far the user has read, where the server has not said that it knows. */
-  readonly #reads = new Map<string, number>();
+  readonly #unconfirmedReads = new Map<string, number>();
   /** Of those, the ones to be sent. */
-  readonly #unsent = new Set<string>();
+  readonly #unsentReads = new Set<string>();
   readonly #readTimer = new Timer();
 
   #watched: readonly string[] = [];
   readonly #watchTimer = new Timer();
 
   /** Where this user types: when it was last said, and what ends it. */
-  readonly #own = new Map<string, { saidAtMs: number; readonly timer: Timer }>();
-  readonly #others = new Map<string, { readonly typing: Typing; readonly timer: Timer }>();
+  readonly #ownTyping = new Map<string, { sentAtMs: number; readonly timer: Timer }>();
+  readonly #othersTyping = new Map<string, { readonly typing: Typing; readonly timer: Timer }>();
 
   constructor(options: SignalsOptions) {
     this.#options = options;
   }
 
-  connected(link: Link, positions: readonly RoomPosition[]): void {
+  connected(link: FrameSender, positions: readonly RoomPosition[]): void {
     this.#link = link;
     for (const { roomId, readSeq } of positions) {
-      this.#fulfilled(roomId, readSeq);
+      this.#confirmRead(roomId, readSeq);
     }
-    this.#repeatReads();
+    this.#resendReads();
     if (this.#watched.length > 0) {
       this.#sendWatched();
     }
@@ -62,26 +62,26 @@ export class Signals {
     this.#link = undefined;
     this.#readTimer.stop();
     this.#watchTimer.stop();
-    for (const own of this.#own.values()) {
+    for (const own of this.#ownTyping.values()) {
       own.timer.stop();
     }
-    this.#own.clear();
-    for (const key of [...this.#others.keys()]) {
-      this.#stopped(key);
+    this.#ownTyping.clear();
+    for (const key of [...this.#othersTyping.keys()]) {
+      this.#stopTyping(key);
     }
   }
 
   /** The server refused something, perhaps one of these. */
-  refused(frame: ErrorFrame): void {
+  onError(frame: ErrorFrame): void {
     if (frame.roomId !== undefined && frame.code === "not_member") {
-      this.#reads.delete(frame.roomId);
-      this.#unsent.delete(frame.roomId);
+      this.#unconfirmedReads.delete(frame.roomId);
+      this.#unsentReads.delete(frame.roomId);
     } else if (frame.code === "rate_limited" || frame.code === "busy") {
-      this.#heldUntilMs =
+      this.#pausedUntilMs =
         monotonicMs() + (frame.retryAfterMs ?? this.#options.timing.backoffBaseMs);
-      this.#repeatReads();
+      this.#resendReads();
       if (this.#watched.length > 0) {
-        this.#watchTimer.set(this.#heldUntilMs - monotonicMs(), () => this.#sendWatched());
+        this.#watchTimer.set(this.#pausedUntilMs - monotonicMs(), () => this.#sendWatched());
       }
     }
   }
@@ -90,17 +90,17 @@ export class Signals {
   // Read marks
 
   read(roomId: string, seq: number): void {
-    if (seq > (this.#reads.get(roomId) ?? 0)) {
-      this.#reads.set(roomId, seq);
-      this.#unsent.add(roomId);
+    if (seq > (this.#unconfirmedReads.get(roomId) ?? 0)) {
+      this.#unconfirmedReads.set(roomId, seq);
+      this.#unsentReads.add(roomId);
       this.#flushReads();
     }
   }
 
   /** Somebody has read; when it is this user, the server knows. */
-  heardRead(mark: ReadMark): void {
+  onRead(mark: ReadMark): void {
     if (mark.userId === this.#options.userId) {
-      this.#fulfilled(mark.roomId, mark.seq);
+      this.#confirmRead(mark.roomId, mark.seq);
     }
   }
 
@@ -108,44 +108,44 @@ export class Signals {
    * An earlier read must not undo this after a reconnect. While offline, the messages before the new
    * marker stay read.
    */
-  heardUnread({ roomId, readSeq }: MarkedUnread): void {
-    const seq = this.#reads.get(roomId) ?? 0;
-    this.#reads.delete(roomId);
-    this.#unsent.delete(roomId);
+  onUnread({ roomId, readSeq }: MarkedUnread): void {
+    const seq = this.#unconfirmedReads.get(roomId) ?? 0;
+    this.#unconfirmedReads.delete(roomId);
+    this.#unsentReads.delete(roomId);
     if (!this.#link) {
       this.read(roomId, Math.min(seq, readSeq));
     }
   }
 
-  #fulfilled(roomId: string, seq: number): void {
-    if (seq >= (this.#reads.get(roomId) ?? Number.POSITIVE_INFINITY)) {
-      this.#reads.delete(roomId);
-      this.#unsent.delete(roomId);
+  #confirmRead(roomId: string, seq: number): void {
+    if (seq >= (this.#unconfirmedReads.get(roomId) ?? Number.POSITIVE_INFINITY)) {
+      this.#unconfirmedReads.delete(roomId);
+      this.#unsentReads.delete(roomId);
     }
   }
 
-  #repeatReads(): void {
-    for (const roomId of this.#reads.keys()) {
-      this.#unsent.add(roomId);
+  #resendReads(): void {
+    for (const roomId of this.#unconfirmedReads.keys()) {
+      this.#unsentReads.add(roomId);
     }
     this.#flushReads();
   }
 
   /** At once, then no more often than the interval, with what has come together by then. */
   #flushReads(): void {
-    if (!this.#link || this.#readTimer.isSet || this.#unsent.size === 0) {
+    if (!this.#link || this.#readTimer.isSet || this.#unsentReads.size === 0) {
       return;
     }
-    const heldMs = this.#heldUntilMs - monotonicMs();
-    if (heldMs <= 0) {
-      for (const roomId of [...this.#unsent].slice(0, MAX_READS)) {
-        const seq = this.#reads.get(roomId);
+    const pauseMs = this.#pausedUntilMs - monotonicMs();
+    if (pauseMs <= 0) {
+      for (const roomId of [...this.#unsentReads].slice(0, READ_BATCH_SIZE)) {
+        const seq = this.#unconfirmedReads.get(roomId);
         if (seq === undefined || this.#link.send({ type: "read", roomId, seq })) {
-          this.#unsent.delete(roomId);
+          this.#unsentReads.delete(roomId);
         }
       }
     }
-    this.#readTimer.set(Math.max(heldMs, this.#options.timing.signalIntervalMs), () =>
+    this.#readTimer.set(Math.max(pauseMs, this.#options.timing.signalIntervalMs), () =>
       this.#flushReads(),
     );
   }
@@ -154,18 +154,18 @@ export class Signals {
   // Presence
 
   watch(userIds: readonly string[]): void {
-    const wanted = [...new Set(userIds)];
-    if (wanted.length > MAX_WATCHED) {
+    const unique = [...new Set(userIds)];
+    if (unique.length > MAX_WATCHED_USERS) {
       this.#options.onError(
-        new KodamaError(`${wanted.length} users to watch; the first ${MAX_WATCHED} are`),
+        new KodamaError(`${unique.length} users to watch; the first ${MAX_WATCHED_USERS} are`),
       );
-      wanted.length = MAX_WATCHED;
+      unique.length = MAX_WATCHED_USERS;
     }
-    wanted.sort();
-    if (wanted.join() === this.#watched.join()) {
+    unique.sort();
+    if (unique.join() === this.#watched.join()) {
       return;
     }
-    this.#watched = wanted;
+    this.#watched = unique;
     if (this.#link && !this.#watchTimer.isSet) {
       this.#sendWatched();
     }
@@ -186,69 +186,69 @@ export class Signals {
   // Typing
 
   typing(roomId: string, isTyping: boolean): void {
-    const own = this.#own.get(roomId);
+    const own = this.#ownTyping.get(roomId);
     if (!isTyping) {
       if (own) {
         own.timer.stop();
-        this.#own.delete(roomId);
+        this.#ownTyping.delete(roomId);
         this.#link?.send({ type: "typing", roomId, isTyping: false });
       }
       return;
     }
     const now = monotonicMs();
     const { typingRepeatMs } = this.#options.timing;
-    if (!this.#link || this.#heldUntilMs > now) {
+    if (!this.#link || this.#pausedUntilMs > now) {
       return;
     }
-    const current = own ?? { saidAtMs: Number.NEGATIVE_INFINITY, timer: new Timer() };
-    if (now - current.saidAtMs >= typingRepeatMs) {
-      current.saidAtMs = now;
+    const current = own ?? { sentAtMs: Number.NEGATIVE_INFINITY, timer: new Timer() };
+    if (now - current.sentAtMs >= typingRepeatMs) {
+      current.sentAtMs = now;
       this.#link.send({ type: "typing", roomId, isTyping: true });
     }
-    this.#own.set(roomId, current);
+    this.#ownTyping.set(roomId, current);
     current.timer.set(typingRepeatMs * 1.5, () => this.typing(roomId, false));
   }
 
-  heardTyping({ roomId, userId, isTyping }: Typing): void {
+  onTyping({ roomId, userId, isTyping }: Typing): void {
     const key = typingKey(roomId, userId);
-    const known = this.#others.get(key);
+    const known = this.#othersTyping.get(key);
     if (!isTyping) {
-      this.#stopped(key);
+      this.#stopTyping(key);
       return;
     }
-    if (!known && this.#others.size >= MAX_TYPING) {
+    if (!known && this.#othersTyping.size >= MAX_TYPING_USERS) {
       return;
     }
     const entry = known ?? { typing: { roomId, userId, isTyping }, timer: new Timer() };
-    entry.timer.set(this.#options.timing.typingExpiryMs, () => this.#stopped(key));
+    entry.timer.set(this.#options.timing.typingExpiryMs, () => this.#stopTyping(key));
     if (!known) {
-      this.#others.set(key, entry);
+      this.#othersTyping.set(key, entry);
       this.#options.onTyping(entry.typing);
     }
   }
 
   /** Who has sent a message types it no more. */
-  heardMessage({ roomId, userId }: Message): void {
-    this.#stopped(typingKey(roomId, userId));
+  onMessage({ roomId, userId }: Message): void {
+    this.#stopTyping(typingKey(roomId, userId));
   }
 
   roomRemoved(roomId: string): void {
-    this.#reads.delete(roomId);
-    this.#unsent.delete(roomId);
-    this.#own.get(roomId)?.timer.stop();
-    this.#own.delete(roomId);
-    for (const [key, { typing }] of [...this.#others]) {
+    this.#unconfirmedReads.delete(roomId);
+    this.#unsentReads.delete(roomId);
+    this.#ownTyping.get(roomId)?.timer.stop();
+    this.#ownTyping.delete(roomId);
+    for (const [key, { typing }] of [...this.#othersTyping]) {
       if (typing.roomId === roomId) {
-        this.#stopped(key);
+        this.#stopTyping(key);
       }
     }
   }
 
-  #stopped(key: string): void {
-    const entry = this.#others.get(key);
+  #stopTyping(key: string): void {
+    const entry = this.#othersTyping.get(key);
     if (entry) {
       entry.timer.stop();
-      this.#others.delete(key);
+      this.#othersTyping.delete(key);
       this.#options.onTyping({ ...entry.typing, isTyping: false });
     }
   }

@@ -5,48 +5,48 @@ import type { CallOptions, DownloadOptions, FullQuota, UploadOptions } from "./t
 import { upload } from "./upload.js";
 
 /** Whoever has no patience ends it themselves. */
-const FOR_FILES_MS = 24 * 3_600_000;
+const DOWNLOAD_TIMEOUT_MS = 24 * 3_600_000;
 
 /** One call: JSON or a file out, JSON in, problems as errors. */
-export class HttpCalls {
+export class HttpClient {
   readonly #base: string;
   readonly #fetch: typeof fetch;
   readonly #timeoutMs: number;
   readonly #tokens: TokenSource | undefined;
-  readonly #inNameOf: string | undefined;
+  readonly #onBehalfOf: string | undefined;
 
   constructor(
     baseUrl: string,
     fetchFunction: typeof fetch,
     timeoutMs: number,
     tokens: TokenSource | undefined,
-    inNameOf?: string,
+    onBehalfOf?: string,
   ) {
     this.#base = baseUrl.replace(/\/+$/, "");
     this.#fetch = fetchFunction;
     this.#timeoutMs = timeoutMs;
     this.#tokens = tokens;
-    this.#inNameOf = inNameOf;
+    this.#onBehalfOf = onBehalfOf;
   }
 
   get<T>(path: string, options?: CallOptions): Promise<T> {
-    return this.#call("GET", path, undefined, options);
+    return this.#request("GET", path, undefined, options);
   }
 
   delete<T>(path: string, options?: CallOptions): Promise<T> {
-    return this.#call("DELETE", path, undefined, options);
+    return this.#request("DELETE", path, undefined, options);
   }
 
   post<T>(path: string, body?: object, options?: CallOptions): Promise<T> {
-    return this.#call("POST", path, body, options);
+    return this.#request("POST", path, body, options);
   }
 
   put<T>(path: string, body?: object, options?: CallOptions): Promise<T> {
-    return this.#call("PUT", path, body, options);
+    return this.#request("PUT", path, body, options);
   }
 
   patch<T>(path: string, body?: object, options?: CallOptions): Promise<T> {
-    return this.#call("PATCH", path, body, options);
+    return this.#request("PATCH", path, body, options);
   }
 
   /**
@@ -54,47 +54,54 @@ export class HttpCalls {
    * did nothing when it answers 401, so that this is safe for every call.) A 401 with a page in it is
    * a proxy's, and says nothing of the token.
    */
-  async #call<T>(method: string, path: string, body?: object, options?: CallOptions): Promise<T> {
-    const ask = (token?: string) =>
-      this.#exchange(method, path, body, token, options?.signal, this.#timeoutMs);
-    return (await this.#answer(await this.#authorised(ask), options?.signal)) as T;
+  async #request<T>(
+    method: string,
+    path: string,
+    body?: object,
+    options?: CallOptions,
+  ): Promise<T> {
+    const send = (token?: string) =>
+      this.#sendRequest(method, path, body, token, options?.signal, this.#timeoutMs);
+    return (await this.#parseResponse(await this.#withToken(send), options?.signal)) as T;
   }
 
   /** Reads a file of any length, which may take its time. */
-  async file(path: string, options?: DownloadOptions): Promise<Blob> {
-    const response = await this.#authorised((token) =>
-      this.#exchange("GET", path, undefined, token, options?.signal, FOR_FILES_MS),
+  async download(path: string, options?: DownloadOptions): Promise<Blob> {
+    const response = await this.#withToken((token) =>
+      this.#sendRequest("GET", path, undefined, token, options?.signal, DOWNLOAD_TIMEOUT_MS),
     );
     if (!response.ok) {
-      await this.#answer(response, options?.signal);
+      await this.#parseResponse(response, options?.signal);
     }
     try {
-      return await (options?.onProgress ? counted(response, options.onProgress) : response.blob());
+      return await (options?.onProgress
+        ? readWithProgress(response, options.onProgress)
+        : response.blob());
     } catch (cause) {
-      throw failure(`GET ${path}`, cause, options?.signal);
+      throw toNetworkError(`GET ${path}`, cause, options?.signal);
     }
   }
 
-  async #authorised(ask: (token?: string) => Promise<Response>): Promise<Response> {
+  async #withToken(send: (token?: string) => Promise<Response>): Promise<Response> {
     const token = (await this.#tokens?.accessToken())?.value;
-    const response = await ask(token);
+    const response = await send(token);
     if (response.status === 401 && isJson(response) && this.#tokens && token !== undefined) {
-      return ask((await this.#tokens.accessToken(token)).value);
+      return send((await this.#tokens.accessToken(token)).value);
     }
     return response;
   }
 
-  #authorization(token: string | undefined): Record<string, string> {
+  #authHeaders(token: string | undefined): Record<string, string> {
     return {
       ...(token !== undefined && { Authorization: `Bearer ${token}` }),
-      ...(this.#inNameOf !== undefined && { "Kodama-User": this.#inNameOf }),
+      ...(this.#onBehalfOf !== undefined && { "Kodama-User": this.#onBehalfOf }),
     };
   }
 
   /** Sends a file; without a limit in time, and as `call` does otherwise. */
   async upload<T>(path: string, file: Blob, options: UploadOptions): Promise<T> {
-    return (await this.#answer(
-      await this.#send("POST", path, {}, file, options),
+    return (await this.#parseResponse(
+      await this.#sendFile("POST", path, {}, file, options),
       options.signal,
     )) as T;
   }
@@ -108,12 +115,12 @@ export class HttpCalls {
     options: UploadOptions,
   ): Promise<Headers> {
     const all = { ...headers, "Tus-Resumable": "1.0.0" };
-    const response = await this.#send(method, path, all, part, options);
-    await this.#answer(response, options.signal);
+    const response = await this.#sendFile(method, path, all, part, options);
+    await this.#parseResponse(response, options.signal);
     return response.headers;
   }
 
-  async #send(
+  async #sendFile(
     method: string,
     path: string,
     headers: Readonly<Record<string, string>>,
@@ -121,21 +128,21 @@ export class HttpCalls {
     { signal, onProgress }: UploadOptions,
   ): Promise<Response> {
     // Who is not known any more hears it after all bytes went: hence a token that lasts first.
-    return this.#authorised(async (token) => {
-      const authorised = { ...headers, ...this.#authorization(token) };
+    return this.#withToken(async (token) => {
+      const allHeaders = { ...headers, ...this.#authHeaders(token) };
       const url = `${this.#base}/api/v1${path}`;
       try {
         return await upload(
-          { method, url, headers: authorised, file, signal, onProgress },
+          { method, url, headers: allHeaders, file, signal, onProgress },
           this.#fetch,
         );
       } catch (cause) {
-        throw failure(`${method} ${path}`, cause, signal);
+        throw toNetworkError(`${method} ${path}`, cause, signal);
       }
     });
   }
 
-  async #exchange(
+  async #sendRequest(
     method: string,
     path: string,
     body: object | undefined,
@@ -150,7 +157,7 @@ export class HttpCalls {
         method,
         headers: {
           ...(body && !isFile && { "Content-Type": "application/json" }),
-          ...this.#authorization(token),
+          ...this.#authHeaders(token),
         },
         ...(body && { body: isFile ? body : JSON.stringify(body) }),
         // Tokens travel in the header alone; no cookie of this origin has a part in it.
@@ -161,19 +168,19 @@ export class HttpCalls {
         signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
       });
     } catch (cause) {
-      throw failure(`${method} ${path}`, cause, signal);
+      throw toNetworkError(`${method} ${path}`, cause, signal);
     }
   }
 
-  async #answer(response: Response, signal: AbortSignal | undefined): Promise<unknown> {
+  async #parseResponse(response: Response, signal: AbortSignal | undefined): Promise<unknown> {
     let text: string;
     try {
       text = await response.text();
     } catch (cause) {
-      throw failure(response.url, cause, signal);
+      throw toNetworkError(response.url, cause, signal);
     }
     if (!response.ok) {
-      throw problem(response, text);
+      throw toProblemError(response, text);
     }
     if (text === "") {
       return undefined;
@@ -187,27 +194,32 @@ export class HttpCalls {
 }
 
 /** The same as `blob()`, telling how far it is. */
-async function counted(response: Response, told: (receivedBytes: number) => void): Promise<Blob> {
+async function readWithProgress(
+  response: Response,
+  onProgress: (receivedBytes: number) => void,
+): Promise<Blob> {
   const parts: BlobPart[] = [];
   let received = 0;
   const reader = response.body?.getReader();
   for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) {
     parts.push(next.value);
     received += next.value.length;
-    told(received);
+    onProgress(received);
   }
   return new Blob(parts, { type: response.headers.get("Content-Type") ?? "" });
 }
 
-function failure(what: string, cause: unknown, signal: AbortSignal | undefined): unknown {
-  return signal?.aborted ? signal.reason : new NetworkError(`${what} was not answered`, { cause });
+function toNetworkError(request: string, cause: unknown, signal: AbortSignal | undefined): unknown {
+  return signal?.aborted
+    ? signal.reason
+    : new NetworkError(`${request} was not answered`, { cause });
 }
 
 function isJson(response: Response): boolean {
   return response.headers.get("Content-Type")?.toLowerCase().includes("json") === true;
 }
 
-function problem(response: Response, text: string): ProblemError {
+function toProblemError(response: Response, text: string): ProblemError {
   const seconds = response.headers.get("Retry-After") ?? "";
   const retryAfterMs = /^\d{1,9}$/.test(seconds) ? Number(seconds) * 1000 : undefined;
   let document: Partial<Record<"code" | "detail" | "title" | "ticket" | "quota", unknown>> = {};
@@ -218,15 +230,18 @@ function problem(response: Response, text: string): ProblemError {
       // Not ours: a proxy's page, cut short. The status says enough.
     }
   }
-  const word = typeof document.code === "string" ? document.code : "";
+  const code = typeof document.code === "string" ? document.code : "";
   const detail = document.detail ?? document.title ?? response.statusText;
   const ticket = typeof document.ticket === "string" ? document.ticket : undefined;
-  const quota = word === "over_quota" ? (document.quota as FullQuota | undefined) : undefined;
-  return new ProblemError(response.status, word, String(detail), retryAfterMs, ticket, quota);
+  const quota = code === "over_quota" ? (document.quota as FullQuota | undefined) : undefined;
+  return new ProblemError(response.status, code, String(detail), retryAfterMs, ticket, quota);
 }
 
 /** A path with its query; absent values are left out. */
-export function query(path: string, values: Record<string, string | number | undefined>): string {
+export function withQuery(
+  path: string,
+  values: Record<string, string | number | undefined>,
+): string {
   const pairs = new URLSearchParams();
   for (const [name, value] of Object.entries(values)) {
     if (value !== undefined) {

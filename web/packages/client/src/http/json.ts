@@ -4,22 +4,22 @@
  */
 
 /** The fields whose names inside are not the protocol's: maps of words, and what applications say. */
-const MAPS: ReadonlySet<string> = new Set(["refused", "data"]);
+const OPAQUE_FIELDS: ReadonlySet<string> = new Set(["refused", "data"]);
 
-const camel = new Map<string, string>();
+const camelCaseCache = new Map<string, string>();
 
 /** Field names are few; the bound is for a server that sends what is not field names. */
-const MAX_CACHED = 1_000;
+const MAX_CACHE_SIZE = 1_000;
 
-function camelKey(key: string): string {
-  let known = camel.get(key);
-  if (known === undefined) {
-    known = key.replace(/_([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
-    if (camel.size < MAX_CACHED) {
-      camel.set(key, known);
+function toCamelCase(key: string): string {
+  let cached = camelCaseCache.get(key);
+  if (cached === undefined) {
+    cached = key.replace(/_([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
+    if (camelCaseCache.size < MAX_CACHE_SIZE) {
+      camelCaseCache.set(key, cached);
     }
   }
-  return known;
+  return cached;
 }
 
 /** A parsed JSON value with the key of every field in camelCase. */
@@ -30,7 +30,7 @@ export function fromWire(value: unknown): unknown {
   if (typeof value === "object" && value !== null) {
     const result: Record<string, unknown> = {};
     for (const [key, field] of Object.entries(value)) {
-      result[camelKey(key)] = MAPS.has(key) ? field : fromWire(field);
+      result[toCamelCase(key)] = OPAQUE_FIELDS.has(key) ? field : fromWire(field);
     }
     return result;
   }

@@ -1,7 +1,7 @@
 import { NetworkError } from "../errors.js";
 
 /** A file, or a part of one, on its way to the server. */
-export interface Upload {
+export interface UploadRequest {
   readonly method: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -13,16 +13,22 @@ export interface Upload {
 }
 
 /** What is read of an answer besides its body. */
-const HEARD = ["Content-Type", "Retry-After", "Location", "Upload-Offset", "Kodama-File-Id"];
+const RESPONSE_HEADERS = [
+  "Content-Type",
+  "Retry-After",
+  "Location",
+  "Upload-Offset",
+  "Kodama-File-Id",
+];
 
 /** After so long without a byte on its way, the connection is gone. */
-const SILENCE_MS = 45_000;
+const IDLE_TIMEOUT_MS = 45_000;
 
 /**
  * Sends a file without a limit to the whole, only to silence. `fetch` does not tell how far it is, so
  * that browsers use what does.
  */
-export function upload(file: Upload, fetchFunction: typeof fetch): Promise<Response> {
+export function upload(file: UploadRequest, fetchFunction: typeof fetch): Promise<Response> {
   return typeof XMLHttpRequest === "undefined"
     ? fetchFunction(file.url, {
         method: file.method,
@@ -31,30 +37,30 @@ export function upload(file: Upload, fetchFunction: typeof fetch): Promise<Respo
         credentials: "omit",
         ...(file.signal && { signal: file.signal }),
       })
-    : withProgress(file);
+    : uploadWithProgress(file);
 }
 
-function withProgress(file: Upload): Promise<Response> {
+function uploadWithProgress(file: UploadRequest): Promise<Response> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
-    let silence: ReturnType<typeof setTimeout> | undefined;
-    const alive = () => {
-      clearTimeout(silence);
-      silence = setTimeout(() => request.abort(), SILENCE_MS);
+    let idleTimer: ReturnType<typeof setTimeout> | undefined;
+    const resetIdleTimer = () => {
+      clearTimeout(idleTimer);
+      idleTimer = setTimeout(() => request.abort(), IDLE_TIMEOUT_MS);
     };
-    const stop = () => request.abort();
-    const end = (settle: () => void) => {
-      clearTimeout(silence);
-      file.signal?.removeEventListener("abort", stop);
+    const abort = () => request.abort();
+    const finish = (settle: () => void) => {
+      clearTimeout(idleTimer);
+      file.signal?.removeEventListener("abort", abort);
       settle();
     };
     const fail = () =>
-      end(() => reject(file.signal?.reason ?? new NetworkError("the file did not arrive")));
+      finish(() => reject(file.signal?.reason ?? new NetworkError("the file did not arrive")));
     request.upload.onprogress = ({ loaded }) => {
-      alive();
+      resetIdleTimer();
       file.onProgress?.(Math.min(loaded, file.file?.size ?? 0));
     };
-    request.onload = () => end(() => resolve(response(request)));
+    request.onload = () => finish(() => resolve(toResponse(request)));
     request.onerror = fail;
     request.onabort = fail;
     request.open(file.method, file.url);
@@ -65,15 +71,15 @@ function withProgress(file: Upload): Promise<Response> {
       fail();
       return;
     }
-    file.signal?.addEventListener("abort", stop);
-    alive();
+    file.signal?.addEventListener("abort", abort);
+    resetIdleTimer();
     request.send(file.file ?? null);
   });
 }
 
-function response(request: XMLHttpRequest): Response {
+function toResponse(request: XMLHttpRequest): Response {
   const headers = new Headers();
-  for (const name of HEARD) {
+  for (const name of RESPONSE_HEADERS) {
     const value = request.getResponseHeader(name);
     if (value !== null) {
       headers.set(name, value);

@@ -1,7 +1,7 @@
-import type { Link } from "../connection/connection.js";
+import type { FrameSender } from "../connection/connection.js";
 import type { ClientFrame, ErrorFrame } from "../connection/frames.js";
 import type { Refusal, RoomChange } from "../connection/types.js";
-import { KodamaError, RefusedError } from "../errors.js";
+import { KodamaError, RefusedError, toError } from "../errors.js";
 import { Timer, type Timing } from "../runtime/timing.js";
 import type { Keep, LiveEvent } from "./types.js";
 
@@ -9,13 +9,13 @@ import type { Keep, LiveEvent } from "./types.js";
 const MAX_ROOMS = 100;
 
 /** Most values that are known of a room, and most that are this client's own; the oldest goes. */
-const MAX_KEPT = 1_000;
+const MAX_RETAINED_VALUES = 1_000;
 
 /** What a reconnect repeats leaves room for new events: the server takes 50 a second. */
-const REPEATS = { atOnce: 20, everyMs: 1_000 };
+const RESEND = { batchSize: 20, intervalMs: 1_000 };
 
 /** In characters. The server takes less; far more would end the connection. */
-const MAX_DATA = 64 * 1024;
+const MAX_DATA_LENGTH = 64 * 1024;
 
 /** One listener's interest in a room. */
 export interface Watch {
@@ -29,24 +29,24 @@ export interface EventRefusal extends Refusal {
   readonly retryAfterMs?: number | undefined;
 }
 
-interface Listener {
-  readonly heard: (event: LiveEvent) => void;
-  readonly refused: ((refusal: EventRefusal) => void) | undefined;
+interface Subscriber {
+  readonly onEvent: (event: LiveEvent) => void;
+  readonly onError: ((refusal: EventRefusal) => void) | undefined;
 }
 
-interface Room {
-  readonly listeners: Set<Listener>;
+interface WatchedRoom {
+  readonly listeners: Set<Subscriber>;
   /** What is so for now, the oldest first. */
-  readonly kept: Map<string, LiveEvent>;
+  readonly retained: Map<string, LiveEvent>;
   /** What of it this connection has not confirmed. */
-  unsure: Set<string>;
-  isRefused: boolean;
+  unconfirmed: Set<string>;
+  isRejected: boolean;
 }
 
 /** The client whose connection it is. */
 interface Host {
   on(event: "room", listener: (change: RoomChange) => void): () => void;
-  live(make: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents;
+  live(create: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents;
 }
 
 type OwnEvent = Extract<ClientFrame, { type: "event" }>;
@@ -58,17 +58,17 @@ type OwnEvent = Extract<ClientFrame, { type: "event" }>;
 export class LiveEvents {
   readonly #timing: Timing;
   readonly #onError: (error: Error) => void;
-  readonly #rooms = new Map<string, Room>();
+  readonly #rooms = new Map<string, WatchedRoom>();
   readonly #listTimer = new Timer();
   /** The list that the server has; undefined when it is to be told anew. */
-  #told: string | undefined = "";
-  #link: Link | undefined;
+  #sentList: string | undefined = "";
+  #link: FrameSender | undefined;
 
   /** What this connection keeps in rooms: the server takes it away with the connection. */
   readonly #own = new Map<string, OwnEvent>();
   /** Of those, the ones to be sent. */
   readonly #unsent = new Set<string>();
-  readonly #repeatTimer = new Timer();
+  readonly #resendTimer = new Timer();
 
   /** @internal */
   constructor(client: Host, timing: Timing, onError: (error: Error) => void) {
@@ -77,9 +77,9 @@ export class LiveEvents {
     client.on("room", ({ roomId, change }) => {
       const room = this.#rooms.get(roomId);
       if (change === "added" && room) {
-        this.#askAnew(room);
+        this.#resubscribe(room);
       } else if (change !== "updated") {
-        room?.kept.clear();
+        room?.retained.clear();
       }
     });
   }
@@ -89,31 +89,36 @@ export class LiveEvents {
    * then what comes. After an absence it hears which values are others now, with `data: null` where
    * there is none any more.
    *
-   * @param refused hears why the room cannot be watched, or an event sent to it was not told; without
+   * @param onError hears why the room cannot be watched, or an event sent to it was not told; without
    *     one that is an `error` event of the client
    * @throws KodamaError past 100 rooms
    */
   watch(
     roomId: string,
     listener: (event: LiveEvent) => void,
-    refused?: (refusal: EventRefusal) => void,
+    onError?: (refusal: EventRefusal) => void,
   ): Watch {
     let room = this.#rooms.get(roomId);
     if (!room?.listeners.size && this.#watched().length >= MAX_ROOMS) {
       throw new KodamaError(`at most ${MAX_ROOMS} rooms can be watched`);
     }
-    room ??= { listeners: new Set(), kept: new Map(), unsure: new Set(), isRefused: false };
+    room ??= {
+      listeners: new Set(),
+      retained: new Map(),
+      unconfirmed: new Set(),
+      isRejected: false,
+    };
     this.#rooms.set(roomId, room);
-    const { listeners, kept } = room;
-    const entry = { heard: listener, refused };
+    const { listeners, retained } = room;
+    const entry = { onEvent: listener, onError };
     listeners.add(entry);
-    if (room.isRefused) {
-      this.#askAnew(room);
+    if (room.isRejected) {
+      this.#resubscribe(room);
     }
     this.#listChanged();
     queueMicrotask(() => {
-      for (const event of [...kept.values()]) {
-        this.#tell(listeners, event, entry);
+      for (const event of [...retained.values()]) {
+        this.#emit(listeners, event, entry);
       }
     });
     return {
@@ -138,7 +143,7 @@ export class LiveEvents {
     data: unknown,
     { keep }: { readonly keep?: Keep | undefined } = {},
   ): boolean {
-    if ((JSON.stringify(data)?.length ?? 0) > MAX_DATA) {
+    if ((JSON.stringify(data)?.length ?? 0) > MAX_DATA_LENGTH) {
       throw new RefusedError("too_large", "the data of an event is too long");
     }
     const event: OwnEvent = { type: "event", roomId, name, data, ...(keep && { keep }) };
@@ -146,21 +151,21 @@ export class LiveEvents {
       return this.#link?.send(event) ?? false;
     }
     const key = ownKey(roomId, name);
-    put(this.#own, key, event);
+    putNewest(this.#own, key, event);
     this.#unsent.add(key);
-    return this.#sendOwn(key) || this.#repeat();
+    return this.#sendOwn(key) || this.#resend();
   }
 
   // -------------------------------------------------------------------------------------------
   // What the client tells
 
   /** @internal */
-  connected(link: Link): void {
+  connected(link: FrameSender): void {
     this.#link = link;
-    this.#told = "";
+    this.#sentList = "";
     for (const room of this.#rooms.values()) {
-      room.unsure = new Set(room.kept.keys());
-      room.isRefused = false;
+      room.unconfirmed = new Set(room.retained.keys());
+      room.isRejected = false;
     }
     this.#sendList();
     for (const [key, { data }] of this.#own) {
@@ -170,18 +175,18 @@ export class LiveEvents {
         this.#unsent.add(key);
       }
     }
-    this.#repeat();
+    this.#resend();
   }
 
   /** @internal */
   disconnected(): void {
     this.#link = undefined;
     this.#listTimer.stop();
-    this.#repeatTimer.stop();
+    this.#resendTimer.stop();
   }
 
   /** @internal */
-  heard(event: LiveEvent): void {
+  onEvent(event: LiveEvent): void {
     const room = this.#rooms.get(event.roomId);
     if (!room) {
       return;
@@ -192,58 +197,58 @@ export class LiveEvents {
     if (event.keep || isCount) {
       const key = event.keep === "here" ? `${event.name} ${event.from}` : event.name;
       // The server tells all that it keeps again with each list.
-      isKnown = isSame(value, room.kept.get(key));
-      room.unsure.delete(key);
+      isKnown = isSameEvent(value, room.retained.get(key));
+      room.unconfirmed.delete(key);
       if (event.data === null) {
-        room.kept.delete(key);
+        room.retained.delete(key);
       } else {
-        put(room.kept, key, value);
+        putNewest(room.retained, key, value);
       }
     }
     if (!isKnown) {
-      this.#tell(room.listeners, event);
+      this.#emit(room.listeners, event);
     }
     if (isCount) {
       // It follows all that the room keeps: what did not come is there no more.
-      for (const key of room.unsure) {
-        const gone = room.kept.get(key);
-        if (gone && room.kept.delete(key)) {
-          this.#tell(room.listeners, { ...gone, data: null });
+      for (const key of room.unconfirmed) {
+        const gone = room.retained.get(key);
+        if (gone && room.retained.delete(key)) {
+          this.#emit(room.listeners, { ...gone, data: null });
         }
       }
-      room.unsure.clear();
+      room.unconfirmed.clear();
     }
   }
 
   /** @internal The server refused something; whether it was one of these. */
-  refused({ roomId = "", name, code, message, retryAfterMs }: ErrorFrame): boolean {
-    const isForNow = code === "rate_limited" || code === "busy";
-    const waitMs = retryAfterMs ?? REPEATS.everyMs;
+  onError({ roomId = "", name, code, message, retryAfterMs }: ErrorFrame): boolean {
+    const isTransient = code === "rate_limited" || code === "busy";
+    const waitMs = retryAfterMs ?? RESEND.intervalMs;
     const room = this.#rooms.get(roomId);
     if (name === undefined) {
-      if (isForNow && this.#rooms.size > 0) {
+      if (isTransient && this.#rooms.size > 0) {
         // Perhaps the list.
-        this.#told = undefined;
+        this.#sentList = undefined;
         this.#listTimer.set(waitMs, () => this.#sendList());
       }
       if (!room || !(code === "not_found" || code === "not_allowed")) {
         return false;
       }
-      room.isRefused = true;
+      room.isRejected = true;
     } else {
       const key = ownKey(roomId, name);
-      if (isForNow && this.#own.has(key)) {
+      if (isTransient && this.#own.has(key)) {
         this.#unsent.add(key);
-        this.#repeatTimer.set(waitMs, () => this.#repeat());
+        this.#resendTimer.set(waitMs, () => this.#resend());
         return true;
       }
       this.#own.delete(key);
     }
-    const told = [...(room?.listeners ?? [])].filter((listener) => listener.refused);
-    for (const { refused } of told) {
-      this.#attempt(() => refused?.({ code, message, name, retryAfterMs }));
+    const handlers = [...(room?.listeners ?? [])].filter((listener) => listener.onError);
+    for (const { onError } of handlers) {
+      this.#callListener(() => onError?.({ code, message, name, retryAfterMs }));
     }
-    if (told.length === 0) {
+    if (handlers.length === 0) {
       const what = name === undefined ? "watching" : `the event ${name} of`;
       this.#onError(
         new KodamaError(`the server refuses ${what} room ${roomId}`, {
@@ -260,9 +265,9 @@ export class LiveEvents {
     return [...this.#rooms].filter(([, room]) => room.listeners.size > 0).map(([id]) => id);
   }
 
-  #askAnew(room: Room): void {
-    room.isRefused = false;
-    this.#told = undefined;
+  #resubscribe(room: WatchedRoom): void {
+    room.isRejected = false;
+    this.#sentList = undefined;
     this.#listChanged();
   }
 
@@ -280,11 +285,11 @@ export class LiveEvents {
         this.#rooms.delete(roomId);
       }
     }
-    const roomIds = [...this.#rooms.keys()].filter((id) => !this.#rooms.get(id)?.isRefused).sort();
+    const roomIds = [...this.#rooms.keys()].filter((id) => !this.#rooms.get(id)?.isRejected).sort();
     const list = roomIds.join();
-    if (list !== this.#told) {
+    if (list !== this.#sentList) {
       if (this.#link?.send({ type: "watch", roomIds })) {
-        this.#told = list;
+        this.#sentList = list;
       }
       this.#listTimer.set(this.#timing.signalIntervalMs, () => this.#sendList());
     }
@@ -303,31 +308,31 @@ export class LiveEvents {
   }
 
   /** Sends what is kept by this connection and not sent yet, some at a time; always false. */
-  #repeat(): false {
-    if (this.#link && !this.#repeatTimer.isSet) {
-      for (const key of [...this.#unsent].slice(0, REPEATS.atOnce)) {
+  #resend(): false {
+    if (this.#link && !this.#resendTimer.isSet) {
+      for (const key of [...this.#unsent].slice(0, RESEND.batchSize)) {
         this.#sendOwn(key);
       }
       if (this.#unsent.size > 0) {
-        this.#repeatTimer.set(REPEATS.everyMs, () => this.#repeat());
+        this.#resendTimer.set(RESEND.intervalMs, () => this.#resend());
       }
     }
     return false;
   }
 
-  #tell(listeners: Set<Listener>, event: LiveEvent, only?: Listener): void {
+  #emit(listeners: Set<Subscriber>, event: LiveEvent, only?: Subscriber): void {
     for (const listener of only ? [only] : [...listeners]) {
       if (listeners.has(listener)) {
-        this.#attempt(() => listener.heard(event));
+        this.#callListener(() => listener.onEvent(event));
       }
     }
   }
 
-  #attempt(call: () => void): void {
+  #callListener(call: () => void): void {
     try {
       call();
     } catch (error) {
-      this.#onError(error instanceof Error ? error : new Error(String(error)));
+      this.#onError(toError(error));
     }
   }
 }
@@ -337,7 +342,7 @@ export function liveEvents(client: Host): LiveEvents {
   return client.live((timing, onError) => new LiveEvents(client, timing, onError));
 }
 
-function isSame(event: LiveEvent, known: LiveEvent | undefined): boolean {
+function isSameEvent(event: LiveEvent, known: LiveEvent | undefined): boolean {
   return event.timestamp === known?.timestamp && JSON.stringify(event) === JSON.stringify(known);
 }
 
@@ -346,10 +351,10 @@ function ownKey(roomId: string, name: string): string {
 }
 
 /** As the newest; the oldest goes when there are too many. */
-function put<T>(values: Map<string, T>, key: string, value: T): void {
+function putNewest<T>(values: Map<string, T>, key: string, value: T): void {
   values.delete(key);
   values.set(key, value);
-  if (values.size > MAX_KEPT) {
+  if (values.size > MAX_RETAINED_VALUES) {
     values.delete(values.keys().next().value as string);
   }
 }

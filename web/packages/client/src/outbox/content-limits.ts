@@ -4,7 +4,7 @@ import { RefusedError } from "../errors.js";
 export type ContentLimits = Pick<Welcome, "maxContent" | "maxContentOther">;
 
 /** What the server takes until a welcome says otherwise. */
-export const LEAST_LIMITS: ContentLimits = { maxContent: 4_000 };
+export const DEFAULT_LIMITS: ContentLimits = { maxContent: 4_000 };
 
 /**
  * Whether a server would take this as a message.

@@ -2,7 +2,7 @@ import { KodamaError } from "../errors.js";
 import type { OutboxStore, StoredItem } from "./types.js";
 
 /** Where an owner's entries are kept. */
-interface Home<Item extends StoredItem> {
+interface Target<Item extends StoredItem> {
   readonly store: OutboxStore<Item>;
   readonly owner: string;
 }
@@ -12,16 +12,16 @@ interface Home<Item extends StoredItem> {
  * fails is told and does not stop the next: the message is sent all the same, only unkept.
  */
 export class OutboxJournal<Item extends StoredItem> {
-  readonly #home: Promise<Home<Item>>;
+  readonly #target: Promise<Target<Item>>;
   readonly #onError: (error: Error) => void;
-  #openHome!: (home: Home<Item>) => void;
+  #resolveTarget!: (target: Target<Item>) => void;
   #last: Promise<void> = Promise.resolve();
   #nextOrder = 1;
 
   constructor(onError: (error: Error) => void) {
     this.#onError = onError;
-    this.#home = new Promise((resolve) => {
-      this.#openHome = resolve;
+    this.#target = new Promise((resolve) => {
+      this.#resolveTarget = resolve;
     });
   }
 
@@ -32,22 +32,22 @@ export class OutboxJournal<Item extends StoredItem> {
 
   /** What that owner has; writes begin after it. Called once. */
   async open(store: OutboxStore<Item>, owner: string): Promise<readonly Item[]> {
-    let kept: readonly Item[] = [];
+    let stored: readonly Item[] = [];
     try {
-      kept = await store.load(owner);
+      stored = await store.load(owner);
     } catch (cause) {
       this.#onError(new KodamaError("the outbox could not be read", { cause }));
     }
-    this.#follow(kept);
-    this.#openHome({ store, owner });
-    return kept;
+    this.#advanceOrder(stored);
+    this.#resolveTarget({ store, owner });
+    return stored;
   }
 
   /**
    * Keeps what something is when its turn comes; nothing when there is none any more. Resolves when
    * that is done, or cannot be.
    */
-  keep(item: () => Omit<Item, "owner" | "order"> | undefined): Promise<void> {
+  put(item: () => Omit<Item, "owner" | "order"> | undefined): Promise<void> {
     return this.#write(async ({ store, owner }) => {
       const current = item();
       if (current) {
@@ -65,20 +65,20 @@ export class OutboxJournal<Item extends StoredItem> {
     let adopted: readonly Item[] = [];
     await this.#write(async ({ store, owner }) => {
       adopted = await store.adopt(from, owner, this.#nextOrder);
-      this.#follow(adopted);
+      this.#advanceOrder(adopted);
     });
     return adopted;
   }
 
-  #follow(entries: readonly StoredItem[]): void {
+  #advanceOrder(entries: readonly StoredItem[]): void {
     for (const entry of entries) {
       this.#nextOrder = Math.max(this.#nextOrder, entry.order + 1);
     }
   }
 
-  #write(work: (home: Home<Item>) => Promise<void>): Promise<void> {
+  #write(work: (target: Target<Item>) => Promise<void>): Promise<void> {
     this.#last = this.#last
-      .then(() => this.#home)
+      .then(() => this.#target)
       .then(work)
       .catch((cause: unknown) => {
         this.#onError(new KodamaError("the outbox could not be kept", { cause }));

@@ -1,5 +1,5 @@
 import { placementOf } from "../api/messages/placement.js";
-import type { Link } from "../connection/connection.js";
+import type { FrameSender } from "../connection/connection.js";
 import type { Backoff } from "../runtime/backoff.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
 import type { OutboxEntry } from "./types.js";
@@ -8,7 +8,7 @@ import type { OutboxEntry } from "./types.js";
 export interface OutboxItem {
   entry: OutboxEntry;
   /** Kept, or given up keeping: may be sent. */
-  isKept: boolean;
+  isStored: boolean;
   /** An earlier page may have sent it: its final form may have come before this page began. */
   readonly isInherited: boolean;
   readonly backoff: Backoff;
@@ -21,7 +21,7 @@ export interface LanesOptions {
   /** It is on its way. */
   readonly onSent: (item: OutboxItem) => void;
   /** It is not on its way any more, and waits again: no answer came, or the connection ended. */
-  readonly onReturned: (item: OutboxItem) => void;
+  readonly onRequeued: (item: OutboxItem) => void;
 }
 
 /** Most messages without an answer at once, in all rooms. */
@@ -32,7 +32,7 @@ interface Lane {
   readonly waiting: OutboxItem[];
   isInFlight: boolean;
   /** Monotonic; nothing is sent before. */
-  heldUntilMs: number;
+  pausedUntilMs: number;
   readonly timer: Timer;
 }
 
@@ -43,10 +43,10 @@ interface Lane {
 export class OutboxLanes {
   readonly #options: LanesOptions;
   readonly #lanes = new Map<string, Lane>();
-  readonly #holdTimer = new Timer();
-  #link: Link | undefined;
+  readonly #pauseTimer = new Timer();
+  #link: FrameSender | undefined;
   #inFlight = 0;
-  #heldUntilMs = 0;
+  #pausedUntilMs = 0;
   #maxInFlight = MAX_IN_FLIGHT;
 
   constructor(options: LanesOptions) {
@@ -58,32 +58,32 @@ export class OutboxLanes {
   }
 
   /** What is on its way. */
-  get flying(): readonly OutboxItem[] {
+  get inFlight(): readonly OutboxItem[] {
     return [...this.#lanes.values()].flatMap((lane) =>
       lane.isInFlight ? lane.waiting.slice(0, 1) : [],
     );
   }
 
   /** Whether one message at a time is sent, in all rooms. */
-  set isNarrow(value: boolean) {
+  set isSerial(value: boolean) {
     this.#maxInFlight = value ? 1 : MAX_IN_FLIGHT;
   }
 
-  open(link: Link): void {
+  open(link: FrameSender): void {
     this.#link = link;
     this.pump();
   }
 
   /** Sends nothing any more until it is opened again. */
-  shut(): void {
+  close(): void {
     this.#link = undefined;
-    this.#holdTimer.stop();
+    this.#pauseTimer.stop();
     for (const lane of this.#lanes.values()) {
       lane.timer.stop();
     }
-    for (const item of this.flying) {
-      this.#land(item);
-      this.#options.onReturned(item);
+    for (const item of this.inFlight) {
+      this.#clearInFlight(item);
+      this.#options.onRequeued(item);
     }
   }
 
@@ -91,7 +91,7 @@ export class OutboxLanes {
     const { roomId } = item.entry;
     let lane = this.#lanes.get(roomId);
     if (!lane) {
-      lane = { waiting: [], isInFlight: false, heldUntilMs: 0, timer: new Timer() };
+      lane = { waiting: [], isInFlight: false, pausedUntilMs: 0, timer: new Timer() };
       this.#lanes.set(roomId, lane);
     }
     lane.waiting.push(item);
@@ -105,7 +105,7 @@ export class OutboxLanes {
     if (!lane || index < 0) {
       return;
     }
-    this.#land(item);
+    this.#clearInFlight(item);
     lane.waiting.splice(index, 1);
     if (lane.waiting.length === 0) {
       lane.timer.stop();
@@ -114,31 +114,31 @@ export class OutboxLanes {
   }
 
   clear(): void {
-    this.shut();
+    this.close();
     this.#lanes.clear();
   }
 
   /** It is to be sent once more, and nothing else of its room before, after that time. */
-  hold(item: OutboxItem, waitMs: number): void {
+  pause(item: OutboxItem, waitMs: number): void {
     const lane = this.#lanes.get(item.entry.roomId);
     if (lane) {
-      lane.heldUntilMs = monotonicMs() + waitMs;
-      this.#return(item);
+      lane.pausedUntilMs = monotonicMs() + waitMs;
+      this.#requeue(item);
     }
   }
 
   /** Nothing is sent for that time; what is on its way is answered all the same. */
-  holdAll(waitMs: number): void {
-    this.#heldUntilMs = Math.max(this.#heldUntilMs, monotonicMs() + waitMs);
+  pauseAll(waitMs: number): void {
+    this.#pausedUntilMs = Math.max(this.#pausedUntilMs, monotonicMs() + waitMs);
     this.pump();
   }
 
   /** Sends what may be sent. */
   pump(): void {
-    const heldMs = this.#heldUntilMs - monotonicMs();
-    if (heldMs > 0 && this.#link) {
+    const pauseMs = this.#pausedUntilMs - monotonicMs();
+    if (pauseMs > 0 && this.#link) {
       // Set again when it fires early, as timers do by the fraction of a millisecond.
-      this.#holdTimer.set(heldMs, () => this.pump());
+      this.#pauseTimer.set(pauseMs, () => this.pump());
       return;
     }
     for (const roomId of [...this.#lanes.keys()]) {
@@ -150,13 +150,13 @@ export class OutboxLanes {
     const lane = this.#lanes.get(roomId);
     const first = lane?.waiting[0];
     const isBlocked =
-      !this.#link || this.#inFlight >= this.#maxInFlight || monotonicMs() < this.#heldUntilMs;
-    if (!lane || !first?.isKept || lane.isInFlight || isBlocked) {
+      !this.#link || this.#inFlight >= this.#maxInFlight || monotonicMs() < this.#pausedUntilMs;
+    if (!lane || !first?.isStored || lane.isInFlight || isBlocked) {
       return;
     }
-    const heldMs = lane.heldUntilMs - monotonicMs();
-    if (heldMs > 0) {
-      lane.timer.set(heldMs, () => this.#pump(roomId));
+    const pauseMs = lane.pausedUntilMs - monotonicMs();
+    if (pauseMs > 0) {
+      lane.timer.set(pauseMs, () => this.#pump(roomId));
       return;
     }
     if (!this.#send(first.entry)) {
@@ -166,7 +166,7 @@ export class OutboxLanes {
     }
     lane.isInFlight = true;
     this.#inFlight++;
-    first.timer.set(this.#options.timing.ackTimeoutMs, () => this.#return(first));
+    first.timer.set(this.#options.timing.ackTimeoutMs, () => this.#requeue(first));
     this.#options.onSent(first);
   }
 
@@ -180,14 +180,14 @@ export class OutboxLanes {
     return this.#link?.send({ type: "send", ...message }) ?? false;
   }
 
-  #return(item: OutboxItem): void {
-    this.#land(item);
-    this.#options.onReturned(item);
+  #requeue(item: OutboxItem): void {
+    this.#clearInFlight(item);
+    this.#options.onRequeued(item);
     this.pump();
   }
 
   /** It is not on its way any more. */
-  #land(item: OutboxItem): void {
+  #clearInFlight(item: OutboxItem): void {
     const lane = this.#lanes.get(item.entry.roomId);
     if (lane?.isInFlight && lane.waiting[0] === item) {
       item.timer.stop();

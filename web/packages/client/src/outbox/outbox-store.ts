@@ -50,11 +50,11 @@ export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
   ) {}
 
   load(owner: string): Promise<readonly Item[]> {
-    return this.database.run("outbox", "readonly", (store) => this.#ofOwner(store, owner));
+    return this.database.run("outbox", "readonly", (store) => this.#loadOwner(store, owner));
   }
 
   async put(entry: Item): Promise<void> {
-    await this.database.run("outbox", "readwrite", (store) => done(store.put(this.#row(entry))));
+    await this.database.run("outbox", "readwrite", (store) => done(store.put(this.#toRow(entry))));
   }
 
   async remove(clientId: string): Promise<void> {
@@ -74,9 +74,9 @@ export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
 
   adopt(from: string, to: string, firstOrder: number): Promise<readonly Item[]> {
     return this.database.run("outbox", "readwrite", async (store) => {
-      const rows = await this.#ofOwner(store, from);
+      const rows = await this.#loadOwner(store, from);
       const adopted = rows.map((row, index) => ({ ...row, owner: to, order: firstOrder + index }));
-      await Promise.all(adopted.map((row) => done(store.put(this.#row(row)))));
+      await Promise.all(adopted.map((row) => done(store.put(this.#toRow(row)))));
       return adopted;
     });
   }
@@ -88,11 +88,11 @@ export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
     });
   }
 
-  #ofOwner(store: IDBObjectStore, owner: string): Promise<Item[]> {
+  #loadOwner(store: IDBObjectStore, owner: string): Promise<Item[]> {
     return done(store.index(OUTBOX_BY_OWNER).getAll(this.#range([this.userId, owner])));
   }
 
-  #row(entry: Item): object {
+  #toRow(entry: Item): object {
     return { ...entry, userId: this.userId };
   }
 

@@ -1,6 +1,6 @@
 import { placementOf } from "../api/messages/placement.js";
 import type { Message } from "../api/messages/types.js";
-import type { Link } from "../connection/connection.js";
+import type { FrameSender } from "../connection/connection.js";
 import type { ErrorFrame } from "../connection/frames.js";
 import type { Refusal } from "../connection/types.js";
 import { ClosedError, KodamaError, OutboxFullError, RefusedError } from "../errors.js";
@@ -22,7 +22,7 @@ export interface OutboxOptions {
 }
 
 /** The server says `internal` this often for one message before it counts as refused. */
-const MAX_INTERNAL = 5;
+const MAX_INTERNAL_ERRORS = 5;
 
 /** Most acked messages that wait for their final form; past it the oldest is not waited for. */
 const MAX_ACKED = 1_000;
@@ -56,8 +56,8 @@ export class Outbox {
     this.#journal = new OutboxJournal(options.onError);
     this.#lanes = new OutboxLanes({
       timing: options.timing,
-      onSent: (item) => this.#become(item, { state: "sent" }),
-      onReturned: (item) => this.#become(item, { state: "queued" }),
+      onSent: (item) => this.#update(item, { state: "sent" }),
+      onRequeued: (item) => this.#update(item, { state: "queued" }),
     });
   }
 
@@ -72,7 +72,7 @@ export class Outbox {
     const later = [...this.#items.values()];
     this.#items.clear();
     this.#lanes.clear();
-    this.#takeIn(kept);
+    this.#restore(kept);
     for (const item of later) {
       if (!this.#items.has(item.entry.clientId)) {
         this.#enqueue(item);
@@ -82,7 +82,7 @@ export class Outbox {
 
   /** Takes over what another owner has left. */
   async adopt(from: string): Promise<void> {
-    this.#takeIn(await this.#journal.adopt(from));
+    this.#restore(await this.#journal.adopt(from));
     this.#lanes.pump();
   }
 
@@ -107,10 +107,10 @@ export class Outbox {
       ...placementOf(options),
       ...(options.files?.length && { files: options.files }),
     };
-    const item = this.#item({ ...message, state: "queued" }, false, false);
+    const item = this.#createItem({ ...message, state: "queued" }, false, false);
     this.#enqueue(item);
     this.#changed(item);
-    this.#keep(item);
+    this.#persist(item);
     return item.entry;
   }
 
@@ -140,10 +140,10 @@ export class Outbox {
     // To the end: it is sent after what waits already.
     this.#items.delete(clientId);
     const { refusal: _, ...message } = item.entry;
-    const again = this.#item({ ...message, state: "queued" }, false, item.isInherited);
-    this.#enqueue(again);
-    this.#changed(again);
-    this.#keep(again);
+    const retried = this.#createItem({ ...message, state: "queued" }, false, item.isInherited);
+    this.#enqueue(retried);
+    this.#changed(retried);
+    this.#persist(retried);
   }
 
   discard(clientId: string): boolean {
@@ -152,14 +152,14 @@ export class Outbox {
       return false;
     }
     this.#settle(clientId, new ClosedError("the message was given up"));
-    this.#drop(item);
+    this.#remove(item);
     return true;
   }
 
   /** Sends nothing any more; resolves when everything is written. */
   close(): Promise<void> {
     this.#isClosed = true;
-    this.#lanes.shut();
+    this.#lanes.close();
     for (const [clientId, item] of this.#items) {
       item.timer.stop();
       this.#settle(clientId, new ClosedError("the client was closed"));
@@ -175,12 +175,12 @@ export class Outbox {
   // -------------------------------------------------------------------------------------------
   // The connection
 
-  connected(link: Link): void {
+  connected(link: FrameSender): void {
     this.#lanes.open(link);
   }
 
   disconnected(): void {
-    this.#lanes.shut();
+    this.#lanes.close();
   }
 
   /**
@@ -188,18 +188,18 @@ export class Outbox {
    * alone it was that one; else the next connection sends one at a time.
    */
   frameTooLarge(): void {
-    const [suspect, ...others] = this.#lanes.flying;
+    const [suspect, ...others] = this.#lanes.inFlight;
     const isFound = suspect !== undefined && others.length === 0;
-    this.#lanes.isNarrow = !isFound;
+    this.#lanes.isSerial = !isFound;
     if (isFound) {
-      this.#refuse(suspect, { code: "too_large", message: "the frame is too large" });
+      this.#reject(suspect, { code: "too_large", message: "the frame is too large" });
     }
   }
 
   ack(clientId: string): void {
     const item = this.#items.get(clientId);
     if (item?.entry.state === "sent" || item?.entry.state === "queued") {
-      this.#accepted(item);
+      this.#onAccepted(item);
     }
   }
 
@@ -208,9 +208,9 @@ export class Outbox {
     const item = this.#items.get(message.clientId);
     if (item && item.entry.roomId === message.roomId) {
       if (item.entry.state !== "acked") {
-        this.#accepted(item);
+        this.#onAccepted(item);
       }
-      this.#drop(item, { ...item.entry, state: "confirmed", seq: message.seq });
+      this.#remove(item, { ...item.entry, state: "confirmed", seq: message.seq });
     }
   }
 
@@ -218,13 +218,13 @@ export class Outbox {
   forgetAcked(roomId: string): void {
     for (const item of [...this.#items.values()]) {
       if (item.entry.roomId === roomId && item.entry.state === "acked") {
-        this.#drop(item);
+        this.#remove(item);
         this.#forgotten = [...this.#forgotten, item].slice(-MAX_ACKED);
       }
     }
   }
 
-  refused(frame: ErrorFrame & { readonly clientId: string }): void {
+  onError(frame: ErrorFrame & { readonly clientId: string }): void {
     const item =
       this.#items.get(frame.clientId) ??
       this.#forgotten.find(({ entry }) => entry.clientId === frame.clientId);
@@ -232,19 +232,19 @@ export class Outbox {
       return;
     }
     const { code, message, retryAfterMs } = frame;
-    const isTransient = mayRepeat(frame, item.backoff.failures);
+    const isTransient = isRetryable(frame, item.backoff.failures);
     // After the ack, `internal` says that the message could not be stored, and was set aside.
     if (!isTransient || (item.entry.state === "acked" && code === "internal")) {
-      this.#refuse(item, { code, message: message ?? "" });
+      this.#reject(item, { code, message: message ?? "" });
     } else if (item.entry.state === "sent") {
       // The server names the least; a little more spreads those who were refused together.
       const backoffMs = item.backoff.next();
-      const spread = 1 + this.#options.random() / 5;
-      const waitMs = retryAfterMs === undefined ? backoffMs : retryAfterMs * spread;
+      const jitter = 1 + this.#options.random() / 5;
+      const waitMs = retryAfterMs === undefined ? backoffMs : retryAfterMs * jitter;
       if (code === "rate_limited") {
-        this.#lanes.holdAll(waitMs);
+        this.#lanes.pauseAll(waitMs);
       }
-      this.#lanes.hold(item, waitMs);
+      this.#lanes.pause(item, waitMs);
     }
     // Otherwise it answers an earlier attempt; the one under way has its own answer.
   }
@@ -252,23 +252,23 @@ export class Outbox {
   // -------------------------------------------------------------------------------------------
   // Items
 
-  #item(entry: OutboxEntry, isKept: boolean, isInherited: boolean): OutboxItem {
+  #createItem(entry: OutboxEntry, isStored: boolean, isInherited: boolean): OutboxItem {
     const { timing, random } = this.#options;
     const backoff = new Backoff(timing.backoffBaseMs, timing.backoffCapMs, random);
-    return { entry, isKept, isInherited, backoff, timer: new Timer() };
+    return { entry, isStored, isInherited, backoff, timer: new Timer() };
   }
 
-  #takeIn(kept: readonly StoredEntry[]): void {
-    for (const stored of kept) {
-      const { owner: _, order: __, refusal, ...message } = stored;
+  #restore(kept: readonly StoredEntry[]): void {
+    for (const entry of kept) {
+      const { owner: _, order: __, refusal, ...message } = entry;
       if (this.#items.has(message.clientId)) {
         continue;
       }
       if (refusal) {
-        const item = this.#item({ ...message, state: "refused", refusal }, true, true);
+        const item = this.#createItem({ ...message, state: "refused", refusal }, true, true);
         this.#items.set(message.clientId, item);
       } else {
-        this.#enqueue(this.#item({ ...message, state: "queued" }, true, true));
+        this.#enqueue(this.#createItem({ ...message, state: "queued" }, true, true));
       }
     }
     if (kept.length > 0) {
@@ -282,47 +282,47 @@ export class Outbox {
   }
 
   /** Keeps it, and lets it go on its way then. */
-  #keep(item: OutboxItem): void {
+  #persist(item: OutboxItem): void {
     const { clientId } = item.entry;
-    const letGo = () => {
-      item.isKept = true;
+    const release = () => {
+      item.isStored = true;
       this.#lanes.pump();
     };
     // A store that hangs must not hold the message back for good.
-    const patience = new Timer();
-    patience.set(this.#options.timing.storeWaitMs, letGo);
-    const kept = this.#journal.keep(() => {
-      const isWanted = this.#items.get(clientId) === item && item.entry.state !== "acked";
-      return isWanted ? stored(item.entry) : undefined;
+    const timeout = new Timer();
+    timeout.set(this.#options.timing.storeWaitMs, release);
+    const kept = this.#journal.put(() => {
+      const isNeeded = this.#items.get(clientId) === item && item.entry.state !== "acked";
+      return isNeeded ? toStored(item.entry) : undefined;
     });
     void kept.finally(() => {
-      patience.stop();
-      letGo();
+      timeout.stop();
+      release();
     });
   }
 
-  #accepted(item: OutboxItem): void {
+  #onAccepted(item: OutboxItem): void {
     const { clientId } = item.entry;
     this.#lanes.remove(item);
     if (this.#lanes.isEmpty) {
-      this.#lanes.isNarrow = false;
+      this.#lanes.isSerial = false;
     }
     this.#journal.remove(clientId);
     this.#acked++;
-    this.#become(item, { state: "acked" });
+    this.#update(item, { state: "acked" });
     this.#settle(clientId);
     if (item.isInherited) {
-      item.timer.set(this.#options.timing.confirmTimeoutMs, () => this.#drop(item));
+      item.timer.set(this.#options.timing.confirmTimeoutMs, () => this.#remove(item));
     } else if (this.#acked > MAX_ACKED) {
       const oldest = [...this.#items.values()].find((other) => other.entry.state === "acked");
       if (oldest) {
-        this.#drop(oldest);
+        this.#remove(oldest);
       }
     }
     this.#lanes.pump();
   }
 
-  #refuse(item: OutboxItem, refusal: Refusal): void {
+  #reject(item: OutboxItem, refusal: Refusal): void {
     this.#lanes.remove(item);
     item.timer.stop();
     const { clientId, state } = item.entry;
@@ -330,14 +330,14 @@ export class Outbox {
       this.#acked--;
     }
     this.#items.set(clientId, item);
-    this.#become(item, { state: "refused", refusal });
+    this.#update(item, { state: "refused", refusal });
     this.#settle(clientId, new RefusedError(refusal.code, refusal.message));
-    this.#keep(item);
+    this.#persist(item);
     this.#lanes.pump();
   }
 
   /** Out of the outbox. */
-  #drop(item: OutboxItem, last?: OutboxEntry): void {
+  #remove(item: OutboxItem, last?: OutboxEntry): void {
     const { clientId, state } = item.entry;
     this.#lanes.remove(item);
     item.timer.stop();
@@ -354,7 +354,7 @@ export class Outbox {
     this.#lanes.pump();
   }
 
-  #become(item: OutboxItem, change: Partial<OutboxEntry>): void {
+  #update(item: OutboxItem, change: Partial<OutboxEntry>): void {
     item.entry = { ...item.entry, ...change };
     this.#changed(item);
   }
@@ -378,7 +378,7 @@ export class Outbox {
 }
 
 /** What is kept of an entry. */
-function stored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
+function toStored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
   const { clientId, roomId, content, messageType, createdAtMs, files, refusal } = entry;
   return {
     ...{ clientId, roomId, content, messageType, createdAtMs },
@@ -389,13 +389,13 @@ function stored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
 }
 
 /** Whether the same message may be taken later. */
-function mayRepeat({ code, retryAfterMs }: ErrorFrame, internalFailures: number): boolean {
+function isRetryable({ code, retryAfterMs }: ErrorFrame, internalFailures: number): boolean {
   switch (code) {
     case "busy":
     case "rate_limited":
       return true;
     case "internal":
-      return internalFailures < MAX_INTERNAL;
+      return internalFailures < MAX_INTERNAL_ERRORS;
     default:
       // A code of a later version says with a time that it is not for good.
       return retryAfterMs !== undefined;

@@ -1,4 +1,5 @@
-import { report } from "./readable.js";
+import { toError } from "../errors.js";
+import { reportUnhandled } from "./readable.js";
 
 /**
  * Calls listeners by event, in the order they were added, at once. What a listener throws becomes an
@@ -27,14 +28,14 @@ export class Emitter<Events extends { error: Error }> {
         listener.call(value as never);
       } catch (error) {
         if (event === "error") {
-          report(error);
+          reportUnhandled(error);
         } else {
-          this.emit("error", error instanceof Error ? error : new Error(String(error)));
+          this.emit("error", toError(error));
         }
       }
     }
     if (event === "error" && listeners.length === 0) {
-      report(value);
+      reportUnhandled(value);
     }
   }
 }

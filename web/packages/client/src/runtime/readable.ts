@@ -18,7 +18,7 @@ export class Listeners {
       try {
         listener();
       } catch (error) {
-        report(error);
+        reportUnhandled(error);
       }
     }
   }
@@ -46,12 +46,12 @@ export class Cell<T> implements Readable<T> {
 /** A value that is computed when somebody looks, and kept until it is said to have changed. */
 export class Computed<T> implements Readable<T> {
   readonly #compute: () => T;
-  #known: { readonly value: T } | undefined;
+  #cached: { readonly value: T } | undefined;
   readonly #listeners = new Listeners();
   readonly subscribe = this.#listeners.subscribe;
   readonly get = (): T => {
-    this.#known ??= { value: this.#compute() };
-    return this.#known.value;
+    this.#cached ??= { value: this.#compute() };
+    return this.#cached.value;
   };
 
   constructor(compute: () => T) {
@@ -59,13 +59,13 @@ export class Computed<T> implements Readable<T> {
   }
 
   changed(): void {
-    this.#known = undefined;
+    this.#cached = undefined;
     this.#listeners.notify();
   }
 }
 
 /** An error that nobody handles: shown where the platform shows those of event listeners. */
-export function report(error: unknown): void {
+export function reportUnhandled(error: unknown): void {
   if (typeof reportError === "function") {
     reportError(error);
   } else {

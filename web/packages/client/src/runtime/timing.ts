@@ -79,3 +79,7 @@ export class Timer {
 export function monotonicMs(): number {
   return performance.now();
 }
+
+export function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}

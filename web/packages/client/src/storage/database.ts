@@ -29,7 +29,7 @@ export class Database {
   constructor(
     private readonly factory: IDBFactory,
     private readonly name = "kodama",
-    private readonly create: (database: IDBDatabase) => void = createOwn,
+    private readonly create: (database: IDBDatabase) => void = createSchema,
   ) {}
 
   /** Whether it can be opened at all: private windows may not allow it. */
@@ -109,7 +109,7 @@ export class Database {
   }
 }
 
-function createOwn(database: IDBDatabase): void {
+function createSchema(database: IDBDatabase): void {
   database.createObjectStore(STORES.session);
   database.createObjectStore(STORES.leases);
   database

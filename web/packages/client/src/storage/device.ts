@@ -7,7 +7,7 @@ export interface Device {
   readonly release: () => void;
 }
 
-const KEY = "kodama:device";
+const STORAGE_KEY = "kodama:device";
 
 /**
  * Claims the tab's device id. It is kept in `sessionStorage`, so that a reload keeps it; but browsers
@@ -15,18 +15,18 @@ const KEY = "kodama:device";
  * for ever. So the id belongs to whoever holds its lock, and who cannot get that takes a new id.
  */
 export async function claimDevice(locks: Locks, userId: string, waitMs: number): Promise<Device> {
-  const kept = read();
-  if (kept) {
-    const release = await locks.take(deviceLock(userId, kept), waitMs);
+  const storedId = loadDeviceId();
+  if (storedId) {
+    const release = await locks.take(deviceLock(userId, storedId), waitMs);
     if (release) {
-      return { id: kept, release };
+      return { id: storedId, release };
     }
   }
   for (;;) {
     const id = newDeviceId();
     const release = await locks.take(deviceLock(userId, id), 0);
     if (release) {
-      write(id);
+      saveDeviceId(id);
       return { id, release };
     }
   }
@@ -41,18 +41,18 @@ export function deviceLock(userId: string, deviceId: string): string {
   return `kodama:device:${userId}:${deviceId}`;
 }
 
-function read(): string | undefined {
+function loadDeviceId(): string | undefined {
   try {
-    return globalThis.sessionStorage?.getItem(KEY) ?? undefined;
+    return globalThis.sessionStorage?.getItem(STORAGE_KEY) ?? undefined;
   } catch {
     // Not allowed here, or not there: the id lives as long as the page.
     return undefined;
   }
 }
 
-function write(id: string): void {
+function saveDeviceId(id: string): void {
   try {
-    globalThis.sessionStorage?.setItem(KEY, id);
+    globalThis.sessionStorage?.setItem(STORAGE_KEY, id);
   } catch {
     // As above.
   }

@@ -1,4 +1,4 @@
-import { Timer } from "../runtime/timing.js";
+import { sleep, Timer } from "../runtime/timing.js";
 import { randomUuid } from "../runtime/uuid.js";
 import { type Database, done } from "./database.js";
 import type { Locks } from "./types.js";
@@ -58,14 +58,14 @@ export class LocalLocks implements Locks {
     }
     return new Promise((resolve) => {
       const timer = new Timer();
-      const turn = () => {
+      const grant = () => {
         timer.stop();
         resolve(this.#releaser(name));
       };
-      waiting.push(turn);
+      waiting.push(grant);
       if (Number.isFinite(waitMs)) {
         timer.set(waitMs, () => {
-          waiting.splice(waiting.indexOf(turn), 1);
+          waiting.splice(waiting.indexOf(grant), 1);
           resolve(undefined);
         });
       }
@@ -95,11 +95,11 @@ interface Lease {
 }
 
 /** Short tasks end well within this; see `hold`. */
-const HOLD_MS = 30_000;
+const TASK_LEASE_MS = 30_000;
 /** Browsers run a hidden tab's timers once a minute, so that renewals may be that far apart. */
-const TAKE_MS = 100_000;
-const RENEW_MS = 20_000;
-const POLL_MS = 100;
+const LONG_LEASE_MS = 100_000;
+const RENEWAL_INTERVAL_MS = 20_000;
+const POLL_INTERVAL_MS = 100;
 
 /**
  * Leases in IndexedDB, for pages without the Web Locks API (which needs a secure context; a server
@@ -114,7 +114,7 @@ export class LeaseLocks implements Locks {
   constructor(private readonly database: Database) {}
 
   async hold<T>(name: string, task: () => Promise<T>): Promise<T> {
-    const lease = await this.#acquire(name, HOLD_MS, Number.POSITIVE_INFINITY);
+    const lease = await this.#acquire(name, TASK_LEASE_MS, Number.POSITIVE_INFINITY);
     try {
       return await task();
     } finally {
@@ -123,7 +123,7 @@ export class LeaseLocks implements Locks {
   }
 
   async take(name: string, waitMs: number): Promise<(() => void) | undefined> {
-    const lease = await this.#acquire(name, TAKE_MS, waitMs);
+    const lease = await this.#acquire(name, LONG_LEASE_MS, waitMs);
     if (lease === undefined) {
       return undefined;
     }
@@ -131,18 +131,18 @@ export class LeaseLocks implements Locks {
     this.#sweep().catch(() => {});
     const renewal = setInterval(() => {
       // A renewal that fails leaves the lease to run out; the next one may succeed.
-      this.#put(name, lease, TAKE_MS).catch(() => {});
-    }, RENEW_MS);
-    const leave = (event: Event) => {
+      this.#tryAcquire(name, lease, LONG_LEASE_MS).catch(() => {});
+    }, RENEWAL_INTERVAL_MS);
+    const onPageHide = (event: Event) => {
       // A page that is only put away may be shown again.
       if (!(event as PageTransitionEvent).persisted) {
-        note(name, lease);
+        markReleased(name, lease);
       }
     };
-    globalThis.addEventListener?.("pagehide", leave);
+    globalThis.addEventListener?.("pagehide", onPageHide);
     return () => {
       clearInterval(renewal);
-      globalThis.removeEventListener?.("pagehide", leave);
+      globalThis.removeEventListener?.("pagehide", onPageHide);
       void this.#release(name, lease);
     };
   }
@@ -151,17 +151,17 @@ export class LeaseLocks implements Locks {
   async #acquire(name: string, leaseMs: number, waitMs: number): Promise<string | undefined> {
     const holder = `${this.#holder}:${randomUuid()}`;
     const deadline = Date.now() + waitMs;
-    while (!(await this.#put(name, holder, leaseMs))) {
+    while (!(await this.#tryAcquire(name, holder, leaseMs))) {
       if (Date.now() >= deadline) {
         return undefined;
       }
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS * (0.5 + Math.random())));
+      await sleep(POLL_INTERVAL_MS * (0.5 + Math.random()));
     }
     return holder;
   }
 
   /** Takes or renews; false when somebody else has it. */
-  #put(name: string, holder: string, leaseMs: number): Promise<boolean> {
+  #tryAcquire(name: string, holder: string, leaseMs: number): Promise<boolean> {
     return this.database.run("leases", "readwrite", async (store) => {
       const lease = await done<Lease | undefined>(store.get(name));
       if (lease && lease.holder !== holder && isHeld(name, lease)) {
@@ -169,7 +169,7 @@ export class LeaseLocks implements Locks {
       }
       await done(store.put({ holder, untilMs: Date.now() + leaseMs } satisfies Lease, name));
       if (lease?.holder !== holder) {
-        forgetNote(name);
+        clearReleased(name);
       }
       return true;
     });
@@ -186,7 +186,7 @@ export class LeaseLocks implements Locks {
         const lease = leases[index];
         if (lease && !isHeld(String(name), lease)) {
           store.delete(name);
-          forgetNote(String(name));
+          clearReleased(String(name));
         }
       }
     });
@@ -207,31 +207,31 @@ export class LeaseLocks implements Locks {
 }
 
 function isHeld(name: string, lease: Lease): boolean {
-  return lease.untilMs > Date.now() && noted(name) !== lease.holder;
+  return lease.untilMs > Date.now() && releasedHolder(name) !== lease.holder;
 }
 
-const NOTE = "kodama:left:";
+const RELEASED_KEY_PREFIX = "kodama:left:";
 
 /** Says that the page which holds this lease is gone. */
-function note(name: string, holder: string): void {
+function markReleased(name: string, holder: string): void {
   try {
-    globalThis.localStorage?.setItem(NOTE + name, holder);
+    globalThis.localStorage?.setItem(RELEASED_KEY_PREFIX + name, holder);
   } catch {
     // Not allowed here: the lease runs out by itself.
   }
 }
 
 /** Who has left, and it was the last holder if the lease still bears that name. */
-function noted(name: string): string | undefined {
+function releasedHolder(name: string): string | undefined {
   try {
-    return globalThis.localStorage?.getItem(NOTE + name) ?? undefined;
+    return globalThis.localStorage?.getItem(RELEASED_KEY_PREFIX + name) ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-function forgetNote(name: string): void {
-  if (noted(name) !== undefined) {
-    globalThis.localStorage?.removeItem(NOTE + name);
+function clearReleased(name: string): void {
+  if (releasedHolder(name) !== undefined) {
+    globalThis.localStorage?.removeItem(RELEASED_KEY_PREFIX + name);
   }
 }

@@ -21,7 +21,7 @@ export interface TabOptions {
 }
 
 /** What the tabs of a user share. */
-interface Shared {
+interface SharedStorage {
   /** Messages that wait. */
   readonly store: OutboxStore;
   /** Changes of messages that wait. */
@@ -37,21 +37,21 @@ interface Shared {
 export class Tab {
   readonly #options: TabOptions;
   readonly #adoptTimer = new Timer();
-  #found: Promise<Shared> | undefined;
+  #shared: Promise<SharedStorage> | undefined;
   #device: Device | undefined;
-  #isLeft = false;
+  #isClosed = false;
 
   constructor(options: TabOptions) {
     this.#options = options;
   }
 
   /** Where this user's messages and changes are kept. */
-  stores(): Promise<Pick<Shared, "store" | "changes">> {
+  stores(): Promise<Pick<SharedStorage, "store" | "changes">> {
     return this.#storage();
   }
 
   /** The device id, once it is this tab's; undefined when one that was asked for is in use. */
-  async enter(): Promise<string | undefined> {
+  async open(): Promise<string | undefined> {
     this.#device ??= await this.#claim((await this.#storage()).locks);
     return this.#device?.id;
   }
@@ -64,7 +64,7 @@ export class Tab {
       } catch (cause) {
         this.#options.onError(new KodamaError("other tabs' messages could not be read", { cause }));
       }
-      if (!this.#isLeft) {
+      if (!this.#isClosed) {
         const { timing, random } = this.#options;
         this.#adoptTimer.set(timing.adoptEveryMs * (0.75 + random() / 2), () =>
           this.adoptOrphans(adopt),
@@ -74,8 +74,8 @@ export class Tab {
   }
 
   /** Lets go of the device; what it has in the outbox is an orphan from then on. */
-  leave(): void {
-    this.#isLeft = true;
+  close(): void {
+    this.#isClosed = true;
     this.#adoptTimer.stop();
     this.#device?.release();
   }
@@ -84,7 +84,7 @@ export class Tab {
     const { store, changes, locks } = await this.#storage();
     const owners = await Promise.all([store.owners(), changes.owners()]);
     for (const owner of new Set(owners.flat())) {
-      if (owner === this.#device?.id || this.#isLeft) {
+      if (owner === this.#device?.id || this.#isClosed) {
         continue;
       }
       const release = await locks.take(deviceLock(this.#options.userId, owner), 0);
@@ -94,20 +94,20 @@ export class Tab {
     }
   }
 
-  #storage(): Promise<Shared> {
-    this.#found ??= (async () => {
+  #storage(): Promise<SharedStorage> {
+    this.#shared ??= (async () => {
       const { store, changeStore, locks, userId } = this.#options;
       if (store && locks) {
         return { store, changes: changeStore ?? new MemoryOutboxStore<StoredChange>(), locks };
       }
-      const found = await detectStorage();
+      const detected = await detectStorage();
       return {
-        store: store ?? found.outbox(userId),
-        changes: changeStore ?? found.changes(userId),
-        locks: locks ?? found.locks,
+        store: store ?? detected.outbox(userId),
+        changes: changeStore ?? detected.changes(userId),
+        locks: locks ?? detected.locks,
       };
     })();
-    return this.#found;
+    return this.#shared;
   }
 
   async #claim(locks: Locks): Promise<Device | undefined> {

@@ -1,5 +1,5 @@
 import type { Message } from "../api/messages/types.js";
-import type { Link } from "../connection/connection.js";
+import type { FrameSender } from "../connection/connection.js";
 import type { ErrorFrame } from "../connection/frames.js";
 import type { RoomPosition } from "../connection/types.js";
 import { KodamaError } from "../errors.js";
@@ -23,16 +23,16 @@ export interface RoomStreamsOptions {
 }
 
 /** Most syncs without an answer at once. */
-const MAX_SYNCS = 4;
+const MAX_CONCURRENT_SYNCS = 4;
 
 /** The largest page there is. */
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 /** Most messages of one room that wait for those before them; what is dropped is synced again. */
 const MAX_AHEAD = 200;
 
 /** So many failed syncs of a room in a row are more than bad luck. */
-const STUCK_AFTER = 3;
+const STUCK_AFTER_FAILURES = 3;
 
 interface Stream {
   readonly roomId: string;
@@ -40,7 +40,7 @@ interface Stream {
   readonly cursor: SeqCursor;
   /** Beyond a gap, by `seq`. */
   readonly ahead: Map<number, Message>;
-  sync: "none" | "wanted" | "asked" | "later";
+  sync: "none" | "queued" | "sent" | "backoff";
   readonly timer: Timer;
   readonly backoff: Backoff;
 }
@@ -52,12 +52,12 @@ interface Stream {
 export class RoomStreams {
   readonly #options: RoomStreamsOptions;
   readonly #streams = new Map<string, Stream>();
-  readonly #wanted = new Set<Stream>();
-  readonly #kept = new Map<string, number>();
-  #link: Link | undefined;
-  #asked = 0;
-  #heldUntilMs = 0;
-  readonly #holdTimer = new Timer();
+  readonly #syncQueue = new Set<Stream>();
+  readonly #storedCursors = new Map<string, number>();
+  #link: FrameSender | undefined;
+  #syncsInFlight = 0;
+  #pausedUntilMs = 0;
+  readonly #pauseTimer = new Timer();
 
   constructor(options: RoomStreamsOptions) {
     this.#options = options;
@@ -67,7 +67,7 @@ export class RoomStreams {
   async open(): Promise<void> {
     try {
       for (const [roomId, seq] of await this.#options.cursors.load()) {
-        this.#kept.set(roomId, seq);
+        this.#storedCursors.set(roomId, seq);
       }
     } catch (cause) {
       this.#options.onError(new KodamaError("the cursors could not be read", { cause }));
@@ -76,19 +76,19 @@ export class RoomStreams {
 
   /** The rooms that are known by now, those with a kept cursor too. */
   rooms(): readonly string[] {
-    return [...new Set([...this.#kept.keys(), ...this.#streams.keys()])];
+    return [...new Set([...this.#storedCursors.keys(), ...this.#streams.keys()])];
   }
 
-  connected(link: Link): void {
+  connected(link: FrameSender): void {
     this.#link = link;
     this.#pump();
   }
 
   disconnected(): void {
     this.#link = undefined;
-    this.#asked = 0;
-    this.#wanted.clear();
-    this.#holdTimer.stop();
+    this.#syncsInFlight = 0;
+    this.#syncQueue.clear();
+    this.#pauseTimer.stop();
     for (const stream of this.#streams.values()) {
       stream.timer.stop();
       stream.sync = "none";
@@ -117,7 +117,7 @@ export class RoomStreams {
   positions(positions: readonly Pick<RoomPosition, "roomId" | "lastSeq">[]): void {
     for (const { roomId, lastSeq } of positions) {
       const stream = this.#stream(roomId, lastSeq);
-      stream.cursor.heardOf(lastSeq);
+      stream.cursor.observe(lastSeq);
       this.#skip(stream, stream.cursor.newest - this.#options.maxCatchUp);
       this.#catchUp(stream);
     }
@@ -125,7 +125,7 @@ export class RoomStreams {
 
   message(message: Message): void {
     const stream = this.#stream(message.roomId, message.seq - 1);
-    this.#take(stream, message);
+    this.#accept(stream, message);
     this.#catchUp(stream);
   }
 
@@ -135,18 +135,18 @@ export class RoomStreams {
     if (!stream) {
       return;
     }
-    this.#answered(stream);
+    this.#finishSync(stream);
     const before = stream.cursor.position;
     for (const message of messages) {
-      this.#take(stream, message);
+      this.#accept(stream, message);
     }
     const last = messages.at(-1)?.seq ?? 0;
-    stream.cursor.heardOf(last + (hasMore ? 1 : 0));
+    stream.cursor.observe(last + (hasMore ? 1 : 0));
     if (stream.cursor.position > before) {
       stream.backoff.reset();
       this.#catchUp(stream);
     } else if (stream.cursor.isBehind) {
-      this.#failed(stream, messages[0]?.seq);
+      this.#onSyncFailure(stream, messages[0]?.seq);
     }
   }
 
@@ -159,22 +159,22 @@ export class RoomStreams {
   }
 
   /** The server refused something, perhaps a sync; of every room when it does not say of which. */
-  refused(frame: ErrorFrame): void {
+  onError(frame: ErrorFrame): void {
     const isTransient = frame.code === "busy" || frame.code === "rate_limited";
     if (isTransient) {
       const waitMs = frame.retryAfterMs ?? this.#options.timing.backoffBaseMs;
-      this.#heldUntilMs = Math.max(this.#heldUntilMs, monotonicMs() + waitMs);
+      this.#pausedUntilMs = Math.max(this.#pausedUntilMs, monotonicMs() + waitMs);
     }
     for (const stream of this.#streams.values()) {
-      const isMeant = frame.roomId === undefined ? isTransient : frame.roomId === stream.roomId;
-      if (!isMeant || stream.sync !== "asked") {
+      const isAffected = frame.roomId === undefined ? isTransient : frame.roomId === stream.roomId;
+      if (!isAffected || stream.sync !== "sent") {
         continue;
       }
-      this.#answered(stream);
+      this.#finishSync(stream);
       if (isTransient) {
-        this.#want(stream);
+        this.#enqueueSync(stream);
       } else {
-        this.#failed(stream, undefined);
+        this.#onSyncFailure(stream, undefined);
         this.#options.onStuck(stream.roomId);
       }
     }
@@ -184,12 +184,12 @@ export class RoomStreams {
   remove(roomId: string): void {
     const stream = this.#streams.get(roomId);
     if (stream) {
-      this.#answered(stream);
-      this.#wanted.delete(stream);
+      this.#finishSync(stream);
+      this.#syncQueue.delete(stream);
       this.#streams.delete(roomId);
       this.#pump();
     }
-    this.#kept.delete(roomId);
+    this.#storedCursors.delete(roomId);
     this.#options.cursors.remove(roomId);
   }
 
@@ -197,7 +197,7 @@ export class RoomStreams {
     let stream = this.#streams.get(roomId);
     if (!stream) {
       const { startAt, timing, random } = this.#options;
-      const position = this.#kept.get(roomId) ?? (startAt === "beginning" ? 0 : lastSeq);
+      const position = this.#storedCursors.get(roomId) ?? (startAt === "beginning" ? 0 : lastSeq);
       stream = {
         roomId,
         cursor: new SeqCursor(position),
@@ -212,12 +212,12 @@ export class RoomStreams {
   }
 
   /** Hands it on if it is the next, and what waited for it; keeps it if it comes too early. */
-  #take(stream: Stream, message: Message): void {
-    const place = stream.cursor.take(message.seq);
-    if (place === "next") {
-      this.#handOn(stream, message);
+  #accept(stream: Stream, message: Message): void {
+    const order = stream.cursor.accept(message.seq);
+    if (order === "next") {
+      this.#deliver(stream, message);
       this.#drain(stream);
-    } else if (place === "ahead" && stream.ahead.size < MAX_AHEAD) {
+    } else if (order === "ahead" && stream.ahead.size < MAX_AHEAD) {
       stream.ahead.set(message.seq, message);
     }
   }
@@ -226,12 +226,12 @@ export class RoomStreams {
   #drain(stream: Stream): void {
     const { ahead, cursor } = stream;
     for (let next = ahead.get(cursor.position + 1); next; next = ahead.get(cursor.position + 1)) {
-      cursor.take(next.seq);
-      this.#handOn(stream, next);
+      cursor.accept(next.seq);
+      this.#deliver(stream, next);
     }
   }
 
-  #handOn(stream: Stream, message: Message): void {
+  #deliver(stream: Stream, message: Message): void {
     stream.ahead.delete(message.seq);
     this.#options.onMessage(message);
     this.#options.cursors.put(stream.roomId, message.seq);
@@ -243,9 +243,9 @@ export class RoomStreams {
     if (seq > position) {
       const gap = { roomId: stream.roomId, fromSeq: position + 1, toSeq: seq };
       stream.cursor.skipTo(seq);
-      for (const early of [...stream.ahead.keys()]) {
-        if (early <= seq) {
-          stream.ahead.delete(early);
+      for (const bufferedSeq of [...stream.ahead.keys()]) {
+        if (bufferedSeq <= seq) {
+          stream.ahead.delete(bufferedSeq);
         }
       }
       this.#options.onGap(gap);
@@ -259,56 +259,56 @@ export class RoomStreams {
 
   #catchUp(stream: Stream): void {
     if (stream.cursor.isBehind && stream.sync === "none") {
-      this.#want(stream);
+      this.#enqueueSync(stream);
       this.#pump();
     }
   }
 
-  #want(stream: Stream): void {
-    stream.sync = "wanted";
-    this.#wanted.add(stream);
+  #enqueueSync(stream: Stream): void {
+    stream.sync = "queued";
+    this.#syncQueue.add(stream);
   }
 
   #pump(): void {
-    const waitMs = this.#heldUntilMs - monotonicMs();
+    const waitMs = this.#pausedUntilMs - monotonicMs();
     if (waitMs > 0) {
-      this.#holdTimer.set(waitMs, () => this.#pump());
+      this.#pauseTimer.set(waitMs, () => this.#pump());
       return;
     }
-    for (const stream of this.#wanted) {
-      if (!this.#link || this.#asked >= MAX_SYNCS) {
+    for (const stream of this.#syncQueue) {
+      if (!this.#link || this.#syncsInFlight >= MAX_CONCURRENT_SYNCS) {
         return;
       }
-      this.#wanted.delete(stream);
+      this.#syncQueue.delete(stream);
       stream.sync = "none";
       if (stream.cursor.isBehind) {
-        this.#ask(this.#link, stream);
+        this.#sendSync(this.#link, stream);
       }
     }
   }
 
-  #ask(link: Link, stream: Stream): void {
-    stream.sync = "asked";
-    this.#asked++;
+  #sendSync(link: FrameSender, stream: Stream): void {
+    stream.sync = "sent";
+    this.#syncsInFlight++;
     link.send({
       type: "sync",
       roomId: stream.roomId,
       afterSeq: stream.cursor.position,
-      limit: PAGE,
+      limit: PAGE_SIZE,
     });
     // Not sent, or not answered, is the same: it is asked for again.
     stream.timer.set(this.#options.timing.syncTimeoutMs, () => {
-      this.#answered(stream);
-      this.#failed(stream, undefined);
+      this.#finishSync(stream);
+      this.#onSyncFailure(stream, undefined);
     });
   }
 
-  #answered(stream: Stream): void {
+  #finishSync(stream: Stream): void {
     stream.timer.stop();
-    if (stream.sync === "asked") {
-      this.#asked--;
+    if (stream.sync === "sent") {
+      this.#syncsInFlight--;
     }
-    if (stream.sync !== "wanted") {
+    if (stream.sync !== "queued") {
       stream.sync = "none";
     }
     this.#pump();
@@ -319,12 +319,12 @@ export class RoomStreams {
    *
    * @param nextSeq where the page begins, if there was one with anything in it
    */
-  #failed(stream: Stream, nextSeq: number | undefined): void {
+  #onSyncFailure(stream: Stream, nextSeq: number | undefined): void {
     if (stream.sync !== "none") {
       return;
     }
     const waitMs = stream.backoff.next();
-    if (stream.backoff.failures % STUCK_AFTER === 0) {
+    if (stream.backoff.failures % STUCK_AFTER_FAILURES === 0) {
       if (nextSeq !== undefined && nextSeq > stream.cursor.position + 1) {
         // It has a hole, which it promises not to have. Better told than waited at for ever.
         this.#skip(stream, nextSeq - 1);
@@ -332,7 +332,7 @@ export class RoomStreams {
         this.#options.onStuck(stream.roomId);
       }
     }
-    stream.sync = "later";
+    stream.sync = "backoff";
     stream.timer.set(waitMs, () => {
       stream.sync = "none";
       this.#catchUp(stream);

@@ -1,5 +1,5 @@
 /** Where a message stands to a reader's position: had, the next, or with something missing before. */
-export type Place = "past" | "next" | "ahead";
+export type SeqOrder = "past" | "next" | "ahead";
 
 /**
  * How far one reader has the messages of one room: up to its position it has every one, and of each
@@ -31,8 +31,8 @@ export class SeqCursor {
   }
 
   /** Takes a message if it is the next, and remembers that it exists. */
-  take(seq: number): Place {
-    this.heardOf(seq);
+  accept(seq: number): SeqOrder {
+    this.observe(seq);
     if (seq <= this.#position) {
       return "past";
     }
@@ -44,14 +44,14 @@ export class SeqCursor {
   }
 
   /** The room has messages up to there. */
-  heardOf(seq: number): void {
+  observe(seq: number): void {
     this.#newest = Math.max(this.#newest, seq);
   }
 
   /** Goes on after a later place, without what is between. */
   skipTo(seq: number): void {
     this.#position = seq;
-    this.heardOf(seq);
+    this.observe(seq);
   }
 
   /** Goes on after an earlier place: what was after it exists no more. */

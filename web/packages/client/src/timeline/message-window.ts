@@ -1,13 +1,13 @@
 import { isInRoom } from "../api/messages/placement.js";
 import type { Message, MessagePage } from "../api/messages/types.js";
 import { SeqCursor } from "../sync/seq-cursor.js";
-import { newer } from "./message-change-tracker.js";
+import { mergeNewer } from "./message-change-tracker.js";
 
 /** Past this many messages those farthest from the reader are let go; they can be loaded again. */
-const MAX_KEPT = 2_000;
+const MAX_MESSAGES = 2_000;
 
 /** How many are let go at once. */
-const TRIM = 500;
+const TRIM_SIZE = 500;
 
 /**
  * The messages of a room that are here: in their order, without gaps, and of a bounded number, those
@@ -56,7 +56,7 @@ export class MessageWindow {
   }
 
   /** The newest page, instead of what is here. */
-  begin({ messages, hasMore }: MessagePage): void {
+  reset({ messages, hasMore }: MessagePage): void {
     this.#messages = messages;
     this.#hasBefore = hasMore;
     this.#hasAfter = false;
@@ -88,7 +88,7 @@ export class MessageWindow {
   /** Those that follow without a gap; false when none does. */
   append(messages: readonly Message[]): boolean {
     const cursor = new SeqCursor(this.lastSeq);
-    const added = messages.filter((message) => cursor.take(message.seq) === "next");
+    const added = messages.filter((message) => cursor.accept(message.seq) === "next");
     if (added.length > 0) {
       this.#messages = [...this.#messages, ...added];
     }
@@ -102,9 +102,9 @@ export class MessageWindow {
     for (const state of states) {
       // There are no gaps.
       const index = state.seq - (this.first?.seq ?? 0);
-      const held = messages[index];
-      const next = held && newer(held, state);
-      if (next && next !== held) {
+      const current = messages[index];
+      const next = current && mergeNewer(current, state);
+      if (next && next !== current) {
         messages[index] = next;
         isChanged = true;
       }
@@ -124,14 +124,14 @@ export class MessageWindow {
   trim(): void {
     const { first } = this;
     // Thread replies do not count: a long thread would push out every message that the room shows.
-    if (!first || this.#messages.filter(isInRoom).length <= MAX_KEPT) {
+    if (!first || this.#messages.filter(isInRoom).length <= MAX_MESSAGES) {
       return;
     }
     if (this.#readingSeq - first.seq >= this.lastSeq - this.#readingSeq) {
-      this.#messages = this.#messages.slice(TRIM);
+      this.#messages = this.#messages.slice(TRIM_SIZE);
       this.#hasBefore = true;
     } else {
-      this.#messages = this.#messages.slice(0, -TRIM);
+      this.#messages = this.#messages.slice(0, -TRIM_SIZE);
       this.#hasAfter = true;
     }
   }

@@ -1,17 +1,17 @@
 import type { HistoryRange } from "../api/messages/types.js";
 
 /** Messages in the newest page, which somebody waits for. */
-export const PAGE = 50;
+export const FIRST_PAGE_SIZE = 50;
 
 /** Messages in every other page. */
-export const NEXT_PAGE = 100;
+export const PAGE_SIZE = 100;
 
 /** Messages before the one that was asked for. */
-const CONTEXT = 25;
+const CONTEXT_SIZE = 25;
 
 /** The page in which that message is, with some before it. */
 function around(seq: number): HistoryRange {
-  return { afterSeq: Math.max(0, seq - 1 - CONTEXT), limit: NEXT_PAGE };
+  return { afterSeq: Math.max(0, seq - 1 - CONTEXT_SIZE), limit: PAGE_SIZE };
 }
 
 /**
@@ -19,5 +19,5 @@ function around(seq: number): HistoryRange {
  * scripts have come.
  */
 export function firstPage(from?: number): HistoryRange {
-  return from === undefined ? { limit: PAGE } : around(from);
+  return from === undefined ? { limit: FIRST_PAGE_SIZE } : around(from);
 }

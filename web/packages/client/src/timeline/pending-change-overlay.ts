@@ -4,19 +4,19 @@ import type { PendingChange } from "../changes/types.js";
 import type { Readable } from "../runtime/types.js";
 
 /** A message with changes, and what that looks like. */
-interface Shown {
+interface OverlaidMessage {
   readonly of: Message;
   readonly changes: readonly PendingChange[];
   readonly message: Message;
 }
 
 /** Messages of one room with the changes that were made here. One that looks as before is the same object. */
-export class Preview {
+export class PendingChangeOverlay {
   readonly #selfId: string;
-  readonly #end: () => void;
+  readonly #unsubscribe: () => void;
   /** By `seq`, in the order made. */
   #changes: ReadonlyMap<number, readonly PendingChange[]> = new Map();
-  #shown: ReadonlyMap<number, Shown> = new Map();
+  #cache: ReadonlyMap<number, OverlaidMessage> = new Map();
 
   constructor(
     pending: Readable<readonly PendingChange[]>,
@@ -37,38 +37,38 @@ export class Preview {
       return before.size + changes.size > 0;
     };
     read();
-    this.#end = pending.subscribe(() => read() && onChange());
+    this.#unsubscribe = pending.subscribe(() => read() && onChange());
   }
 
   of(messages: readonly Message[]): readonly Message[] {
     if (this.#changes.size === 0) {
       return messages;
     }
-    const shown = new Map<number, Shown>();
+    const cache = new Map<number, OverlaidMessage>();
     const result = messages.map((message) => {
       const changes = this.#changes.get(message.seq);
       if (!changes) {
         return message;
       }
-      const before = this.#shown.get(message.seq);
+      const before = this.#cache.get(message.seq);
       const next =
-        before?.of === message && isSame(before.changes, changes)
+        before?.of === message && isSameChanges(before.changes, changes)
           ? before
           : { of: message, changes, message: withChanges(message, changes, this.#selfId) };
-      shown.set(message.seq, next);
+      cache.set(message.seq, next);
       return next.message;
     });
-    this.#shown = shown;
+    this.#cache = cache;
     return result;
   }
 
   close(): void {
-    this.#end();
+    this.#unsubscribe();
   }
 }
 
 /** Whether they are the same to look at: that one is on its way does not matter. */
-function isSame(some: readonly PendingChange[], others: readonly PendingChange[]): boolean {
+function isSameChanges(some: readonly PendingChange[], others: readonly PendingChange[]): boolean {
   return (
     some.length === others.length &&
     some.every(({ deed, state }, i) => {

@@ -1,18 +1,19 @@
 import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
-import { KodamaError, ProblemError } from "../errors.js";
+import { KodamaError, ProblemError, toError } from "../errors.js";
 import type { OutboxEntry } from "../outbox/types.js";
 import { Computed } from "../runtime/readable.js";
+import { sleep } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
-import { newer, Present } from "./message-change-tracker.js";
-import { Preview } from "./pending-change-overlay.js";
+import { MessageChangeTracker, mergeNewer } from "./message-change-tracker.js";
+import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { TimelineSource } from "./timeline.js";
 import type { ThreadView } from "./types.js";
 
 /** Replies in a page. */
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
 /** Between two loads of what is told of live and not in the history yet; and how many there are. */
-const RELOAD_MS = 200;
+const RELOAD_DELAY_MS = 200;
 const MAX_RELOADS = 5;
 
 /** What a thread needs of the client in whose room it is. */
@@ -35,9 +36,9 @@ export class Thread implements Readable<ThreadView> {
   readonly #client: ThreadSource;
   readonly #view: Computed<ThreadView>;
   readonly #abort = new AbortController();
-  readonly #present: Present;
-  readonly #preview: Preview;
-  readonly #ends: (() => void)[];
+  readonly #changeTracker: MessageChangeTracker;
+  readonly #overlay: PendingChangeOverlay;
+  readonly #cleanups: (() => void)[];
   #root: Message | undefined;
   /** Ascending by `seq`. */
   #replies: readonly Message[] = [];
@@ -55,7 +56,7 @@ export class Thread implements Readable<ThreadView> {
   /** The highest `seq` of a reply that is known to exist. */
   #knownSeq = 0;
   /** Replies may have been missed. */
-  #isUnsure = false;
+  #mayBeStale = false;
 
   /**
    * Starts loading at once. Call `close` when the thread is no longer shown.
@@ -72,36 +73,36 @@ export class Thread implements Readable<ThreadView> {
     this.#view = new Computed(() => this.#compute());
     this.get = this.#view.get;
     this.subscribe = this.#view.subscribe;
-    this.#present = new Present(client.changes, roomId, {
+    this.#changeTracker = new MessageChangeTracker(client.changes, roomId, {
       first: () => rootSeq,
       replace: (states) => this.#replace(states),
-      readAnew: () => this.#reload(),
+      reload: () => this.#reload(),
       since: (range) => client.api.changes.since(roomId, range, { signal: this.#abort.signal }),
     });
-    this.#preview = new Preview(client.pendingChanges, roomId, client.userId, () =>
+    this.#overlay = new PendingChangeOverlay(client.pendingChanges, roomId, client.userId, () =>
       this.#view.changed(),
     );
-    const missed = (room: { readonly roomId: string }) => {
+    const onMissed = (room: { readonly roomId: string }) => {
       if (room.roomId === roomId) {
-        this.#isUnsure = true;
+        this.#mayBeStale = true;
         this.retry();
         void this.#catchUp();
       }
     };
-    this.#ends = [
-      () => this.#present.close(),
-      () => this.#preview.close(),
+    this.#cleanups = [
+      () => this.#changeTracker.close(),
+      () => this.#overlay.close(),
       client.outbox.subscribe(() => this.#view.changed()),
-      client.on("message", (message) => this.#live(message)),
-      client.on("gap", missed),
-      client.on("welcome", () => missed({ roomId })),
+      client.on("message", (message) => this.#onMessage(message)),
+      client.on("gap", onMissed),
+      client.on("welcome", () => onMissed({ roomId })),
       client.on("restored", (room) => {
         if (room.roomId === roomId) {
           this.#reload();
         }
       }),
     ];
-    void this.#begin(aroundSeq);
+    void this.#loadWindow(aroundSeq);
   }
 
   /** Loads the replies before the oldest one here. Does nothing while it does so, or none is there. */
@@ -113,15 +114,15 @@ export class Thread implements Readable<ThreadView> {
     this.#isLoadingBefore = true;
     this.#view.changed();
     try {
-      const page = await this.#page({ beforeSeq: first.seq });
+      const page = await this.#fetchPage({ beforeSeq: first.seq });
       if (this.#replies[0]?.seq === first.seq) {
         this.#replies = [...page.messages, ...this.#replies];
         this.#hasBefore = page.hasMore && page.messages.length > 0;
-        this.#present.joined(page.rev);
+        this.#changeTracker.joined(page.rev);
       }
       this.#error = undefined;
     } catch (error) {
-      this.#failed(error);
+      this.#setError(error);
     }
     this.#isLoadingBefore = false;
     this.#view.changed();
@@ -136,15 +137,15 @@ export class Thread implements Readable<ThreadView> {
     this.#isLoadingAfter = true;
     this.#view.changed();
     try {
-      const page = await this.#page({ afterSeq });
+      const page = await this.#fetchPage({ afterSeq });
       if (this.#lastSeq === afterSeq) {
         this.#append(page.messages);
         this.#hasAfter = page.hasMore && page.messages.length > 0;
-        this.#present.joined(page.rev);
+        this.#changeTracker.joined(page.rev);
       }
       this.#error = undefined;
     } catch (error) {
-      this.#failed(error);
+      this.#setError(error);
     }
     this.#isLoadingAfter = false;
     this.#view.changed();
@@ -156,13 +157,13 @@ export class Thread implements Readable<ThreadView> {
    * newest replies if the room has no such `seq`. Of several overlapping calls the last one wins.
    */
   loadAround(seq: number): Promise<void> {
-    return this.#begin(seq);
+    return this.#loadWindow(seq);
   }
 
   /** Replaces the window with the newest replies, unless it already ends with them. */
   async loadNewest(): Promise<void> {
     if (this.#hasAfter || (this.#isLoading && this.#aroundSeq !== undefined)) {
-      await this.#begin(undefined);
+      await this.#loadWindow(undefined);
     }
   }
 
@@ -171,14 +172,14 @@ export class Thread implements Readable<ThreadView> {
     if (this.#status === "failed") {
       this.#status = "loading";
       this.#view.changed();
-      void this.#begin(this.#aroundSeq);
+      void this.#loadWindow(this.#aroundSeq);
     }
   }
 
   close(): void {
     this.#abort.abort();
-    for (const end of this.#ends) {
-      end();
+    for (const cleanup of this.#cleanups) {
+      cleanup();
     }
   }
 
@@ -188,12 +189,12 @@ export class Thread implements Readable<ThreadView> {
 
   /** Whether the window should end with the newest reply but may not. */
   get #isBehind(): boolean {
-    return !this.#hasAfter && (this.#isUnsure || this.#knownSeq > this.#lastSeq);
+    return !this.#hasAfter && (this.#mayBeStale || this.#knownSeq > this.#lastSeq);
   }
 
   #compute(): ThreadView {
-    const here = this.#root ? [this.#root, ...this.#replies] : this.#replies;
-    const shown = this.#preview.of(here);
+    const loaded = this.#root ? [this.#root, ...this.#replies] : this.#replies;
+    const shown = this.#overlay.of(loaded);
     const messages = this.#root ? shown.slice(1) : shown;
     return {
       status: this.#status,
@@ -212,14 +213,14 @@ export class Thread implements Readable<ThreadView> {
   #pending(): readonly OutboxEntry[] {
     const { outbox, userId } = this.#client;
     const own = this.#replies.filter((message) => message.userId === userId);
-    const placed = new Set(own.map((message) => message.clientId));
+    const confirmed = new Set(own.map((message) => message.clientId));
     return outbox
       .get()
       .filter(
         (entry) =>
           entry.roomId === this.roomId &&
           entry.threadSeq === this.rootSeq &&
-          !placed.has(entry.clientId),
+          !confirmed.has(entry.clientId),
       );
   }
 
@@ -227,14 +228,14 @@ export class Thread implements Readable<ThreadView> {
     const bySeq = new Map(states.map((state) => [state.seq, state]));
     const next = (message: Message) => {
       const state = bySeq.get(message.seq);
-      return state ? newer(message, state) : message;
+      return state ? mergeNewer(message, state) : message;
     };
     this.#root &&= next(this.#root);
     this.#replies = this.#replies.map(next);
     this.#view.changed();
   }
 
-  #live(message: Message): void {
+  #onMessage(message: Message): void {
     if (message.roomId !== this.roomId || message.threadSeq !== this.rootSeq) {
       return;
     }
@@ -257,19 +258,21 @@ export class Thread implements Readable<ThreadView> {
   /** The server was restored from a backup: what is known of the thread may be wrong. */
   #reload(): void {
     this.#knownSeq = 0;
-    void this.#begin(this.#hasAfter ? this.#lastSeq : undefined);
+    void this.#loadWindow(this.#hasAfter ? this.#lastSeq : undefined);
   }
 
   /** Loads the root and a new window of replies. */
-  async #begin(aroundSeq: number | undefined): Promise<void> {
+  async #loadWindow(aroundSeq: number | undefined): Promise<void> {
     const generation = ++this.#generation;
     this.#aroundSeq = aroundSeq;
     this.#isLoading = true;
     try {
       const around =
-        aroundSeq === undefined ? undefined : await this.#page({ aroundSeq }).catch(ignoreNotFound);
+        aroundSeq === undefined
+          ? undefined
+          : await this.#fetchPage({ aroundSeq }).catch(ignoreNotFound);
       // The replies first: what changes until the root is read is then a change of both.
-      const page = around ?? (await this.#page({}));
+      const page = around ?? (await this.#fetchPage({}));
       // The root may have expired before its replies.
       const root = await this.#client.api.changes
         .message(this.roomId, this.rootSeq)
@@ -281,7 +284,7 @@ export class Thread implements Readable<ThreadView> {
       this.#replies = page.messages;
       this.#hasBefore = page.hasBefore ?? page.hasMore;
       this.#hasAfter = page.hasAfter ?? false;
-      this.#present.begin(page.rev);
+      this.#changeTracker.reset(page.rev);
       this.#status = "ready";
       this.#error = undefined;
     } catch (error) {
@@ -289,7 +292,7 @@ export class Thread implements Readable<ThreadView> {
         return;
       }
       this.#status = this.#status === "ready" ? "ready" : "failed";
-      this.#failed(error);
+      this.#setError(error);
     }
     this.#isLoading = false;
     this.#view.changed();
@@ -307,24 +310,24 @@ export class Thread implements Readable<ThreadView> {
     try {
       for (let tries = 0; isCurrent() && this.#isBehind; ) {
         const afterSeq = this.#lastSeq;
-        const page = await this.#page({ afterSeq });
+        const page = await this.#fetchPage({ afterSeq });
         if (!isCurrent()) {
           return;
         }
         this.#append(page.messages);
-        this.#present.joined(page.rev);
-        this.#isUnsure = page.hasMore;
+        this.#changeTracker.joined(page.rev);
+        this.#mayBeStale = page.hasMore;
         tries = this.#lastSeq > afterSeq ? 0 : tries + 1;
         if (tries > MAX_RELOADS) {
           throw new KodamaError(`the thread ends before ${this.#knownSeq}`);
         }
         if (this.#isBehind && tries > 0) {
-          await new Promise((resolve) => setTimeout(resolve, RELOAD_MS * tries));
+          await sleep(RELOAD_DELAY_MS * tries);
         }
       }
       this.#error = undefined;
     } catch (error) {
-      this.#failed(error); // The next connection tries again.
+      this.#setError(error); // The next connection tries again.
     }
     if (isCurrent()) {
       this.#isLoading = false;
@@ -332,14 +335,14 @@ export class Thread implements Readable<ThreadView> {
     }
   }
 
-  #failed(error: unknown): void {
-    this.#error = error instanceof Error ? error : new Error(String(error));
+  #setError(error: unknown): void {
+    this.#error = toError(error);
   }
 
-  #page(range: HistoryRange): Promise<MessagePage> {
+  #fetchPage(range: HistoryRange): Promise<MessagePage> {
     const { roomId, rootSeq: threadSeq } = this;
     const { signal } = this.#abort;
-    return this.#client.api.messages(roomId, { threadSeq, limit: PAGE, ...range }, { signal });
+    return this.#client.api.messages(roomId, { threadSeq, limit: PAGE_SIZE, ...range }, { signal });
   }
 }
 

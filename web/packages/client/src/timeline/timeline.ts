@@ -3,15 +3,16 @@ import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
 import type { PendingChange } from "../changes/types.js";
-import { KodamaError, ProblemError } from "../errors.js";
+import { KodamaError, ProblemError, toError } from "../errors.js";
 import type { KodamaEvents } from "../events.js";
 import type { OutboxEntry } from "../outbox/types.js";
 import { Computed } from "../runtime/readable.js";
+import { sleep } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
-import { Present } from "./message-change-tracker.js";
+import { MessageChangeTracker } from "./message-change-tracker.js";
 import { MessageWindow } from "./message-window.js";
-import { firstPage, NEXT_PAGE, PAGE } from "./pages.js";
-import { Preview } from "./pending-change-overlay.js";
+import { FIRST_PAGE_SIZE, firstPage, PAGE_SIZE } from "./pages.js";
+import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { TimelineView } from "./types.js";
 
 /** What a timeline needs of the client whose room it shows. */
@@ -31,7 +32,7 @@ export interface TimelineSource {
 }
 
 /** Between two loads that brought nothing; and how many of them before that is an error. */
-const RELOAD_MS = 200;
+const RELOAD_DELAY_MS = 200;
 const MAX_IDLE_LOADS = 5;
 
 /**
@@ -51,11 +52,11 @@ export class Timeline implements Readable<TimelineView> {
   readonly subscribe: (listener: () => void) => () => void;
   readonly #client: TimelineSource;
   readonly #view: Computed<TimelineView>;
-  readonly #ends: (() => void)[];
+  readonly #cleanups: (() => void)[];
   readonly #abort = new AbortController();
   readonly #window = new MessageWindow();
-  readonly #present: Present;
-  readonly #preview: Preview;
+  readonly #changeTracker: MessageChangeTracker;
+  readonly #overlay: PendingChangeOverlay;
   #pending: readonly OutboxEntry[] = [];
   /** Where it begins, until it has begun; undefined for the newest page. */
   #from: number | undefined;
@@ -79,25 +80,25 @@ export class Timeline implements Readable<TimelineView> {
     this.get = this.#view.get;
     this.subscribe = this.#view.subscribe;
     this.#pending = pendingIn(roomId, client.outbox.get());
-    this.#present = new Present(client.changes, roomId, {
+    this.#changeTracker = new MessageChangeTracker(client.changes, roomId, {
       first: () => this.#window.first?.seq,
       replace: (states) => this.#window.replace(states) && this.#changed(),
-      readAnew: () => {
+      reload: () => {
         this.#isStale = true;
         void this.#fill();
       },
       since: (range) => client.api.changes.since(roomId, range, { signal: this.#abort.signal }),
     });
-    this.#preview = new Preview(client.pendingChanges, roomId, client.userId, () =>
+    this.#overlay = new PendingChangeOverlay(client.pendingChanges, roomId, client.userId, () =>
       this.#changed(),
     );
-    this.#ends = [
-      () => this.#preview.close(),
-      client.on("message", (message) => this.#live(message)),
+    this.#cleanups = [
+      () => this.#overlay.close(),
+      client.on("message", (message) => this.#onMessage(message)),
       client.on("gap", (gap) => {
         if (gap.roomId === roomId) {
           this.#knownSeq = Math.max(this.#knownSeq, gap.toSeq);
-          this.#skipped();
+          this.#onGap();
         }
       }),
       client.on("restored", (room) => {
@@ -125,11 +126,11 @@ export class Timeline implements Readable<TimelineView> {
     }
     this.#isLoadingBefore = true;
     this.#view.changed();
-    const page = await this.#page({ beforeSeq: first.seq, limit: NEXT_PAGE });
+    const page = await this.#tryFetchPage({ beforeSeq: first.seq, limit: PAGE_SIZE });
     // A newest page may have replaced everything meanwhile.
     if (page && this.#window.first?.seq === first.seq) {
       this.#window.prepend(page);
-      this.#present.joined(page.rev);
+      this.#changeTracker.joined(page.rev);
     }
     this.#isLoadingBefore = false;
     this.#trim();
@@ -144,10 +145,10 @@ export class Timeline implements Readable<TimelineView> {
     }
     this.#isLoadingAfter = true;
     this.#view.changed();
-    const page = await this.#page({ afterSeq: last.seq, limit: NEXT_PAGE });
+    const page = await this.#tryFetchPage({ afterSeq: last.seq, limit: PAGE_SIZE });
     if (page && this.#window.last?.seq === last.seq) {
       this.#window.extend(page);
-      this.#present.joined(page.rev);
+      this.#changeTracker.joined(page.rev);
     }
     this.#isLoadingAfter = false;
     this.#trim();
@@ -168,15 +169,15 @@ export class Timeline implements Readable<TimelineView> {
 
   /** Moves to the messages around one, instead of those that are here; does nothing where it does not exist. */
   async loadAround(seq: number): Promise<void> {
-    const page = await this.#page({ aroundSeq: seq, limit: NEXT_PAGE });
+    const page = await this.#tryFetchPage({ aroundSeq: seq, limit: PAGE_SIZE });
     if (!page) {
-      const isAbsent = this.#error instanceof ProblemError && this.#error.code === "not_found";
-      this.#error = isAbsent ? undefined : this.#error;
+      const isNotFound = this.#error instanceof ProblemError && this.#error.code === "not_found";
+      this.#error = isNotFound ? undefined : this.#error;
       this.#changed();
       return;
     }
     this.#window.move(page, seq);
-    this.#present.begin(page.rev);
+    this.#changeTracker.reset(page.rev);
     this.#isStale = false;
     this.#changed();
     await this.#fill();
@@ -202,9 +203,9 @@ export class Timeline implements Readable<TimelineView> {
   close(): void {
     this.#isClosed = true;
     this.#abort.abort();
-    this.#present.close();
-    for (const end of this.#ends) {
-      end();
+    this.#changeTracker.close();
+    for (const cleanup of this.#cleanups) {
+      cleanup();
     }
   }
 
@@ -217,8 +218,8 @@ export class Timeline implements Readable<TimelineView> {
   #compute(): TimelineView {
     return {
       status: this.#status,
-      messages: this.#preview.of(this.#window.messages),
-      pending: this.#withoutPlaced(this.#pending),
+      messages: this.#overlay.of(this.#window.messages),
+      pending: this.#withoutConfirmed(this.#pending),
       hasBefore: this.#window.hasBefore,
       loadingBefore: this.#isLoadingBefore,
       hasAfter: this.#window.hasAfter,
@@ -245,17 +246,17 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   /** Without those that are among the messages already. */
-  #withoutPlaced(pending: readonly OutboxEntry[]): readonly OutboxEntry[] {
+  #withoutConfirmed(pending: readonly OutboxEntry[]): readonly OutboxEntry[] {
     if (pending.length === 0) {
       return pending;
     }
     const { userId } = this.#client;
     const own = this.#window.messages.filter((message) => message.userId === userId);
-    const placed = new Set(own.map((message) => message.clientId));
-    return pending.filter((entry) => !placed.has(entry.clientId));
+    const confirmed = new Set(own.map((message) => message.clientId));
+    return pending.filter((entry) => !confirmed.has(entry.clientId));
   }
 
-  #live(message: Message): void {
+  #onMessage(message: Message): void {
     const { lastSeq, hasAfter } = this.#window;
     if (message.roomId !== this.roomId || message.seq <= lastSeq) {
       return;
@@ -277,7 +278,7 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   /** What follows is too much to be loaded: whoever reads the end gets the new one, others go on. */
-  #skipped(): void {
+  #onGap(): void {
     if (this.#window.isReadAtEnd) {
       this.#isStale = true;
       void this.#fill();
@@ -288,13 +289,13 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   /** A page of history, or nothing, with the reason in `#error`. */
-  async #page(range: HistoryRange): Promise<MessagePage | undefined> {
+  async #tryFetchPage(range: HistoryRange): Promise<MessagePage | undefined> {
     try {
-      const page = await this.#history(range);
+      const page = await this.#fetchPage(range);
       this.#error = undefined;
       return page;
     } catch (error) {
-      this.#error = asError(error);
+      this.#error = toError(error);
       return undefined;
     }
   }
@@ -312,7 +313,7 @@ export class Timeline implements Readable<TimelineView> {
         idle = this.#window.lastSeq > before ? 0 : idle + 1;
         if (idle > 1) {
           // Told of live, and not in history: the two are not one moment. It will be there.
-          await new Promise((resolve) => setTimeout(resolve, RELOAD_MS * idle));
+          await sleep(RELOAD_DELAY_MS * idle);
         }
         if (idle > MAX_IDLE_LOADS) {
           throw new KodamaError(`history ends at ${before}, before ${this.#knownSeq}`);
@@ -322,7 +323,7 @@ export class Timeline implements Readable<TimelineView> {
       this.#error = undefined;
     } catch (error) {
       this.#status = this.#isStale ? "failed" : "ready";
-      this.#error = asError(error);
+      this.#error = toError(error);
     } finally {
       this.#isFilling = false;
       this.#changed();
@@ -331,41 +332,40 @@ export class Timeline implements Readable<TimelineView> {
 
   async #load(): Promise<void> {
     if (this.#isStale) {
-      await this.#begin();
+      await this.#loadFirstPage();
       this.#isStale = false;
     } else {
-      const page = await this.#history({ afterSeq: this.#window.lastSeq, limit: PAGE });
+      const page = await this.#fetchPage({
+        afterSeq: this.#window.lastSeq,
+        limit: FIRST_PAGE_SIZE,
+      });
       this.#window.append(page.messages);
-      this.#present.joined(page.rev);
+      this.#changeTracker.joined(page.rev);
       this.#trim();
     }
   }
 
   /** Where the first thing to be seen is, else with the newest page. */
-  async #begin(): Promise<void> {
+  async #loadFirstPage(): Promise<void> {
     const from = this.#from;
-    let page = await this.#history(firstPage(from));
+    let page = await this.#fetchPage(firstPage(from));
     if (from === undefined) {
-      this.#window.begin(page);
+      this.#window.reset(page);
     } else if (page.messages.length > 0) {
       this.#window.move(page, from);
     } else {
-      page = await this.#history(firstPage());
-      this.#window.begin(page);
+      page = await this.#fetchPage(firstPage());
+      this.#window.reset(page);
     }
-    this.#present.begin(page.rev);
+    this.#changeTracker.reset(page.rev);
     this.#from = undefined;
   }
 
-  #history(range: HistoryRange): Promise<MessagePage> {
+  #fetchPage(range: HistoryRange): Promise<MessagePage> {
     return this.#client.api.messages(this.roomId, range, { signal: this.#abort.signal });
   }
 }
 
 function pendingIn(roomId: string, entries: readonly OutboxEntry[]): readonly OutboxEntry[] {
   return entries.filter((entry) => entry.roomId === roomId);
-}
-
-function asError(error: unknown): Error {
-  return error instanceof Error ? error : new Error(String(error));
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { KodamaApi, ProblemError } from "../../src/index.js";
 import { atEnd } from "../fake/harness.js";
 
-interface Heard {
+interface RecordedRequest {
   method: string | undefined;
   url: string | undefined;
   body: unknown;
@@ -12,14 +12,14 @@ interface Heard {
 }
 
 /** A server that answers every call the same, and what it heard. */
-async function answering(listener: RequestListener, timeoutMs = 2_000) {
-  const heard: Heard[] = [];
+async function startStubServer(listener: RequestListener, timeoutMs = 2_000) {
+  const requests: RecordedRequest[] = [];
   const http = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     let text = "";
     for await (const chunk of request) {
       text += chunk;
     }
-    heard.push({
+    requests.push({
       method: request.method,
       url: request.url,
       body: text === "" ? undefined : JSON.parse(text),
@@ -34,7 +34,7 @@ async function answering(listener: RequestListener, timeoutMs = 2_000) {
   });
   const baseUrl = `http://127.0.0.1:${(http.address() as AddressInfo).port}/`;
   const tokens = { accessToken: async (refused?: string) => ({ value: `${refused ?? "a"}+` }) };
-  return { heard, api: new KodamaApi({ baseUrl, tokens, timeoutMs }) };
+  return { requests, api: new KodamaApi({ baseUrl, tokens, timeoutMs }) };
 }
 
 const json = (status: number, body: object, headers = {}): RequestListener => {
@@ -46,7 +46,7 @@ const json = (status: number, body: object, headers = {}): RequestListener => {
 
 describe("the HTTP API", () => {
   it("should say everything in the wire's names and answer in its own", async () => {
-    const { api, heard } = await answering(
+    const { api, requests } = await startStubServer(
       json(200, {
         rooms: [{ room_id: "r/1", last_message: { message_id: "5", content: "a_b" }, role: null }],
         next_cursor: "n",
@@ -63,7 +63,7 @@ describe("the HTTP API", () => {
     await api.messages("r/1", { beforeSeq: 9 });
     await api.admin.createTokens(["7"], 60);
     await api.sendMessage("r", { clientId: "c", content: "x", messageType: undefined });
-    expect(heard.map(({ method, url, body }) => [method, url, body])).toEqual([
+    expect(requests.map(({ method, url, body }) => [method, url, body])).toEqual([
       ["GET", "/api/v1/rooms?limit=5&cursor=a+b", undefined],
       ["POST", "/api/v1/rooms", { room_type: "group", name: "N", member_ids: ["7"] }],
       ["PUT", "/api/v1/sync", { device_id: "dev", cursors: { some_room: 3 } }],
@@ -71,16 +71,16 @@ describe("the HTTP API", () => {
       ["POST", "/api/v1/admin/tokens", { user_ids: ["7"], expires_in: 60 }],
       ["POST", "/api/v1/rooms/r/messages", { client_id: "c", content: "x" }],
     ]);
-    expect(heard[0]?.authorization).toBe("Bearer a+");
+    expect(requests[0]?.authorization).toBe("Bearer a+");
   });
 
   it("should say where one is signed in, and end that", async () => {
-    const { api, heard } = await answering(json(200, { sign_ins: [{ sign_in_id: "5" }] }));
+    const { api, requests } = await startStubServer(json(200, { sign_ins: [{ sign_in_id: "5" }] }));
     expect(await api.signIns()).toEqual([{ signInId: "5" }]);
     await api.endSignIn("5");
     await api.endOtherSignIns();
     await api.changePassword("old", "new");
-    expect(heard.map(({ method, url, body }) => [method, url, body])).toEqual([
+    expect(requests.map(({ method, url, body }) => [method, url, body])).toEqual([
       ["GET", "/api/v1/auth/sign-ins", undefined],
       ["DELETE", "/api/v1/auth/sign-ins/5", undefined],
       ["DELETE", "/api/v1/auth/sign-ins", undefined],
@@ -90,7 +90,9 @@ describe("the HTTP API", () => {
 
   it("should have programs do something, and look after them", async () => {
     const bot = { user_id: "7", display_name: "Tanuki", rights: ["read"], commands: [] };
-    const { api, heard } = await answering(json(200, { text: "Done", token: "t", ...bot }));
+    const { api, requests } = await startStubServer(
+      json(200, { text: "Done", token: "t", ...bot }),
+    );
 
     expect(await api.bots.run("r/1", "deploy", "to staging")).toMatchObject({ text: "Done" });
     expect(await api.bots.press("r/1", 3, "yes/no")).toMatchObject({ text: "Done" });
@@ -102,7 +104,7 @@ describe("the HTTP API", () => {
     await api.makeWebhook("5", "CI", { url: "https://ci.example/" });
 
     const added = { username: "t", display_name: "Tanuki", commands: [command] };
-    expect(heard.map(({ method, url, body }) => [method, url, body])).toEqual([
+    expect(requests.map(({ method, url, body }) => [method, url, body])).toEqual([
       ["POST", "/api/v1/rooms/r%2F1/commands", { name: "deploy", text: "to staging" }],
       ["POST", "/api/v1/rooms/r%2F1/messages/3/buttons/yes%2Fno", undefined],
       ["POST", "/api/v1/admin/bots", added],
@@ -115,7 +117,7 @@ describe("the HTTP API", () => {
 
   it("should tell what the server does, with its words for refusals as they are", async () => {
     const hop = { count: 2, p50_ms: 0.5, p95_ms: 1, p99_ms: 1.5 };
-    const { api, heard } = await answering(
+    const { api, requests } = await startStubServer(
       json(200, {
         interval_ms: 2000,
         processes: [{ process_id: "g1", heap_max_bytes: 5 }],
@@ -134,7 +136,7 @@ describe("the HTTP API", () => {
       ],
     });
     await api.admin.metrics();
-    expect(heard.map(({ url }) => url)).toEqual([
+    expect(requests.map(({ url }) => url)).toEqual([
       "/api/v1/admin/metrics?after=2026-01-01T00%3A00%3A00.000Z",
       "/api/v1/admin/metrics",
     ]);
@@ -143,7 +145,7 @@ describe("the HTTP API", () => {
   it("should tell what the server refuses", async () => {
     const problem = { status: 429, title: "Too fast", detail: "Slow down", code: "rate_limited" };
     const headers = { "Content-Type": "application/problem+json", "Retry-After": "3" };
-    const { api, heard } = await answering(json(429, problem, headers));
+    const { api, requests } = await startStubServer(json(429, problem, headers));
     const error = await api.me().catch((e: unknown) => e);
     expect(error).toBeInstanceOf(ProblemError);
     expect(error).toMatchObject({
@@ -153,11 +155,11 @@ describe("the HTTP API", () => {
       detail: "Slow down",
       retryAfterMs: 3_000,
     });
-    expect(heard).toHaveLength(1);
+    expect(requests).toHaveLength(1);
   });
 
   it("should make an error of a proxy's page too", async () => {
-    const { api } = await answering((_, response) => response.writeHead(502).end("<html>"));
+    const { api } = await startStubServer((_, response) => response.writeHead(502).end("<html>"));
     await expect(api.me()).rejects.toMatchObject({
       status: 502,
       code: "",
@@ -167,22 +169,22 @@ describe("the HTTP API", () => {
 
   it("should try once more with another token after 401", async () => {
     let calls = 0;
-    const { api, heard } = await answering((request, response) =>
+    const { api, requests } = await startStubServer((request, response) =>
       json(calls++ === 0 ? 401 : 200, { user_id: "7" })(request, response),
     );
     expect(await api.me()).toEqual({ userId: "7" });
-    expect(heard.map((call) => call.authorization)).toEqual(["Bearer a+", "Bearer a++"]);
+    expect(requests.map((call) => call.authorization)).toEqual(["Bearer a+", "Bearer a++"]);
     calls = Number.NEGATIVE_INFINITY;
   });
 
   it("should not try a third time", async () => {
-    const { api, heard } = await answering(json(401, { code: "token_expired" }));
+    const { api, requests } = await startStubServer(json(401, { code: "token_expired" }));
     await expect(api.me()).rejects.toMatchObject({ status: 401, code: "token_expired" });
-    expect(heard).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
   it("should end a call without an answer, and one that is given up", async () => {
-    const { api } = await answering(() => {}, 60);
+    const { api } = await startStubServer(() => {}, 60);
     await expect(api.me()).rejects.toMatchObject({ name: "NetworkError" });
     const abort = new AbortController();
     const call = api.findUsers("a", { signal: abort.signal });
@@ -191,14 +193,14 @@ describe("the HTTP API", () => {
   });
 
   it("should tell when nobody is there or the answer is no answer", async () => {
-    const { api } = await answering((_, response) => response.writeHead(200).end("hello"));
+    const { api } = await startStubServer((_, response) => response.writeHead(200).end("hello"));
     await expect(api.me()).rejects.toMatchObject({ name: "NetworkError" });
     const nowhere = new KodamaApi({ baseUrl: "http://127.0.0.1:1" });
     await expect(nowhere.me()).rejects.toMatchObject({ name: "NetworkError" });
   });
 
   it("should take an answer without a body", async () => {
-    const { api } = await answering((_, response) => response.writeHead(204).end());
+    const { api } = await startStubServer((_, response) => response.writeHead(204).end());
     expect(await api.join("r1")).toBeUndefined();
   });
 });

@@ -201,7 +201,7 @@ describe("a session", () => {
   });
 
   it("should repeat a refresh whose answer was lost, with the same token", async () => {
-    server.accounts.repeats = true;
+    server.accounts.allowsReuse = true;
     const here = make();
     const tabs = [here.tab(), here.tab(), here.tab()];
     await tabs[0]?.login(credentials);
@@ -215,7 +215,7 @@ describe("a session", () => {
   });
 
   it("should repeat it later when no answer comes through", async () => {
-    server.accounts.repeats = true;
+    server.accounts.allowsReuse = true;
     const tab = make().tab();
     await tab.login(credentials);
     server.accounts.expireAll();

@@ -7,7 +7,7 @@ import {
   type StoredChange,
   type Timeline,
 } from "../../src/index.js";
-import { atEnd, Ear, startServer, until } from "../fake/harness.js";
+import { atEnd, startServer, TestClient, until } from "../fake/harness.js";
 import type { FakeServer } from "../fake/server.js";
 
 const ROOM = "r1";
@@ -27,8 +27,8 @@ beforeEach(async () => {
 
 async function open(
   options: Partial<ClientOptions> = {},
-): Promise<{ ann: Ear; timeline: Timeline; refused: PendingChange[] }> {
-  const ann = await new Ear(server, "ann", options).online();
+): Promise<{ ann: TestClient; timeline: Timeline; refused: PendingChange[] }> {
+  const ann = await new TestClient(server, "ann", options).online();
   const timeline = ann.client.timeline(ROOM);
   atEnd(() => timeline.close());
   await until(() => expect(timeline.get().status).toBe("ready"));
@@ -37,16 +37,16 @@ async function open(
   return { ann, timeline, refused };
 }
 
-async function offline(ear: Ear): Promise<void> {
+async function offline(testClient: TestClient): Promise<void> {
   server.faults.refuseUpgrade = () => true;
   server.closeAll(1012);
-  await until(() => expect(ear.status).toBe("waiting"));
+  await until(() => expect(testClient.status).toBe("waiting"));
 }
 
-async function back(ear: Ear): Promise<void> {
+async function reconnect(testClient: TestClient): Promise<void> {
   server.faults.refuseUpgrade = () => false;
-  ear.client.reconnectNow();
-  await ear.online();
+  testClient.client.reconnectNow();
+  await testClient.online();
 }
 
 const at = (timeline: Timeline, seq: number) =>
@@ -54,7 +54,8 @@ const at = (timeline: Timeline, seq: number) =>
 const mine = (message: Message | undefined) =>
   message?.reactions?.filter((one) => one.mine).map((one) => one.reaction) ?? [];
 const changing = () => server.calls.filter((call) => !/^(GET|POST)/.test(call));
-const done = (ear: Ear) => until(() => expect(ear.client.changes.pending.get()).toEqual([]));
+const drained = (testClient: TestClient) =>
+  until(() => expect(testClient.client.changes.pending.get()).toEqual([]));
 
 describe("changes made without a connection", () => {
   it("should show at once, and be sent in the order made", async () => {
@@ -74,8 +75,8 @@ describe("changes made without a connection", () => {
     expect(at(timeline, 3)).toMatchObject({ messageType: "deleted", content: "—" });
     expect(changing()).toEqual([]);
 
-    await back(ann);
-    await done(ann);
+    await reconnect(ann);
+    await drained(ann);
     expect(changing()).toEqual([
       `PATCH /rooms/${ROOM}/messages/1`,
       `PUT /rooms/${ROOM}/messages/2/reactions/${encodeURIComponent("👍")}`,
@@ -98,12 +99,12 @@ describe("changes made without a connection", () => {
     await until(async () => expect(await stores.changes.owners()).toEqual(["d1"]));
     ann.client.close();
 
-    const again = new Ear(server, "ann", { ...stores, deviceId: "d1" });
+    const again = new TestClient(server, "ann", { ...stores, deviceId: "d1" });
     const timeline = again.client.timeline(ROOM);
     atEnd(() => timeline.close());
     await until(() => expect(mine(at(timeline, 2))).toEqual(["了解"]));
-    await back(again);
-    await done(again);
+    await reconnect(again);
+    await drained(again);
     expect(await stores.changes.owners()).toEqual([]);
     expect(server.messages(ROOM)[1]?.reactions).toHaveLength(1);
   });
@@ -128,8 +129,8 @@ describe("changes made without a connection", () => {
     expect(timeline.get().messages).toEqual(before);
     expect(marks).toEqual([{ roomId: ROOM, readSeq: 1, unread: 2 }]);
     server.calls.length = 0;
-    await back(ann);
-    await done(ann);
+    await reconnect(ann);
+    await drained(ann);
     const { messageId } = at(timeline, 2);
     expect(server.calls.filter((call) => /saved|follow|unread/.test(call))).toEqual([
       `PUT /saved/${messageId}`,
@@ -153,9 +154,9 @@ describe("changes made without a connection", () => {
     await offline(ann);
     ann.client.changes.react({ roomId: ROOM, seq: 4 }, "👍");
     server.post(ROOM, "bob", "four");
-    await back(ann);
+    await reconnect(ann);
     await until(() => expect(mine(at(timeline, 4))).toEqual(["👍"]));
-    await done(ann);
+    await drained(ann);
     expect(mine(at(timeline, 4))).toEqual(["👍"]);
   });
 
@@ -169,8 +170,8 @@ describe("changes made without a connection", () => {
       changes.unreact(at(timeline, 2), "👍");
     }
     expect(changes.pending.get()).toHaveLength(2);
-    await back(ann);
-    await done(ann);
+    await reconnect(ann);
+    await drained(ann);
     expect(server.messages(ROOM).map((message) => message.content)).toEqual(["c", "two", "three"]);
   });
 });
@@ -182,7 +183,7 @@ describe("a change", () => {
     timeline.subscribe(() => seen.push(mine(at(timeline, 2)).join()));
     server.faults.outgoing = (frame) => (frame.type === "changes" ? { delayMs: 60 } : "pass");
     ann.client.changes.react(at(timeline, 2), "👍");
-    await done(ann);
+    await drained(ann);
     expect(mine(at(timeline, 2))).toEqual(["👍"]);
     expect(new Set(seen)).toEqual(new Set(["👍"]));
   });
@@ -193,7 +194,7 @@ describe("a change", () => {
     let attempts = 0;
     server.faults.http = (method) => (method === "PUT" ? answers[attempts++] : undefined);
     ann.client.changes.react({ roomId: ROOM, seq: 2 }, "👍");
-    await done(ann);
+    await drained(ann);
     expect(attempts).toBe(4);
     expect(server.messages(ROOM)[1]?.reactions).toMatchObject([{ count: 1 }]);
   });
@@ -204,8 +205,8 @@ describe("a change", () => {
     server.rooms.get(ROOM)?.delete(2);
     ann.client.changes.react({ roomId: ROOM, seq: 2 }, "👍");
     ann.client.changes.react({ roomId: ROOM, seq: 1 }, "👍");
-    await back(ann);
-    await done(ann);
+    await reconnect(ann);
+    await drained(ann);
     expect(refused).toMatchObject([{ seq: 2, refusal: { code: "deleted" } }]);
     await until(() => expect(at(timeline, 2).messageType).toBe("deleted"));
     expect(mine(at(timeline, 1))).toEqual(["👍"]);
@@ -235,8 +236,8 @@ describe("an edit", () => {
     await offline(ann);
     ann.client.changes.edit(at(timeline, 1), "mine");
     server.rooms.get(ROOM)?.react(1, "bob", "👍");
-    await back(ann);
-    await done(ann);
+    await reconnect(ann);
+    await drained(ann);
     expect(server.messages(ROOM)[0]?.content).toBe("mine");
   });
 
@@ -245,14 +246,14 @@ describe("an edit", () => {
     await offline(ann);
     ann.client.changes.edit(at(timeline, 1), "mine");
     server.rooms.get(ROOM)?.edit(1, "from my phone");
-    await back(ann);
+    await reconnect(ann);
     await until(() => expect(refused).toHaveLength(1));
     expect(refused[0]).toMatchObject({ deed: { content: "mine" }, refusal: { code: "changed" } });
     await until(() => expect(at(timeline, 1).content).toBe("from my phone"));
     expect(ann.client.changes.pending.get()).toEqual(refused);
 
     ann.client.changes.edit(at(timeline, 1), "mine after all");
-    await done(ann);
+    await drained(ann);
     expect(server.messages(ROOM)[0]?.content).toBe("mine after all");
   });
 
@@ -261,7 +262,7 @@ describe("an edit", () => {
     const before = at(timeline, 1);
     ann.client.changes.edit(before, "first");
     ann.client.changes.edit(before, "second");
-    await done(ann);
+    await drained(ann);
     expect(refused).toEqual([]);
     expect(server.messages(ROOM)[0]?.content).toBe("second");
   });

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { type ConnectionState, KodamaClient, UnauthenticatedError } from "../../src/index.js";
 import { elapse } from "../fake/clock.js";
-import { Ear, FAST, identity, startServer, until } from "../fake/harness.js";
+import { FAST, identity, startServer, TestClient, until } from "../fake/harness.js";
 import type { FakeServer } from "../fake/server.js";
 
 let server: FakeServer;
@@ -26,7 +26,7 @@ const waitMs = (state: ConnectionState) =>
 
 describe("connecting", () => {
   it("should say hello first, with the subprotocol, and be online after the welcome", async () => {
-    const ann = await new Ear(server, "ann", { deviceId: "phone" }).online();
+    const ann = await new TestClient(server, "ann", { deviceId: "phone" }).online();
     const connection = server.only;
     expect(connection.socket.protocol).toBe("kodama.v1");
     expect(connection.received[0]).toMatchObject({
@@ -50,7 +50,7 @@ describe("connecting", () => {
     let refused = 0;
     server.faults.refuseUpgrade = () => ++refused <= 6;
     const waits: number[] = [];
-    const ann = new Ear(server, "ann", { random: () => 0.999 });
+    const ann = new TestClient(server, "ann", { random: () => 0.999 });
     ann.client.connection.subscribe(() => {
       const wait = waitMs(ann.client.connection.get());
       if (!Number.isNaN(wait)) {
@@ -67,7 +67,7 @@ describe("connecting", () => {
 
   it("should spread its attempts over the whole wait", async () => {
     server.faults.refuseUpgrade = () => true;
-    const ann = new Ear(server, "ann", { random: () => 0 });
+    const ann = new TestClient(server, "ann", { random: () => 0 });
     const waits: number[] = [];
     ann.client.connection.subscribe(() => {
       if (ann.status === "waiting") {
@@ -86,12 +86,12 @@ describe("connecting", () => {
       isFirst = false;
       return verdict;
     };
-    await new Ear(server, "ann", { timing: { ...FAST, welcomeTimeoutMs: 80 } }).online();
+    await new TestClient(server, "ann", { timing: { ...FAST, welcomeTimeoutMs: 80 } }).online();
     expect(server.history).toHaveLength(2);
   });
 
   it("should not come back after it is closed", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     ann.client.close();
     ann.client.start();
     await until(() => expect(server.connections.size).toBe(0));
@@ -102,7 +102,7 @@ describe("connecting", () => {
   it("should connect at once when told to", async () => {
     server.faults.refuseUpgrade = () => true;
     const timing = { ...FAST, backoffBaseMs: 60_000, backoffCapMs: 60_000 };
-    const ann = new Ear(server, "ann", { timing, random: () => 0.9 });
+    const ann = new TestClient(server, "ann", { timing, random: () => 0.9 });
     await until(() => expect(ann.status).toBe("waiting"));
     server.faults.refuseUpgrade = () => false;
     ann.client.reconnectNow();
@@ -114,7 +114,7 @@ describe("connecting", () => {
     const wakeUps = new EventTarget();
     const timing = { ...FAST, backoffBaseMs: 60_000, backoffCapMs: 60_000 };
     let random = 0.9;
-    const ann = new Ear(server, "ann", { timing, wakeUps, random: () => random });
+    const ann = new TestClient(server, "ann", { timing, wakeUps, random: () => random });
     await until(() => expect(ann.status).toBe("waiting"));
     server.faults.refuseUpgrade = () => false;
     random = 0.0005;
@@ -126,7 +126,7 @@ describe("connecting", () => {
 describe("the end of a connection", () => {
   for (const code of [1000, 1001, 1011, 1012, 1013, 4408, 4429, 4999]) {
     it(`should come back after ${code}`, async () => {
-      const ann = await new Ear(server, "ann").online();
+      const ann = await new TestClient(server, "ann").online();
       const seen = states(ann.client);
       server.closeAll(code);
       await until(() => expect(seen).toEqual([`waiting ${code}`, "connecting", "online"]));
@@ -134,14 +134,14 @@ describe("the end of a connection", () => {
   }
 
   it("should come back when the socket is cut without a word", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const seen = states(ann.client);
     server.only.socket.terminate();
     await until(() => expect(seen).toEqual(["waiting 1006", "connecting", "online"]));
   });
 
   it("should not come back when a newer connection of the device took over", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.closeAll(4409);
     await until(() =>
       expect(ann.client.connection.get()).toEqual({ status: "stopped", reason: "replaced" }),
@@ -153,8 +153,8 @@ describe("the end of a connection", () => {
 
   it("should say that one device too many is connected, until another has gone", async () => {
     server.maxDevices = 1;
-    const first = await new Ear(server, "ann").online();
-    const second = new Ear(server, "ann");
+    const first = await new TestClient(server, "ann").online();
+    const second = new TestClient(server, "ann");
     await until(() =>
       expect(second.client.connection.get()).toMatchObject({
         status: "waiting",
@@ -172,7 +172,7 @@ describe("the end of a connection", () => {
   });
 
   it("should come back with another token after 4401", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const first = server.only.received[0]?.["token"];
     server.accounts.expireAll();
     server.closeAll(4401);
@@ -183,7 +183,7 @@ describe("the end of a connection", () => {
 
   it("should stop when no token is taken", async () => {
     server.faults.incoming = () => ({ close: 4401 });
-    const ann = new Ear(server, "ann");
+    const ann = new TestClient(server, "ann");
     await until(() =>
       expect(ann.client.connection.get()).toEqual({ status: "stopped", reason: "unauthenticated" }),
     );
@@ -199,7 +199,9 @@ describe("the end of a connection", () => {
       }
       return session.accessToken();
     };
-    const ann = await new Ear(server, "ann", { session: { ...session, accessToken } }).online();
+    const ann = await new TestClient(server, "ann", {
+      session: { ...session, accessToken },
+    }).online();
     server.closeAll(4401);
     await until(() => expect(ann.status).toBe("stopped"));
   });
@@ -213,7 +215,7 @@ describe("the end of a connection", () => {
       }
       return session.accessToken();
     };
-    await new Ear(server, "ann", { session: { ...session, accessToken } }).online();
+    await new TestClient(server, "ann", { session: { ...session, accessToken } }).online();
     expect(failures).toBe(-1);
   });
 
@@ -229,7 +231,7 @@ describe("the end of a connection", () => {
       }
       return "pass";
     };
-    const ann = new Ear(server, "ann", { session });
+    const ann = new TestClient(server, "ann", { session });
     await until(() =>
       expect(ann.client.connection.get()).toEqual({ status: "stopped", reason: "unauthenticated" }),
     );
@@ -239,7 +241,7 @@ describe("the end of a connection", () => {
 
 describe("moving", () => {
   it("should leave when the server said, and come back without a wait of its own", async () => {
-    const ann = await new Ear(server, "ann", { random: () => 0.999 }).online();
+    const ann = await new TestClient(server, "ann", { random: () => 0.999 }).online();
     const seen = states(ann.client);
     const from = performance.now();
     server.only.send({ type: "reconnect", after_ms: 120 });
@@ -248,7 +250,7 @@ describe("moving", () => {
   });
 
   it("should wait as long as the server said when that closes first", async () => {
-    const ann = await new Ear(server, "ann", { random: () => 0 }).online();
+    const ann = await new TestClient(server, "ann", { random: () => 0 }).online();
     const from = performance.now();
     server.only.send({ type: "reconnect", after_ms: 120 });
     server.closeAll(1012);
@@ -265,7 +267,7 @@ describe("moving", () => {
       return "pass";
     };
     const timing = { ...FAST, backoffBaseMs: 60_000, backoffCapMs: 60_000 };
-    const ann = new Ear(server, "ann", { timing, random: () => 0.9 });
+    const ann = new TestClient(server, "ann", { timing, random: () => 0.9 });
     await until(() => expect(waitMs(ann.client.connection.get())).toBeGreaterThan(50_000));
     expect(server.history).toHaveLength(4);
   });
@@ -274,7 +276,7 @@ describe("moving", () => {
 describe("heartbeat", () => {
   it("should ask when nothing was heard, and stay when there is an answer", async () => {
     server.heartbeatMs = 30;
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     await until(() => expect(server.only.of("ping").length).toBeGreaterThan(2));
     expect(ann.status).toBe("online");
     expect(server.history).toHaveLength(1);
@@ -282,7 +284,7 @@ describe("heartbeat", () => {
 
   it("should not ask while something is heard", async () => {
     server.heartbeatMs = 120;
-    await new Ear(server, "ann").online();
+    await new TestClient(server, "ann").online();
     for (let i = 0; i < 10; i++) {
       server.post("r1", "bob", "still here");
       await elapse(25);
@@ -292,7 +294,7 @@ describe("heartbeat", () => {
 
   it("should leave a connection whose other end is dead", async () => {
     server.heartbeatMs = 60;
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const seen = states(ann.client);
     const from = performance.now();
     server.only.isDead = true;
@@ -304,7 +306,7 @@ describe("heartbeat", () => {
 
   it("should ask at once when the network has changed", async () => {
     const wakeUps = new EventTarget();
-    const ann = await new Ear(server, "ann", { wakeUps }).online();
+    const ann = await new TestClient(server, "ann", { wakeUps }).online();
     const seen = states(ann.client);
     server.only.isDead = true;
     wakeUps.dispatchEvent(new Event("offline"));
@@ -315,7 +317,7 @@ describe("heartbeat", () => {
 describe("tokens", () => {
   it("should renew the token on the same connection before it dies", async () => {
     const session = identity(server, "ann", 1_300);
-    const ann = await new Ear(server, "ann", { session }).online();
+    const ann = await new TestClient(server, "ann", { session }).online();
     await until(() => expect(server.only.of("hello")).toHaveLength(2));
     const [first, second] = server.only.of("hello").map((hello) => hello["token"]);
     expect(second).not.toBe(first);
@@ -326,7 +328,7 @@ describe("tokens", () => {
 
 describe("listeners", () => {
   it("should hear of errors of others, and go on", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     ann.client.on("message", () => {
       throw new Error("a bug in the page");
     });
@@ -342,12 +344,12 @@ describe("listeners", () => {
   });
 
   it("should ignore what this version does not know, and tell what is no frame", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.only.send({ type: "hologram", size: 3 });
     server.only.socket.send("not json");
     server.only.send({ type: "message", room_id: "r1" });
     server.post("r1", "bob", "a");
-    await until(() => expect(ann.heard("r1")).toEqual(["a"]));
+    await until(() => expect(ann.contents("r1")).toEqual(["a"]));
     expect(ann.errors).toHaveLength(2);
     expect(ann.status).toBe("online");
   });

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Typing, UserPresence } from "../../src/index.js";
 import { elapse } from "../fake/clock.js";
-import { Ear, FAST, startServer, until, upTo } from "../fake/harness.js";
+import { FAST, startServer, TestClient, until, upTo } from "../fake/harness.js";
 import type { FakeServer } from "../fake/server.js";
 
 let server: FakeServer;
@@ -14,12 +14,12 @@ beforeEach(async () => {
 
 describe("the feature state", () => {
   it("should be requested only by a program that asks for it", async () => {
-    await new Ear(server, "ann").online();
+    await new TestClient(server, "ann").online();
     expect(server.only.of("hello")[0]).not.toHaveProperty("features");
   });
 
   it("should deliver state frames as events", async () => {
-    const ann = await new Ear(server, "ann", { features: ["state"] }).online();
+    const ann = await new TestClient(server, "ann", { features: ["state"] }).online();
     const changes: unknown[] = [];
     ann.client.on("state", (change) => changes.push(change));
     expect(server.only.of("hello")[0]).toHaveProperty("features", ["state"]);
@@ -30,7 +30,7 @@ describe("the feature state", () => {
 
 describe("read marks", () => {
   it("should be sent at once, then merged", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     for (const seq of upTo(50)) {
       ann.client.read("r1", seq);
     }
@@ -40,7 +40,7 @@ describe("read marks", () => {
   });
 
   it("should be repeated after a reconnect only where the server does not know them", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame) =>
       frame.type === "read" && frame["room_id"] === "r2" ? "ignore" : "take";
     // The first is known to the server, and the client learns that from the next welcome only.
@@ -57,14 +57,14 @@ describe("read marks", () => {
 
   it("should wait until there is a connection", async () => {
     server.faults.refuseUpgrade = () => true;
-    const ann = new Ear(server, "ann");
+    const ann = new TestClient(server, "ann");
     ann.client.read("r1", 5);
     server.faults.refuseUpgrade = () => false;
     await until(() => expect(server.reads.get("r1 ann")).toBe(5));
   });
 
   it("should not be repeated for a room that is not the user's any more", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     ann.client.read("gone", 5);
     await until(() => expect(ann.errors).toHaveLength(1));
     expect(ann.errors[0]?.cause).toMatchObject({ name: "RefusedError", code: "not_member" });
@@ -76,7 +76,7 @@ describe("read marks", () => {
   });
 
   it("should not undo that messages were marked unread elsewhere", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const marks: unknown[] = [];
     ann.client.on("unread", (mark) => marks.push(mark));
     // The server knows it already, and hence has nothing to tell.
@@ -95,7 +95,7 @@ describe("read marks", () => {
 
   it("should keep what was read offline before a message that is marked unread", async () => {
     server.faults.refuseUpgrade = () => true;
-    const ann = new Ear(server, "ann");
+    const ann = new TestClient(server, "ann");
     ann.client.read("r1", 5);
     ann.client.changes.markUnread({ roomId: "r1", seq: 4 }, 2);
     server.faults.refuseUpgrade = () => false;
@@ -103,7 +103,7 @@ describe("read marks", () => {
   });
 
   it("should be repeated after the time that the server names", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     let isFirst = true;
     server.faults.incoming = (frame) => {
       if (frame.type === "read" && isFirst) {
@@ -122,7 +122,7 @@ describe("read marks", () => {
 
 describe("receipts", () => {
   it("should be given for what others wrote, the newest of a room", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.post("r1", "ann", "mine");
     server.post("r1", "bob", "one");
     await until(() => expect(server.only.of("delivered")).toHaveLength(1));
@@ -135,7 +135,7 @@ describe("receipts", () => {
 
   it("should not be given while nobody looks", async () => {
     let isShown = false;
-    const ann = await new Ear(server, "ann", { isShown: () => isShown }).online();
+    const ann = await new TestClient(server, "ann", { isShown: () => isShown }).online();
     server.post("r1", "bob", "one");
     await until(() => expect(ann.messages).toHaveLength(1));
     isShown = true;
@@ -147,20 +147,20 @@ describe("receipts", () => {
 
 describe("typing", () => {
   it("should be told now and then while it lasts, and end by itself", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const from = performance.now();
     for (let i = 0; i < 15; i++) {
       ann.client.typing("r1");
       await elapse(10);
     }
     await until(() => expect(server.only.of("typing").at(-1)?.["is_typing"]).toBe(false));
-    const told = server.only.of("typing").map((typing) => typing["is_typing"]);
-    expect(told.length).toBeGreaterThan(2);
-    expect(told.length).toBeLessThan(4 + (performance.now() - from) / FAST.typingRepeatMs);
+    const sent = server.only.of("typing").map((typing) => typing["is_typing"]);
+    expect(sent.length).toBeGreaterThan(2);
+    expect(sent.length).toBeLessThan(4 + (performance.now() - from) / FAST.typingRepeatMs);
   });
 
   it("should end with the message", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     ann.client.typing("r1");
     ann.client.send("r1", "done");
     await until(() => expect(server.only.of("typing")).toHaveLength(2));
@@ -168,14 +168,16 @@ describe("typing", () => {
   });
 
   it("of others should end when they say so, send, leave off, or cannot be heard", async () => {
-    const ann = await new Ear(server, "ann").online();
-    const heard: string[] = [];
-    ann.client.on("typing", ({ userId, isTyping }: Typing) => heard.push(`${userId} ${isTyping}`));
+    const ann = await new TestClient(server, "ann").online();
+    const received: string[] = [];
+    ann.client.on("typing", ({ userId, isTyping }: Typing) =>
+      received.push(`${userId} ${isTyping}`),
+    );
     const typing = (user_id: string, is_typing: boolean) =>
       server.only.send({ type: "typing", room_id: "r1", user_id, is_typing });
     const ends = async (times: number) => {
       const all = Array(times).fill(["bob true", "bob false"]).flat();
-      await until(() => expect(heard).toEqual(all));
+      await until(() => expect(received).toEqual(all));
     };
     typing("bob", true);
     typing("bob", true);
@@ -187,7 +189,7 @@ describe("typing", () => {
     typing("bob", true);
     await ends(3);
     typing("bob", true);
-    await until(() => expect(heard).toHaveLength(7));
+    await until(() => expect(received).toHaveLength(7));
     server.closeAll(1012);
     await ends(4);
   });
@@ -195,23 +197,23 @@ describe("typing", () => {
 
 describe("presence", () => {
   it("should be watched again after a reconnect, and not again for the same list", async () => {
-    const ann = await new Ear(server, "ann").online();
-    const heard: UserPresence[] = [];
-    ann.client.on("presence", (presence) => heard.push(presence));
+    const ann = await new TestClient(server, "ann").online();
+    const received: UserPresence[] = [];
+    ann.client.on("presence", (presence) => received.push(presence));
     ann.client.watchPresence(["bob", "cid"]);
     ann.client.watchPresence(["cid", "bob", "bob"]);
-    await until(() => expect(heard).toHaveLength(2));
-    expect(heard[0]).toEqual({ userId: "bob", status: "online", lastSeen: null });
+    await until(() => expect(received).toHaveLength(2));
+    expect(received[0]).toEqual({ userId: "bob", status: "online", lastSeen: null });
     await elapse(150);
     expect(server.only.of("watch_presence")).toHaveLength(1);
     server.closeAll(1012);
-    await until(() => expect(heard).toHaveLength(4));
+    await until(() => expect(received).toHaveLength(4));
     ann.client.watchPresence([]);
     await until(() => expect(server.only.watched).toEqual([]));
   });
 
   it("should merge lists that change quickly, and send the last", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     for (const i of upTo(20)) {
       ann.client.watchPresence(upTo(i).map((n) => `u${n}`));
     }
@@ -220,7 +222,7 @@ describe("presence", () => {
   });
 
   it("should be watched for no more users than the server takes", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     ann.client.watchPresence(upTo(1_500).map((n) => `u${n}`));
     await until(() => expect(server.only.watched).toHaveLength(1_000));
     expect(ann.errors).toHaveLength(1);

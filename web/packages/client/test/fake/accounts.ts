@@ -12,7 +12,7 @@ export class FakeAccounts {
   /** How long new access tokens live. */
   lifeMs = 3_600_000;
   /** Whether the refresh token that was replaced last can be exchanged again. */
-  repeats = false;
+  allowsReuse = false;
   refreshes = 0;
   revocations = 0;
   readonly #access = new Map<string, { userId: string; untilMs: number }>();
@@ -44,7 +44,7 @@ export class FakeAccounts {
     }
   }
 
-  answer(path: string, body: Record<string, string>): object | undefined {
+  handle(path: string, body: Record<string, string>): object | undefined {
     const username = body["username"];
     if (path === "/auth/reset") {
       return this.#grant({ userId: body["code"] ?? "", deviceId: "", live: undefined });
@@ -60,7 +60,7 @@ export class FakeAccounts {
     }
     const token = body["refresh_token"] ?? "";
     const family = this.#families.get(token);
-    const isRepeated = this.repeats && family?.live !== undefined && family.replaced === token;
+    const isRepeated = this.allowsReuse && family?.live !== undefined && family.replaced === token;
     if (!family || (family.live !== token && !isRepeated)) {
       this.revoke(token);
       return undefined;

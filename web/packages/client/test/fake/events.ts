@@ -15,7 +15,7 @@ interface FakeServer {
 /** The live events of the fake server, with what its rooms keep of them. */
 export class FakeEvents {
   readonly #server: FakeServer;
-  readonly #kept = new Map<string, Frame>();
+  readonly #retained = new Map<string, Frame>();
 
   constructor(server: FakeServer) {
     this.#server = server;
@@ -32,7 +32,9 @@ export class FakeEvents {
       return isMember;
     });
     for (const room_id of connection.watchedRooms) {
-      for (const event of [...this.#kept.values()].filter((one) => one["room_id"] === room_id)) {
+      for (const event of [...this.#retained.values()].filter(
+        (one) => one["room_id"] === room_id,
+      )) {
         connection.send(event);
       }
       const data = this.#watching(room_id).length;
@@ -41,16 +43,16 @@ export class FakeEvents {
   }
 
   /** What a client says, or, without one, the application's backend. */
-  tell({ room_id, name, data, keep }: Partial<Frame>, connection?: FakeConnection): void {
+  publish({ room_id, name, data, keep }: Partial<Frame>, connection?: FakeConnection): void {
     const sender = connection && { user_id: connection.userId, from: connection.sessionId };
     const timestamp = new Date().toISOString();
-    const kept = keep ? { keep } : {};
-    const event = { type: "event", room_id, name, data, ...kept, ...sender, timestamp };
+    const retention = keep ? { keep } : {};
+    const event = { type: "event", room_id, name, data, ...retention, ...sender, timestamp };
     const key = `${room_id} ${name} ${keep === "here" && connection?.sessionId}`;
     if (data === null) {
-      this.#kept.delete(key);
+      this.#retained.delete(key);
     } else if (keep) {
-      this.#kept.set(key, event);
+      this.#retained.set(key, event);
     }
     for (const watching of this.#watching(String(room_id))) {
       watching.send(event);
@@ -58,14 +60,14 @@ export class FakeEvents {
   }
 
   /** A day has passed, say: nobody is told. */
-  forget(): void {
-    this.#kept.clear();
+  expireAll(): void {
+    this.#retained.clear();
   }
 
-  ended(connection: FakeConnection): void {
-    for (const event of [...this.#kept.values()]) {
+  onClose(connection: FakeConnection): void {
+    for (const event of [...this.#retained.values()]) {
       if (event["keep"] === "here" && event["from"] === connection.sessionId) {
-        this.tell({ ...event, data: null }, connection);
+        this.publish({ ...event, data: null }, connection);
       }
     }
   }

@@ -42,7 +42,7 @@ export function examples<T>(file: string): T[] {
 }
 
 /** The frame, or frames, that an example means. */
-export function meaning({ frame, means = frame }: FrameExample): Fields[] {
+export function expectedFrames({ frame, means = frame }: FrameExample): Fields[] {
   return [means ?? []].flat();
 }
 
@@ -50,9 +50,9 @@ export function meaning({ frame, means = frame }: FrameExample): Fields[] {
  * What is wrong with the fields of something that a fake server says, nested ones too: those that no
  * example has, and those that every example has and it has not.
  */
-export function faults(value: unknown, known: readonly unknown[], path = ""): string[] {
+export function schemaViolations(value: unknown, known: readonly unknown[], path = ""): string[] {
   if (Array.isArray(value)) {
-    return value.flatMap((item) => faults(item, known.flat(), path));
+    return value.flatMap((item) => schemaViolations(item, known.flat(), path));
   }
   if (typeof value !== "object" || value === null) {
     return [];
@@ -66,7 +66,7 @@ export function faults(value: unknown, known: readonly unknown[], path = ""): st
     ...missing.map((name) => `${path}/${name} is missing`),
     ...Object.entries(value).flatMap(([name, field]) =>
       names.has(name)
-        ? faults(
+        ? schemaViolations(
             field,
             others.flatMap((one) => (name in one ? [one[name]] : [])),
             `${path}/${name}`,

@@ -50,17 +50,17 @@ export async function until(
   }
 }
 
-const ends: (() => unknown)[] = [];
+const cleanups: (() => unknown)[] = [];
 
 /** Runs after the test, last first. */
-export function atEnd(end: () => unknown): void {
-  ends.push(end);
+export function atEnd(cleanup: () => unknown): void {
+  cleanups.push(cleanup);
 }
 
 /** Runs the functions that the test passed to `atEnd`. */
 export async function cleanUp(): Promise<void> {
-  for (const end of ends.splice(0).reverse()) {
-    await end();
+  for (const cleanup of cleanups.splice(0).reverse()) {
+    await cleanup();
   }
 }
 
@@ -91,7 +91,7 @@ export function identity(server: FakeServer, userId: string, lifeMs?: number) {
 }
 
 /** A client, started, with everything that its listeners heard. */
-export class Ear {
+export class TestClient {
   readonly client: KodamaClient;
   readonly messages: Message[] = [];
   readonly outbox: OutboxEntry[] = [];
@@ -124,7 +124,7 @@ export class Ear {
   }
 
   /** The contents heard from a room, in the order heard. */
-  heard(roomId: string): string[] {
+  contents(roomId: string): string[] {
     return this.messages.filter((m) => m.roomId === roomId).map((m) => m.content);
   }
 

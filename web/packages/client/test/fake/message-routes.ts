@@ -6,41 +6,41 @@ const ROUTE =
 
 export interface MessageCall {
   readonly roomId: string;
-  readonly answer: (room: FakeRoom, userId: string, body: Body) => MessageAnswer;
+  readonly handle: (room: FakeRoom, userId: string, body: Body) => MessageResponse;
 }
 
 type Body = { readonly content?: string; readonly rev?: number };
 
 /** A code stands for a refusal. */
-export type MessageAnswer =
+export type MessageResponse =
   | { readonly status: number; readonly code: string }
   | { readonly status: 200; readonly body: object }
   | { readonly status: 204 };
 
-export function messageCall(what: string): MessageCall | undefined {
-  const [, method, roomId = "", place, part, sign] = ROUTE.exec(what) ?? [];
-  const seq = Number(place);
+export function messageCall(route: string): MessageCall | undefined {
+  const [, method, roomId = "", seqText, part, encodedReaction] = ROUTE.exec(route) ?? [];
+  const seq = Number(seqText);
   return method === undefined
     ? undefined
     : {
         roomId,
-        answer: (room, userId, body) => {
+        handle: (room, userId, body) => {
           const message = room.messages[seq - 1];
           if (!message) {
             return { status: 404, code: "not_found" };
           }
-          const isOver = message.message_type === "deleted";
+          const isDeleted = message.message_type === "deleted";
           const isOwn = message.user_id === userId;
           if (method === "GET") {
             return { status: 200, body: room.seenBy(userId, message) };
           }
-          if (isOver && method !== "DELETE") {
+          if (isDeleted && method !== "DELETE") {
             return { status: 409, code: "deleted" };
           }
           if (part === "pin") {
             room.pin(seq, method === "PUT");
           } else if (part === "reactions") {
-            const reaction = decodeURIComponent(sign ?? "");
+            const reaction = decodeURIComponent(encodedReaction ?? "");
             const known = message.reactions?.find((one) => one.reaction === reaction);
             if ((known?.user_ids.includes(userId) ?? false) !== (method === "PUT")) {
               room.react(seq, userId, reaction);

@@ -47,7 +47,7 @@ export class FakeRoom {
   }
 
   /** Goes back to how a backup has it: nothing was changed since. */
-  forget(lastSeq: number): void {
+  restore(lastSeq: number): void {
     this.messages.splice(lastSeq);
     this.#changes.length = 0;
     for (const message of this.messages) {
@@ -68,7 +68,7 @@ export class FakeRoom {
   }
 
   /** A program has its message say something else, with these buttons. */
-  answer(seq: number, content: string, ...labels: readonly string[]): void {
+  botUpdate(seq: number, content: string, ...labels: readonly string[]): void {
     const buttons = labels.map((label) => ({ id: label, label }));
     this.#change(seq, undefined, { content, buttons });
   }
@@ -97,7 +97,7 @@ export class FakeRoom {
   }
 
   /** A thread has one more reply, which is a change of the message that begins it. */
-  answered({ thread_seq = 0, seq, timestamp, user_id }: FakeMessage): void {
+  addReply({ thread_seq = 0, seq, timestamp, user_id }: FakeMessage): void {
     const replies = this.messages.filter((message) => message.thread_seq === thread_seq);
     const user_ids = [...new Set([user_id, ...replies.map((one) => one.user_id).reverse()])];
     this.#change(thread_seq, undefined, {
@@ -114,7 +114,7 @@ export class FakeRoom {
   }
 
   /** Messages that were changed after a `rev` up to another, as a frame that comes unasked has them. */
-  told(userId: string, afterRev: number): FakeMessage[] {
+  pushedChanges(userId: string, afterRev: number): FakeMessage[] {
     const changes = this.#changes.slice(afterRev);
     return this.since(afterRev, 0).map((message) =>
       this.#seen(message, userId, () =>
@@ -139,10 +139,10 @@ export class FakeRoom {
       .sort((a, b) => (a.rev ?? 0) - (b.rev ?? 0));
   }
 
-  #seen(message: FakeMessage, userId: string, saysMine: () => boolean): FakeMessage {
+  #seen(message: FakeMessage, userId: string, includesMine: () => boolean): FakeMessage {
     const reactions = message.reactions?.map((one) => ({
       ...one,
-      ...(saysMine() && { mine: one.user_ids.includes(userId) }),
+      ...(includesMine() && { mine: one.user_ids.includes(userId) }),
     }));
     return { ...message, ...(reactions && { reactions }) };
   }

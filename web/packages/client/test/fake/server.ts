@@ -16,7 +16,7 @@ const PLACEMENT = ["quote_seq", "thread_seq", "in_room"] as const;
 type Placement = Pick<FakeMessage, (typeof PLACEMENT)[number]>;
 
 /** What the server does with a frame that it got. */
-export type Verdict =
+export type InboundFault =
   | "take"
   /** As if it had never come. */
   | "ignore"
@@ -26,10 +26,10 @@ export type Verdict =
   | { close: number };
 
 /** What becomes of a frame that the server sends. */
-export type Fate = "pass" | "lose" | "twice" | { delayMs: number };
+export type OutboundFault = "pass" | "lose" | "twice" | { delayMs: number };
 
 /** What an HTTP call gets instead of the server's answer. */
-export type Instead =
+export type HttpFault =
   /** A problem of the server, with this status; the call is not done. */
   | number
   /** From somebody in between; the call is not done. */
@@ -39,11 +39,11 @@ export type Instead =
 
 /** Failures to be played; none by default. */
 export class Faults {
-  incoming: (frame: Frame, connection: FakeConnection) => Verdict = () => "take";
-  outgoing: (frame: Frame, connection: FakeConnection) => Fate = () => "pass";
+  incoming: (frame: Frame, connection: FakeConnection) => InboundFault = () => "take";
+  outgoing: (frame: Frame, connection: FakeConnection) => OutboundFault = () => "pass";
   /** Whether a new socket is refused before it is one. */
   refuseUpgrade: () => boolean = () => false;
-  http: (method: string, path: string) => Instead | undefined = () => undefined;
+  http: (method: string, path: string) => HttpFault | undefined = () => undefined;
 }
 
 /** One WebSocket, as the server sees it. */
@@ -72,14 +72,14 @@ export class FakeConnection {
     if (this.isDead) {
       return;
     }
-    const fate = this.server.faults.outgoing(frame, this);
+    const fault = this.server.faults.outgoing(frame, this);
     const text = JSON.stringify(frame);
-    if (fate === "pass") {
+    if (fault === "pass") {
       this.socket.send(text);
-    } else if (fate === "twice") {
+    } else if (fault === "twice") {
       this.socket.send(this.batch ? `${text}\n${text}` : text);
-    } else if (fate !== "lose") {
-      setTimeout(() => this.socket.send(text), fate.delayMs);
+    } else if (fault !== "lose") {
+      setTimeout(() => this.socket.send(text), fault.delayMs);
     }
   }
 
@@ -102,7 +102,7 @@ export class FakeServer {
   faults = new Faults();
   heartbeatMs = 5_000;
   /** Whether errors name the room. Version 1 does not promise it. */
-  namesRooms = true;
+  errorsIncludeRoom = true;
   /** Devices of one user that can be connected at once. */
   maxDevices = Number.POSITIVE_INFINITY;
   /** Rooms in a welcome. */
@@ -119,7 +119,7 @@ export class FakeServer {
   private constructor(http: Server) {
     this.#http = http;
     this.#sockets = new WebSocketServer({ noServer: true });
-    http.on("request", (request, response) => void this.#answer(request, response));
+    http.on("request", (request, response) => void this.#handleRequest(request, response));
     http.on("upgrade", (request, socket, head) => {
       // Cut sockets are what these tests are about.
       socket.on("error", () => {});
@@ -192,21 +192,21 @@ export class FakeServer {
     if (!message) {
       throw new Error("a new client id cannot be taken");
     }
-    this.#tell(message);
+    this.#publish(message);
     return message;
   }
 
   /** To the room, and then, where it stands in a thread, that there is one more. */
-  #tell(message: FakeMessage): void {
+  #publish(message: FakeMessage): void {
     this.toRoom(message.room_id, { type: "message", ...message });
     if (message.thread_seq !== undefined) {
-      this.change(message.room_id, (room) => room.answered(message));
+      this.change(message.room_id, (room) => room.addReply(message));
     }
   }
 
   /** A backup is restored: what came after a place is gone. */
   restore(roomId: string, lastSeq: number): void {
-    this.rooms.get(roomId)?.forget(lastSeq);
+    this.rooms.get(roomId)?.restore(lastSeq);
   }
 
   /** Changes messages, and tells who wants to know. */
@@ -218,7 +218,7 @@ export class FakeServer {
       for (const connection of this.connections) {
         const { userId, changes } = connection;
         if (changes && userId && room.members.has(userId) && room.lastRev > after_rev) {
-          const messages = room.told(userId, after_rev);
+          const messages = room.pushedChanges(userId, after_rev);
           const rev = room.lastRev;
           connection.send({ type: "changes", room_id: roomId, after_rev, rev, messages });
         }
@@ -259,32 +259,32 @@ export class FakeServer {
     socket.on("error", () => {});
     socket.on("close", () => {
       this.connections.delete(connection);
-      this.events.ended(connection);
+      this.events.onClose(connection);
     });
     socket.on("message", (data) => {
       if (!connection.isDead) {
-        this.#heard(connection, JSON.parse(String(data)));
+        this.#onFrame(connection, JSON.parse(String(data)));
       }
     });
   }
 
-  #heard(connection: FakeConnection, frame: Frame): void {
+  #onFrame(connection: FakeConnection, frame: Frame): void {
     connection.received.push(frame);
-    const verdict = this.faults.incoming(frame, connection);
-    if (verdict === "ignore") {
+    const fault = this.faults.incoming(frame, connection);
+    if (fault === "ignore") {
       return;
     }
-    if (typeof verdict === "object" && "close" in verdict) {
-      connection.close(verdict.close);
+    if (typeof fault === "object" && "close" in fault) {
+      connection.close(fault.close);
       return;
     }
-    if (typeof verdict === "object") {
+    if (typeof fault === "object") {
       connection.send({
         type: "error",
-        code: verdict.error,
+        code: fault.error,
         message: "because the test says so",
         ...this.#subject(frame),
-        ...(verdict.retryAfterMs !== undefined && { retry_after_ms: verdict.retryAfterMs }),
+        ...(fault.retryAfterMs !== undefined && { retry_after_ms: fault.retryAfterMs }),
       });
       return;
     }
@@ -293,7 +293,7 @@ export class FakeServer {
     } else if (connection.userId === undefined) {
       connection.close(4401);
     } else {
-      this.#serve(connection, connection.userId, frame, verdict === "mute");
+      this.#serve(connection, connection.userId, frame, fault === "mute");
     }
   }
 
@@ -301,7 +301,7 @@ export class FakeServer {
   #subject({ client_id, room_id, name }: Frame): object {
     return {
       ...(client_id !== undefined && { client_id }),
-      ...(this.namesRooms && room_id !== undefined && { room_id }),
+      ...(this.errorsIncludeRoom && room_id !== undefined && { room_id }),
       ...(name !== undefined && { name }),
     };
   }
@@ -372,7 +372,7 @@ export class FakeServer {
             timestamp: new Date().toISOString(),
           });
           if (message) {
-            this.#tell(message);
+            this.#publish(message);
           }
         }
         break;
@@ -420,7 +420,7 @@ export class FakeServer {
         this.events.watch(connection, userId, frame["room_ids"] as string[]);
         break;
       case "event":
-        this.events.tell(frame, connection);
+        this.events.publish(frame, connection);
         break;
       case "ping":
         connection.send({ type: "pong", timestamp: new Date().toISOString() });
@@ -432,32 +432,32 @@ export class FakeServer {
 
   // -------------------------------------------------------------------------------------------
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? "", this.baseUrl);
     const path = url.pathname.replace("/api/v1", "");
-    const what = `${request.method} ${path}`;
+    const route = `${request.method} ${path}`;
     let text = "";
     for await (const chunk of request) {
       text += chunk;
     }
-    this.calls.push(what);
+    this.calls.push(route);
     this.queries.push(url.pathname + url.search);
-    const instead = this.faults.http(request.method ?? "", path);
-    if (typeof instead === "number") {
-      this.#problem(response, instead, "because_the_test_says_so");
+    const fault = this.faults.http(request.method ?? "", path);
+    if (typeof fault === "number") {
+      this.#problem(response, fault, "because_the_test_says_so");
       return;
     }
-    if (typeof instead === "object") {
-      response.writeHead(instead.status, { "Content-Type": instead.type }).end(instead.body);
+    if (typeof fault === "object") {
+      response.writeHead(fault.status, { "Content-Type": fault.type }).end(fault.body);
       return;
     }
-    if (instead === "lost") {
+    if (fault === "lost") {
       // Whatever is written from here on goes nowhere.
       request.socket.destroy();
     }
     const body = text === "" ? {} : JSON.parse(text);
     if (path.startsWith("/auth/") && path !== "/auth/logout") {
-      const grant = this.accounts.answer(path, body);
+      const grant = this.accounts.handle(path, body);
       if (grant) {
         this.#json(response, path === "/auth/register" ? 201 : 200, grant);
       } else {
@@ -476,26 +476,26 @@ export class FakeServer {
       response.writeHead(204).end();
       return;
     }
-    const call = messageCall(what);
+    const call = messageCall(route);
     const room = call && this.rooms.get(call.roomId);
     if (call && room?.members.has(userId)) {
-      let answer = call.answer(new FakeRoom([]), userId, body);
+      let result = call.handle(new FakeRoom([]), userId, body);
       this.change(call.roomId, () => {
-        answer = call.answer(room, userId, body);
+        result = call.handle(room, userId, body);
       });
-      if ("code" in answer) {
-        this.#problem(response, answer.status, answer.code);
-      } else if ("body" in answer) {
-        this.#json(response, answer.status, answer.body);
+      if ("code" in result) {
+        this.#problem(response, result.status, result.code);
+      } else if ("body" in result) {
+        this.#json(response, result.status, result.body);
       } else {
-        response.writeHead(answer.status).end();
+        response.writeHead(result.status).end();
       }
       return;
     }
-    this.#answerUser(response, userId, what, url);
+    this.#handleUserRequest(response, userId, route, url);
   }
 
-  #answerUser(response: ServerResponse, userId: string, what: string, url: URL): void {
+  #handleUserRequest(response: ServerResponse, userId: string, route: string, url: URL): void {
     const number = (name: string) =>
       url.searchParams.has(name) ? Number(url.searchParams.get(name)) : undefined;
     const mine = [...this.rooms].filter(([, room]) => room.members.has(userId));
@@ -511,9 +511,9 @@ export class FakeServer {
       role: "member",
       created_at: CREATED,
     });
-    const [, roomId, tail] = /^GET \/rooms\/([^/]+)(\/messages|\/changes)?$/.exec(what) ?? [];
+    const [, roomId, tail] = /^GET \/rooms\/([^/]+)(\/messages|\/changes)?$/.exec(route) ?? [];
     const found = mine.find(([id]) => id === roomId);
-    if (what === "GET /users/me") {
+    if (route === "GET /users/me") {
       this.#json(response, 200, {
         user_id: userId,
         username: userId,
@@ -521,7 +521,7 @@ export class FakeServer {
         admin: false,
         created_at: CREATED,
       });
-    } else if (what === "GET /rooms") {
+    } else if (route === "GET /rooms") {
       const from = Number(url.searchParams.get("cursor") ?? 0);
       const to = from + (number("limit") ?? 100);
       this.#json(response, 200, {

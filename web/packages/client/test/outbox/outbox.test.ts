@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { OutboxFullError, RefusedError } from "../../src/index.js";
-import { Ear, startServer, until } from "../fake/harness.js";
+import { startServer, TestClient, until } from "../fake/harness.js";
 import type { FakeServer, Frame } from "../fake/server.js";
 
 let server: FakeServer;
@@ -15,7 +15,7 @@ const contents = (roomId: string) => server.messages(roomId).map((message) => me
 
 describe("sending", () => {
   it("should confirm a message with its seq after queued, sent and acked", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const { clientId, state } = ann.client.send("r1", "hello");
     expect(state).toBe("queued");
     await ann.client.acked(clientId);
@@ -27,7 +27,7 @@ describe("sending", () => {
 
   it("should keep what is sent before there is a connection", async () => {
     server.faults.refuseUpgrade = () => true;
-    const ann = new Ear(server, "ann");
+    const ann = new TestClient(server, "ann");
     for (const text of ["a", "b", "c"]) {
       ann.client.send("r1", text);
     }
@@ -38,7 +38,7 @@ describe("sending", () => {
   });
 
   it("should send again what has no answer, and appear once", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     let attempts = 0;
     server.faults.incoming = (frame) => (frame.type === "send" && attempts++ < 2 ? "mute" : "take");
     const { clientId } = ann.client.send("r1", "hello");
@@ -48,7 +48,7 @@ describe("sending", () => {
   });
 
   it("should send again on the next connection what was on its way on the last", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     let isFirst = true;
     server.faults.incoming = (frame) => {
       if (frame.type === "send" && isFirst) {
@@ -64,7 +64,7 @@ describe("sending", () => {
   });
 
   it("should take the same client id for the same message", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const clientId = "0190D3A1-0000-4000-8000-000000000001";
     const first = ann.client.send("r1", "once", { clientId });
     expect(ann.client.send("r1", "twice", { clientId })).toBe(first);
@@ -73,7 +73,7 @@ describe("sending", () => {
   });
 
   it("should not send what no server takes", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     for (const [content, code] of [
       ["", "bad_request"],
       ["a\0b", "bad_request"],
@@ -97,7 +97,7 @@ describe("sending", () => {
 
   it("should say when the outbox is full, and take more when it is not", async () => {
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
-    const ann = await new Ear(server, "ann", { maxOutbox: 2 }).online();
+    const ann = await new TestClient(server, "ann", { maxOutbox: 2 }).online();
     ann.client.send("r1", "a");
     ann.client.send("r1", "b");
     expect(() => ann.client.send("r1", "c")).toThrow(OutboxFullError);
@@ -109,7 +109,7 @@ describe("sending", () => {
   it("should have at most 32 messages on their way in all rooms", async () => {
     const rooms = Array.from({ length: 50 }, (_, i) => server.room(`many-${i}`, "ann"));
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
-    const ann = await new Ear(server, "ann", { timing: { ackTimeoutMs: 60_000 } }).online();
+    const ann = await new TestClient(server, "ann", { timing: { ackTimeoutMs: 60_000 } }).online();
     for (const room of rooms) {
       ann.client.send(room, "hello");
     }
@@ -120,7 +120,7 @@ describe("sending", () => {
 
 describe("refusals", () => {
   it("should keep the order of a room when the first message is refused as busy", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const sentAt: number[] = [];
     let refusals = 2;
     server.faults.incoming = (frame) => {
@@ -144,7 +144,7 @@ describe("refusals", () => {
   });
 
   it("should hold every room back when it is too fast", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     let isFirst = true;
     server.faults.incoming = (frame) => {
       if (frame.type === "send" && isFirst) {
@@ -163,7 +163,7 @@ describe("refusals", () => {
   });
 
   it("should keep a refused message until it is decided on, and send what follows", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame) =>
       frame["content"] === "bad" ? { error: "bad_request" } : "take";
     const bad = ann.client.send("r1", "bad");
@@ -183,7 +183,7 @@ describe("refusals", () => {
   });
 
   it("should take a refusal that comes after the ack", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.faults.outgoing = (frame) => (frame.type === "message" ? "lose" : "pass");
     const { clientId } = ann.client.send("r1", "poison");
     await ann.client.acked(clientId);
@@ -195,7 +195,7 @@ describe("refusals", () => {
   });
 
   it("should keep an acked message that is rejected after the user was removed", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.faults.outgoing = (frame) => (frame.type === "message" ? "lose" : "pass");
     const { clientId } = ann.client.send("r1", "last words");
     await ann.client.acked(clientId);
@@ -208,7 +208,7 @@ describe("refusals", () => {
   });
 
   it("should give up on a message that the server fails at again and again", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame) => (frame.type === "send" ? { error: "internal" } : "take");
     const { clientId } = ann.client.send("r1", "hello");
     await expect(ann.client.acked(clientId)).rejects.toMatchObject({ code: "internal" });
@@ -216,7 +216,7 @@ describe("refusals", () => {
   });
 
   it("should give up a queued message, and not one on its way", async () => {
-    const ann = await new Ear(server, "ann", { timing: { ackTimeoutMs: 60_000 } }).online();
+    const ann = await new TestClient(server, "ann", { timing: { ackTimeoutMs: 60_000 } }).online();
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
     const first = ann.client.send("r1", "a");
     const second = ann.client.send("r1", "b");
@@ -229,7 +229,7 @@ describe("refusals", () => {
   });
 
   it("should find the message whose frame is too large, and send the others", async () => {
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame: Frame) =>
       frame["content"] === "huge" ? { close: 1009 } : "take";
     const huge = ann.client.send("r1", "huge");
@@ -250,7 +250,7 @@ describe("refusals", () => {
 describe("closing", () => {
   it("should end what is awaited", async () => {
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const acked = ann.client.acked(ann.client.send("r1", "a").clientId);
     ann.client.close();
     await expect(acked).rejects.toMatchObject({ name: "ClosedError" });

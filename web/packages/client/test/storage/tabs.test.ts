@@ -9,7 +9,7 @@ import {
   type StoredEntry,
 } from "../../src/index.js";
 import { elapse } from "../fake/clock.js";
-import { Ear, FAST, startServer, until } from "../fake/harness.js";
+import { FAST, startServer, TestClient, until } from "../fake/harness.js";
 import type { FakeServer } from "../fake/server.js";
 
 let server: FakeServer;
@@ -33,7 +33,7 @@ function browser(wrap: (store: OutboxStore) => OutboxStore = (store) => store) {
   return {
     store: store(),
     tab: (deviceId?: string, options: Partial<ClientOptions> = {}) =>
-      new Ear(server, "ann", { outbox: store(), locks, deviceId, ...options }),
+      new TestClient(server, "ann", { outbox: store(), locks, deviceId, ...options }),
   };
 }
 

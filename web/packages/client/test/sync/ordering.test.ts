@@ -14,7 +14,7 @@ import { atEnd, FAST, until } from "../fake/harness.js";
 const ROOM = "18236051738700";
 
 /** A room on a server, one client that hears of it as a scenario says, and the page that shows it. */
-class Scene implements TimelineSource {
+class Scenario implements TimelineSource {
   readonly userId = "me";
   readonly changes = new ChangeFeed();
   readonly outbox = new Cell<readonly OutboxEntry[]>([]);
@@ -106,7 +106,7 @@ class Scene implements TimelineSource {
 it.each(examples<{ case: string; steps: Step[] }>("ordering.json"))(
   "should show that $case",
   async ({ steps }) => {
-    const scene = new Scene();
+    const scene = new Scenario();
     const timeline = new Timeline(scene, ROOM, undefined);
     atEnd(() => timeline.close());
 

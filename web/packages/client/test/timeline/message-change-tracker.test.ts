@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { ChangeFeed, type Changes } from "../../src/changes/change-feed.js";
+import { ChangeFeed, type ChangesFrame } from "../../src/changes/change-feed.js";
 import type { ChangePage, ChangeRange, Message, Timeline } from "../../src/index.js";
-import { Present } from "../../src/timeline/message-change-tracker.js";
+import { MessageChangeTracker } from "../../src/timeline/message-change-tracker.js";
 import { elapse } from "../fake/clock.js";
-import { atEnd, Ear, startServer, until } from "../fake/harness.js";
+import { atEnd, startServer, TestClient, until } from "../fake/harness.js";
 import { Random } from "../fake/random.js";
-import type { FakeServer, Fate } from "../fake/server.js";
+import type { FakeServer, OutboundFault } from "../fake/server.js";
 
 const ROOM = "r1";
 const REACTIONS = ["👍", "了解", "🎉"];
@@ -22,8 +22,8 @@ function write(count: number): void {
   }
 }
 
-async function open(ear: Ear): Promise<Timeline> {
-  const timeline = ear.client.timeline(ROOM);
+async function open(testClient: TestClient): Promise<Timeline> {
+  const timeline = testClient.client.timeline(ROOM);
   atEnd(() => timeline.close());
   await until(() => expect(timeline.get().status).toBe("ready"));
   return timeline;
@@ -37,15 +37,15 @@ const at = (timeline: Timeline, seq: number) =>
   timeline.get().messages.find((message) => message.seq === seq);
 
 /** What a fresh read of the same messages gives. */
-async function fresh(ear: Ear, timeline: Timeline): Promise<readonly Message[]> {
+async function fresh(testClient: TestClient, timeline: Timeline): Promise<readonly Message[]> {
   const afterSeq = (timeline.get().messages[0]?.seq ?? 1) - 1;
-  return (await ear.client.api.messages(ROOM, { afterSeq, limit: 200 })).messages;
+  return (await testClient.client.api.messages(ROOM, { afterSeq, limit: 200 })).messages;
 }
 
 describe("messages of a timeline", () => {
   it("should be as they are now", async () => {
     write(3);
-    const timeline = await open(await new Ear(server, "ann").online());
+    const timeline = await open(await new TestClient(server, "ann").online());
     const [first] = timeline.get().messages;
 
     server.change(ROOM, (room) => room.edit(2, "new"));
@@ -58,13 +58,13 @@ describe("messages of a timeline", () => {
 
   it("should have the buttons that their program gives them now", async () => {
     write(2);
-    const timeline = await open(await new Ear(server, "ann").online());
+    const timeline = await open(await new TestClient(server, "ann").online());
     const labels = () => at(timeline, 1)?.buttons?.map(({ label }) => label);
 
-    server.change(ROOM, (room) => room.answer(1, "Deploy?", "Yes", "No"));
+    server.change(ROOM, (room) => room.botUpdate(1, "Deploy?", "Yes", "No"));
     await until(() => expect(labels()).toEqual(["Yes", "No"]));
 
-    server.change(ROOM, (room) => room.answer(1, "Deploying", "Stop"));
+    server.change(ROOM, (room) => room.botUpdate(1, "Deploying", "Stop"));
     await until(() => expect(labels()).toEqual(["Stop"]));
 
     server.change(ROOM, (room) => room.delete(1));
@@ -74,7 +74,7 @@ describe("messages of a timeline", () => {
 
   it("should remember which reactions are one's own", async () => {
     write(1);
-    const timeline = await open(await new Ear(server, "ann").online());
+    const timeline = await open(await new TestClient(server, "ann").online());
     const mine = () => at(timeline, 1)?.reactions?.map((one) => [one.reaction, one.mine]);
 
     server.change(ROOM, (room) => room.react(1, "ann", "👍"));
@@ -90,7 +90,7 @@ describe("messages of a timeline", () => {
 
   it("should ask for changes that were lost, from the oldest message on that is here", async () => {
     write(60);
-    const ann = await new Ear(server, "ann").online();
+    const ann = await new TestClient(server, "ann").online();
     const timeline = await open(ann);
     server.faults.outgoing = (frame) => (frame.type === "changes" ? "lose" : "pass");
     server.change(ROOM, (room) => room.edit(20, "one"));
@@ -104,7 +104,7 @@ describe("messages of a timeline", () => {
 
   it("should have what was changed during an absence, and ask for nothing else", async () => {
     write(3);
-    const timeline = await open(await new Ear(server, "ann").online());
+    const timeline = await open(await new TestClient(server, "ann").online());
     server.closeAll(1012);
     server.change(ROOM, (room) => room.edit(1, "meanwhile"));
     await until(() => expect(at(timeline, 1)?.content).toBe("meanwhile"));
@@ -120,7 +120,7 @@ describe("messages of a timeline", () => {
 
   it("should be read anew after a backup was restored", async () => {
     write(3);
-    const timeline = await open(await new Ear(server, "ann").online());
+    const timeline = await open(await new TestClient(server, "ann").online());
     server.change(ROOM, (room) => room.edit(1, "lost"));
     await until(() => expect(at(timeline, 1)?.rev).toBe(1));
     server.restore(ROOM, 3);
@@ -137,21 +137,21 @@ describe("changes in several pages", () => {
   // They would not say which reactions are one's own, of a message that the first page left out.
   it("should not be mixed with those that come unasked", async () => {
     const feed = new ChangeFeed();
-    const taken: string[] = [];
-    const asked: (number | undefined)[] = [];
-    const answers: ((page: ChangePage) => void)[] = [];
-    const present = new Present(feed, ROOM, {
+    const applied: string[] = [];
+    const requested: (number | undefined)[] = [];
+    const responders: ((page: ChangePage) => void)[] = [];
+    const tracker = new MessageChangeTracker(feed, ROOM, {
       first: () => 1,
-      replace: (states) => taken.push(...states.map(({ content }) => content)),
-      readAnew: () => {},
+      replace: (states) => applied.push(...states.map(({ content }) => content)),
+      reload: () => {},
       since: ({ afterRev }: ChangeRange) => {
-        asked.push(afterRev);
-        return new Promise((resolve) => answers.push(resolve));
+        requested.push(afterRev);
+        return new Promise((resolve) => responders.push(resolve));
       },
     });
-    atEnd(() => present.close());
+    atEnd(() => tracker.close());
     const state = (content: string) => [{ content } as Message];
-    const unasked = (afterRev: number, rev: number, content: string): Changes => ({
+    const pushed = (afterRev: number, rev: number, content: string): ChangesFrame => ({
       type: "changes",
       roomId: ROOM,
       afterRev,
@@ -159,17 +159,17 @@ describe("changes in several pages", () => {
       messages: state(content),
     });
 
-    present.begin(0);
-    feed.changed(unasked(150, 201, "a jump"));
-    answers[0]?.({ messages: state("first page"), rev: 200, hasMore: true });
-    await until(() => expect(asked).toEqual([0, 200]));
-    feed.changed(unasked(199, 202, "between"));
-    answers[1]?.({ messages: state("second page"), rev: 202, hasMore: false });
-    await until(() => expect(taken).toEqual(["first page", "second page"]));
-    feed.changed(unasked(202, 203, "live"));
+    tracker.reset(0);
+    feed.changed(pushed(150, 201, "a jump"));
+    responders[0]?.({ messages: state("first page"), rev: 200, hasMore: true });
+    await until(() => expect(requested).toEqual([0, 200]));
+    feed.changed(pushed(199, 202, "between"));
+    responders[1]?.({ messages: state("second page"), rev: 202, hasMore: false });
+    await until(() => expect(applied).toEqual(["first page", "second page"]));
+    feed.changed(pushed(202, 203, "live"));
 
-    expect(taken).toEqual(["first page", "second page", "live"]);
-    expect(asked).toHaveLength(2);
+    expect(applied).toEqual(["first page", "second page", "live"]);
+    expect(requested).toHaveLength(2);
   });
 });
 
@@ -179,9 +179,9 @@ describe("an old page and all changes", () => {
     async (seed) => {
       const random = new Random(seed);
       write(120);
-      const ann = await new Ear(server, "ann").online();
+      const ann = await new TestClient(server, "ann").online();
       const [timeline, other] = [await open(ann), await open(ann)];
-      server.faults.outgoing = (frame): Fate => {
+      server.faults.outgoing = (frame): OutboundFault => {
         if (frame.type === "welcome" || random.chance(0.5)) {
           return "pass";
         }
@@ -193,16 +193,16 @@ describe("an old page and all changes", () => {
       for (let i = 0; i < 150; i++) {
         const seq = 1 + random.below(server.messages(ROOM).length);
         const who = random.pick(["ann", "bob"]);
-        const deed = random.below(20);
-        if (deed === 0) {
+        const action = random.below(20);
+        if (action === 0) {
           void timeline.loadBefore();
-        } else if (deed === 1) {
+        } else if (action === 1) {
           server.closeAll(1012);
-        } else if (deed < 5) {
+        } else if (action < 5) {
           server.post(ROOM, "bob", "live");
-        } else if (deed < 15) {
+        } else if (action < 15) {
           server.change(ROOM, (room) => room.react(seq, who, random.pick(REACTIONS)));
-        } else if (deed < 19) {
+        } else if (action < 19) {
           server.change(ROOM, (room) => room.edit(seq, `edit ${i}`));
         } else {
           server.change(ROOM, (room) => room.delete(seq));

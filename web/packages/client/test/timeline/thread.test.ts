@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { type Message, Thread } from "../../src/index.js";
 import { MessageWindow } from "../../src/timeline/message-window.js";
-import { atEnd, Ear, startServer, until } from "../fake/harness.js";
+import { atEnd, startServer, TestClient, until } from "../fake/harness.js";
 import type { FakeServer } from "../fake/server.js";
 
 const ROOM = "r1";
 let server: FakeServer;
-let ann: Ear;
+let ann: TestClient;
 
 beforeEach(async () => {
   server = await startServer();
@@ -14,7 +14,7 @@ beforeEach(async () => {
   server.post(ROOM, "bob", "root");
 });
 
-function answer(count: number): void {
+function addReplies(count: number): void {
   for (let i = 1; i <= count; i++) {
     server.post(ROOM, "bob", `reply ${i}`, { thread_seq: 1 });
     server.post(ROOM, "bob", "beside it");
@@ -22,7 +22,7 @@ function answer(count: number): void {
 }
 
 async function open(aroundSeq?: number): Promise<Thread> {
-  ann = await new Ear(server, "ann").online();
+  ann = await new TestClient(server, "ann").online();
   const thread = new Thread(ann.client, ROOM, 1, aroundSeq);
   atEnd(() => thread.close());
   await until(() => expect(thread.get().status).toBe("ready"));
@@ -37,7 +37,7 @@ const seqOfReply = (n: number) => 2 * n;
 
 describe("a thread's window", () => {
   it("should open around a reply and page in both directions", async () => {
-    answer(260);
+    addReplies(260);
     const thread = await open(seqOfReply(70));
     expect(contents(thread)).toEqual(replies(20, 119));
     expect(thread.get()).toMatchObject({ hasBefore: true, hasAfter: true });
@@ -50,7 +50,7 @@ describe("a thread's window", () => {
   });
 
   it("should append new replies only while it is at the end", async () => {
-    answer(131);
+    addReplies(131);
     const thread = await open(seqOfReply(1));
     server.post(ROOM, "bob", "reply 132", { thread_seq: 1 });
     await until(() => expect(thread.get().root?.replies?.count).toBe(132));
@@ -62,7 +62,7 @@ describe("a thread's window", () => {
   });
 
   it("should show the window that was requested last", async () => {
-    answer(131);
+    addReplies(131);
     const thread = await open();
     await Promise.all([thread.loadAround(seqOfReply(70)), thread.loadAround(seqOfReply(1))]);
     expect(contents(thread)).toEqual(replies(1, 50));
@@ -73,12 +73,12 @@ describe("a thread's window", () => {
   });
 
   it("should open at the end if the room has no such message", async () => {
-    answer(2);
+    addReplies(2);
     expect(contents(await open(999))).toEqual(replies(1, 2));
   });
 
   it("should show the replies of a root that has expired", async () => {
-    answer(2);
+    addReplies(2);
     server.faults.http = (_, path) => (path.endsWith("/messages/1") ? 404 : undefined);
     const thread = await open();
     expect(thread.get().root).toBeUndefined();
@@ -92,14 +92,14 @@ it("should not let a long thread push its root out of the room's window", () => 
     threadSeq: i ? 1 : undefined,
   }));
   const window = new MessageWindow();
-  window.begin({ messages: messages as Message[], hasMore: false });
+  window.reset({ messages: messages as Message[], hasMore: false });
   window.trim();
   expect(window.first?.seq).toBe(1);
 });
 
 describe("a thread", () => {
   it("should have its root and its newest replies, and go back page by page", async () => {
-    answer(130);
+    addReplies(130);
     const thread = await open();
     expect(thread.get().root).toMatchObject({ content: "root", replies: { count: 130 } });
     expect(contents(thread)).toHaveLength(100);
@@ -112,7 +112,7 @@ describe("a thread", () => {
   });
 
   it("should take live replies in, and show each as it is now", async () => {
-    answer(1);
+    addReplies(1);
     const thread = await open();
     server.post(ROOM, "bob", "reply 2", { thread_seq: 1 });
     await until(() => expect(contents(thread)).toEqual(["reply 1", "reply 2"]));
@@ -141,12 +141,12 @@ describe("a thread", () => {
   });
 
   it("should lack nothing after an absence", async () => {
-    answer(1);
+    addReplies(1);
     const thread = await open();
     server.faults.refuseUpgrade = () => true;
     server.closeAll(1012);
     await until(() => expect(ann.status).toBe("waiting"));
-    answer(3);
+    addReplies(3);
     server.change(ROOM, (room) => room.edit(2, "edited"));
     server.faults.refuseUpgrade = () => false;
     await until(() =>
@@ -157,7 +157,7 @@ describe("a thread", () => {
 
   it("should say when it cannot be had, and try again", async () => {
     server.faults.http = (method) => (method === "GET" ? 500 : undefined);
-    ann = await new Ear(server, "ann").online();
+    ann = await new TestClient(server, "ann").online();
     const thread = new Thread(ann.client, ROOM, 1);
     atEnd(() => thread.close());
     await until(() => expect(thread.get().status).toBe("failed"));

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Timeline } from "../../src/index.js";
-import { atEnd, Ear, startServer, until, upTo } from "../fake/harness.js";
+import { atEnd, startServer, TestClient, until, upTo } from "../fake/harness.js";
 import type { FakeServer } from "../fake/server.js";
 
 let server: FakeServer;
-let ann: Ear;
+let ann: TestClient;
 
 beforeEach(async () => {
   server = await startServer();
@@ -18,7 +18,7 @@ function write(count: number): void {
 }
 
 async function open(): Promise<Timeline> {
-  ann = await new Ear(server, "ann").online();
+  ann = await new TestClient(server, "ann").online();
   const timeline = ann.client.timeline("r1");
   atEnd(() => timeline.close());
   return timeline;
@@ -99,7 +99,7 @@ describe("a timeline", () => {
   it("should have no gap when it was opened without a connection", async () => {
     write(5);
     server.faults.refuseUpgrade = () => true;
-    ann = new Ear(server, "ann");
+    ann = new TestClient(server, "ann");
     const timeline = ann.client.timeline("r1");
     atEnd(() => timeline.close());
     await ready(timeline);
@@ -110,7 +110,7 @@ describe("a timeline", () => {
 
   it("should begin anew when too much was missed", async () => {
     write(5);
-    ann = await new Ear(server, "ann", { maxCatchUp: 10 }).online();
+    ann = await new TestClient(server, "ann", { maxCatchUp: 10 }).online();
     const timeline = await ready(ann.client.timeline("r1"));
     atEnd(() => timeline.close());
     server.faults.refuseUpgrade = () => true;
@@ -254,7 +254,7 @@ describe("a timeline", () => {
 
   it("should begin where it is told to, with one page", async () => {
     write(3_000);
-    ann = await new Ear(server, "ann").online();
+    ann = await new TestClient(server, "ann").online();
     const far = await ready(ann.client.timeline("r1", 1_000));
     expect(seqs(far)).toEqual(range(975, 1_074));
     expect(far.get()).toMatchObject({ hasBefore: true, hasAfter: true });
@@ -293,7 +293,7 @@ describe("a timeline", () => {
 
   it("should leave who reads further up alone when too much was missed", async () => {
     write(300);
-    ann = await new Ear(server, "ann", { maxCatchUp: 10 }).online();
+    ann = await new TestClient(server, "ann", { maxCatchUp: 10 }).online();
     const timeline = await ready(ann.client.timeline("r1"));
     atEnd(() => timeline.close());
     timeline.reading(260);

@@ -1,4 +1,4 @@
-import { type HttpCalls, query } from "../../http/http-client.js";
+import { type HttpClient, withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import type { NewEvent } from "../../live-events/types.js";
@@ -29,10 +29,10 @@ export class AdminApi extends ApiBase {
   readonly bots: BotCareApi;
 
   /** @internal */
-  constructor(calls: HttpCalls) {
-    super(calls);
-    this.rooms = new RoomCareApi(calls);
-    this.bots = new BotCareApi(calls);
+  constructor(http: HttpClient) {
+    super(http);
+    this.rooms = new RoomCareApi(http);
+    this.bots = new BotCareApi(http);
   }
 
   /** How much room all files take. */
@@ -52,7 +52,7 @@ export class AdminApi extends ApiBase {
   /** What administrators did, who came and who was refused; `limit` 1 to 200, default 50. */
   audit(range: AuditRange = {}, options?: CallOptions): Promise<AuditPage> {
     const { userId, ...rest } = range;
-    const path = query("/admin/audit", { user_id: userId, ...rest });
+    const path = withQuery("/admin/audit", { user_id: userId, ...rest });
     return this.http.get(path, options);
   }
 
@@ -61,17 +61,17 @@ export class AdminApi extends ApiBase {
    * `timestamp` of a sample, only what came since.
    */
   metrics(after?: string, options?: CallOptions): Promise<Metrics> {
-    return this.http.get(query("/admin/metrics", { after }), options);
+    return this.http.get(withQuery("/admin/metrics", { after }), options);
   }
 
   /** The ids in the same order; up to 1,000 rooms and 100,000 members in all. */
   async createRooms(rooms: readonly NewRoom[], options?: CallOptions): Promise<readonly string[]> {
-    const answer = await this.http.post<{ rooms: { roomId: string }[] }>(
+    const response = await this.http.post<{ rooms: { roomId: string }[] }>(
       "/admin/rooms",
       { rooms: rooms.map(toWire) },
       options,
     );
-    return answer.rooms.map((room) => room.roomId);
+    return response.rooms.map((room) => room.roomId);
   }
 
   /** Tells up to 1,000 live events, in this order, to everybody who watches; all or none. */

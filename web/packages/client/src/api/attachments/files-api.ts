@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, DownloadOptions, PageRange, UploadOptions } from "../../http/types.js";
 import { checkReadable } from "../../http/upload.js";
 import { ApiBase } from "../api-base.js";
@@ -6,7 +6,7 @@ import { roomPath } from "../paths.js";
 import type { Attachment, FileLink, FilePage, StoredFiles } from "./types.js";
 
 /** From here on a file is worth more than one request. */
-const LARGE_BYTES = 1 << 20;
+const MIN_RESUMABLE_BYTES = 1 << 20;
 
 /**
  * Files of rooms. One is sent first, and then taken up by a message; until then only its sender sees
@@ -21,16 +21,16 @@ export class FilesApi extends ApiBase {
   async send(roomId: string, file: Blob, options: UploadOptions = {}): Promise<Attachment> {
     await checkReadable(file);
     const name = options.name ?? (file instanceof File ? file.name : undefined);
-    if (file.size >= LARGE_BYTES || options.upload !== undefined) {
+    if (file.size >= MIN_RESUMABLE_BYTES || options.upload !== undefined) {
       // What cannot be loaded now, as without a connection, is not worth failing for: then it is one request.
-      const part = await import("./resumable-upload.js").catch(() => undefined);
-      const upload = await part?.sendResumably(this.http, roomId, file, name ?? "", options);
+      const resumable = await import("./resumable-upload.js").catch(() => undefined);
+      const upload = await resumable?.uploadResumably(this.http, roomId, file, name ?? "", options);
       if (upload !== undefined) {
         return this.uploaded(upload, options);
       }
     }
     try {
-      return await this.http.upload(query(path(roomId), { name }), file, options);
+      return await this.http.upload(withQuery(filesPath(roomId), { name }), file, options);
     } catch (error) {
       await checkReadable(file);
       throw error;
@@ -52,7 +52,7 @@ export class FilesApi extends ApiBase {
     fileId: string,
     options: DownloadOptions & { readonly preview?: number } = {},
   ): Promise<Blob> {
-    return this.http.file(query(`/files/${fileId}`, { preview: options.preview }), options);
+    return this.http.download(withQuery(`/files/${fileId}`, { preview: options.preview }), options);
   }
 
   /** Takes back one that no message has. */
@@ -76,10 +76,10 @@ export class FilesApi extends ApiBase {
 
   /** Those of the newest message first. */
   list(roomId: string, range: PageRange = {}, options?: CallOptions): Promise<FilePage> {
-    return this.http.get(query(path(roomId), { ...range }), options);
+    return this.http.get(withQuery(filesPath(roomId), { ...range }), options);
   }
 }
 
-function path(roomId: string): string {
+function filesPath(roomId: string): string {
   return `${roomPath(roomId)}/files`;
 }

@@ -1,53 +1,53 @@
 import { NetworkError, ProblemError } from "../../errors.js";
-import type { HttpCalls } from "../../http/http-client.js";
+import type { HttpClient } from "../../http/http-client.js";
 import type { UploadOptions } from "../../http/types.js";
 import { checkReadable } from "../../http/upload.js";
 import { Backoff } from "../../runtime/backoff.js";
 
 /** What a server of an earlier version says to the first request. */
-const UNKNOWN = new Set([404, 405]);
-const PAUSE_MS = 1_000;
-const LONGEST_PAUSE_MS = 15_000;
+const UNSUPPORTED_STATUSES = new Set([404, 405]);
+const BACKOFF_BASE_MS = 1_000;
+const MAX_BACKOFF_MS = 15_000;
 /** Attempts in a row that bring nothing; with the pauses between them, about a minute. */
-const MOST_FAILURES = 7;
+const MAX_FAILURES = 7;
 
 /**
  * Sends a file over as many connections as it takes, with tus 1.0, and answers where it is: there it can
  * be asked for, and gone on with by somebody who knows the address. Undefined where the server knows no
  * such uploads.
  */
-export async function sendResumably(
-  calls: HttpCalls,
+export async function uploadResumably(
+  http: HttpClient,
   roomId: string,
   file: Blob,
   name: string,
   options: UploadOptions,
 ): Promise<string | undefined> {
   const { signal, onProgress, onUpload } = options;
-  const backoff = new Backoff(PAUSE_MS, LONGEST_PAUSE_MS, Math.random);
-  let address = options.upload;
-  let offset = address === undefined ? 0 : undefined;
-  let isAnew = false;
-  let arrived = 0; // the most that the server has said to have
+  const backoff = new Backoff(BACKOFF_BASE_MS, MAX_BACKOFF_MS, Math.random);
+  let uploadPath = options.upload;
+  let offset = uploadPath === undefined ? 0 : undefined;
+  let isRestarted = false;
+  let confirmedBytes = 0; // the most that the server has said to have
   while (true) {
     try {
-      if (address === undefined) {
-        const begun = await begin(calls, roomId, file, name, options);
-        if (begun === undefined) {
+      if (uploadPath === undefined) {
+        const created = await createUpload(http, roomId, file, name, options);
+        if (created === undefined) {
           return undefined;
         }
-        address = begun;
-        onUpload?.(address);
+        uploadPath = created;
+        onUpload?.(uploadPath);
       }
       if (offset === undefined) {
-        const state = await calls.tus("HEAD", address, {}, undefined, { signal });
-        if (state.has(DONE)) {
-          return address;
+        const state = await http.tus("HEAD", uploadPath, {}, undefined, { signal });
+        if (state.has(FILE_ID_HEADER)) {
+          return uploadPath;
         }
-        offset = offsetOf(state);
-        if (offset > arrived) {
+        offset = parseOffset(state);
+        if (offset > confirmedBytes) {
           // What was only sent may have been refused.
-          arrived = offset;
+          confirmedBytes = offset;
           backoff.reset();
         }
         onProgress?.(offset);
@@ -58,33 +58,33 @@ export async function sendResumably(
         "Content-Type": "application/offset+octet-stream",
         "Upload-Offset": String(from),
       };
-      const answer = await calls.tus("PATCH", address, headers, file.slice(from), {
+      const response = await http.tus("PATCH", uploadPath, headers, file.slice(from), {
         signal,
         onProgress: (sentBytes) => onProgress?.(from + sentBytes),
       });
-      if (answer.has(DONE)) {
-        return address;
+      if (response.has(FILE_ID_HEADER)) {
+        return uploadPath;
       }
-      offset = offsetOf(answer);
+      offset = parseOffset(response);
     } catch (error) {
-      if (!isAnew && address !== undefined && isAbsent(error)) {
+      if (!isRestarted && uploadPath !== undefined && isNotFound(error)) {
         // It waited for too long. From the beginning, once: perhaps it is the room that is gone.
-        [isAnew, address, offset] = [true, undefined, 0];
+        [isRestarted, uploadPath, offset] = [true, undefined, 0];
         continue;
       }
       await checkReadable(file);
-      if (signal?.aborted || !mayPass(error) || backoff.failures >= MOST_FAILURES) {
+      if (signal?.aborted || !isRetryable(error) || backoff.failures >= MAX_FAILURES) {
         throw error;
       }
-      await pause(Math.max(backoff.next(), retryAfter(error)), signal);
+      await sleep(Math.max(backoff.next(), retryAfter(error)), signal);
     }
   }
 }
 
-const DONE = "Kodama-File-Id";
+const FILE_ID_HEADER = "Kodama-File-Id";
 
-async function begin(
-  calls: HttpCalls,
+async function createUpload(
+  http: HttpClient,
   roomId: string,
   file: Blob,
   name: string,
@@ -96,27 +96,25 @@ async function begin(
     "Upload-Metadata": `filename ${base64(name)}`,
   };
   try {
-    const location = (await calls.tus("POST", path, headers, undefined, { signal })).get(
-      "Location",
-    );
+    const location = (await http.tus("POST", path, headers, undefined, { signal })).get("Location");
     // Where it lies below the API, which a proxy may show elsewhere.
-    const [, address] = location?.match(/(\/rooms\/\d+\/uploads\/\d+)$/) ?? [];
-    if (address === undefined) {
-      throw new NetworkError("somebody else than the server has answered");
+    const [, uploadPath] = location?.match(/(\/rooms\/\d+\/uploads\/\d+)$/) ?? [];
+    if (uploadPath === undefined) {
+      throw new NetworkError("unexpected response");
     }
-    return address;
+    return uploadPath;
   } catch (error) {
-    if (error instanceof ProblemError && UNKNOWN.has(error.status)) {
+    if (error instanceof ProblemError && UNSUPPORTED_STATUSES.has(error.status)) {
       return undefined;
     }
     throw error;
   }
 }
 
-function offsetOf(headers: Headers): number {
+function parseOffset(headers: Headers): number {
   const offset = headers.get("Upload-Offset") ?? "";
   if (!/^\d{1,15}$/.test(offset)) {
-    throw new NetworkError("somebody else than the server has answered");
+    throw new NetworkError("unexpected response");
   }
   return Number(offset);
 }
@@ -125,12 +123,12 @@ function base64(text: string): string {
   return btoa(String.fromCharCode(...new TextEncoder().encode(text)));
 }
 
-function isAbsent(error: unknown): boolean {
+function isNotFound(error: unknown): boolean {
   return error instanceof ProblemError && error.status === 404;
 }
 
 /** Whether the next attempt may go better; 409: the server has more or less than was thought. */
-function mayPass(error: unknown): boolean {
+function isRetryable(error: unknown): boolean {
   return (
     error instanceof NetworkError ||
     (error instanceof ProblemError &&
@@ -142,16 +140,16 @@ function retryAfter(error: unknown): number {
   return error instanceof ProblemError ? (error.retryAfterMs ?? 0) : 0;
 }
 
-function pause(waitMs: number, signal: AbortSignal | undefined): Promise<void> {
+function sleep(waitMs: number, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
-    const stop = () => {
+    const abort = () => {
       clearTimeout(timer);
       reject(signal?.reason);
     };
     const timer = setTimeout(() => {
-      signal?.removeEventListener("abort", stop);
+      signal?.removeEventListener("abort", abort);
       resolve();
     }, waitMs);
-    signal?.addEventListener("abort", stop, { once: true });
+    signal?.addEventListener("abort", abort, { once: true });
   });
 }

@@ -8,7 +8,7 @@ import type { Hold } from "./types.js";
 export abstract class AdminComplianceMethods extends ApiBase {
   /** All that the server has of a person; the audit log says it. */
   archive(userId: string, options?: CallOptions): Promise<Blob> {
-    return this.http.file(`${adminUserPath(userId)}/archive`, options);
+    return this.http.download(`${adminUserPath(userId)}/archive`, options);
   }
 
   /** The legal holds that stand, the newest first. */
@@ -18,10 +18,12 @@ export abstract class AdminComplianceMethods extends ApiBase {
 
   /** Keeps what a room has, or what a person writes, whatever becomes of it for others. */
   hold(
-    what: ({ readonly roomId: string } | { readonly userId: string }) & { readonly reason: string },
+    subject: ({ readonly roomId: string } | { readonly userId: string }) & {
+      readonly reason: string;
+    },
     options?: CallOptions,
   ): Promise<Hold> {
-    return this.http.post("/admin/holds", toWire(what), options);
+    return this.http.post("/admin/holds", toWire(subject), options);
   }
 
   releaseHold(holdId: string, options?: CallOptions): Promise<void> {
@@ -30,7 +32,7 @@ export abstract class AdminComplianceMethods extends ApiBase {
 
   /** What is under a hold, also what nobody else sees any more; the audit log says it. */
   archiveOfHold(holdId: string, options?: CallOptions): Promise<Blob> {
-    return this.http.file(`${holdPath(holdId)}/archive`, options);
+    return this.http.download(`${holdPath(holdId)}/archive`, options);
   }
 }
 

@@ -8,7 +8,7 @@ import type { Retention } from "./types.js";
 export abstract class ComplianceMethods extends ApiBase {
   /** All that the server has of the caller: a ZIP with JSON and the picture. */
   archive(options?: CallOptions): Promise<Blob> {
-    return this.http.file("/users/me/archive", options);
+    return this.http.download("/users/me/archive", options);
   }
 
   /** How long a room keeps its messages. */

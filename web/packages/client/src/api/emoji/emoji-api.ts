@@ -13,15 +13,15 @@ export class EmojiApi extends ApiBase {
   }
 
   /** Adds one, or gives it another picture: a PNG, JPEG, WebP or GIF of at most 256 KiB. */
-  put(name: string, picture: Blob, options?: CallOptions): Promise<CustomEmoji> {
-    return this.http.put(pathOf(name), picture, options);
+  put(name: string, image: Blob, options?: CallOptions): Promise<CustomEmoji> {
+    return this.http.put(emojiPath(name), image, options);
   }
 
   remove(name: string, options?: CallOptions): Promise<void> {
-    return this.http.delete(pathOf(name), options);
+    return this.http.delete(emojiPath(name), options);
   }
 }
 
-function pathOf(name: string): string {
+function emojiPath(name: string): string {
   return `/emoji/${encodeURIComponent(name)}`;
 }

@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, UploadOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { Export, Import } from "./types.js";
@@ -11,7 +11,7 @@ export abstract class AdminImportExportMethods extends ApiBase {
     options: UploadOptions & { readonly dryRun?: boolean } = {},
   ): Promise<Import> {
     const name = options.name ?? (file instanceof File ? file.name : undefined);
-    const path = query("/admin/imports", { name, dry_run: String(options.dryRun === true) });
+    const path = withQuery("/admin/imports", { name, dry_run: String(options.dryRun === true) });
     return this.http.upload(path, file, options);
   }
 
@@ -25,7 +25,7 @@ export abstract class AdminImportExportMethods extends ApiBase {
     format: "html" | "mattermost" | "kodama",
     options?: CallOptions,
   ): Promise<Export & { readonly url: string }> {
-    return this.http.post(query("/admin/exports", { format }), undefined, options);
+    return this.http.post(withQuery("/admin/exports", { format }), undefined, options);
   }
 
   export(exportId: string, options?: CallOptions): Promise<Export> {

@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { DownloadOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
@@ -11,6 +11,6 @@ export abstract class ImportExportMethods extends ApiBase {
     format: "html" | "mattermost" | "kodama",
     options?: DownloadOptions,
   ): Promise<Blob> {
-    return this.http.file(query(`${roomPath(roomId)}/export`, { format }), options);
+    return this.http.download(withQuery(`${roomPath(roomId)}/export`, { format }), options);
   }
 }

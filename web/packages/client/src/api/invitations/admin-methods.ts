@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { ListEncoding, PeoplePreview } from "./types.js";
@@ -10,7 +10,7 @@ export abstract class AdminInvitationMethods extends ApiBase {
     list: Blob,
     options: CallOptions & { readonly encoding?: ListEncoding | undefined } = {},
   ): Promise<PeoplePreview> {
-    const path = query("/admin/people/preview", { encoding: options.encoding });
+    const path = withQuery("/admin/people/preview", { encoding: options.encoding });
     return this.http.post(path, list, options);
   }
 }

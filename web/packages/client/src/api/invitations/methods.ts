@@ -11,9 +11,9 @@ export abstract class InvitationMethods extends ApiBase {
   }
 
   /** The codes are in the letters alone. */
-  async sendInvites(letters: LetterRequest, options?: CallOptions): Promise<readonly Invite[]> {
+  async sendInvites(request: LetterRequest, options?: CallOptions): Promise<readonly Invite[]> {
     const path = "/invites/letters";
-    const body = toWire(letters);
+    const body = toWire(request);
     return (await this.http.post<{ invites: Invite[] }>(path, body, options)).invites;
   }
 

@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath, roomPath } from "../paths.js";
@@ -51,7 +51,7 @@ export class MessageChangesApi extends ApiBase {
     range: PageRange & { readonly reaction?: string | undefined } = {},
     options?: CallOptions,
   ): Promise<ReactorPage> {
-    const path = query(`${messagePath(roomId, seq)}/reactions`, { ...range });
+    const path = withQuery(`${messagePath(roomId, seq)}/reactions`, { ...range });
     return this.http.get(path, options);
   }
 
@@ -66,8 +66,8 @@ export class MessageChangesApi extends ApiBase {
   /** Pinned last first. */
   async pins(roomId: string, options?: CallOptions): Promise<readonly Message[]> {
     const path = `${roomPath(roomId)}/pins`;
-    const answer = await this.http.get<{ messages: Message[] }>(path, options);
-    return answer.messages;
+    const response = await this.http.get<{ messages: Message[] }>(path, options);
+    return response.messages;
   }
 
   /**
@@ -75,7 +75,7 @@ export class MessageChangesApi extends ApiBase {
    * were at that `rev` then has what a fresh read gives.
    */
   since(roomId: string, range: ChangeRange, options?: CallOptions): Promise<ChangePage> {
-    const path = query(`${roomPath(roomId)}/changes`, {
+    const path = withQuery(`${roomPath(roomId)}/changes`, {
       after_rev: range.afterRev,
       min_seq: range.minSeq,
       limit: range.limit,

@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -20,7 +20,7 @@ export abstract class MessageMethods extends ApiBase {
   }
 
   messages(roomId: string, range: HistoryRange = {}, options?: CallOptions): Promise<MessagePage> {
-    const path = query(`${roomPath(roomId)}/messages`, {
+    const path = withQuery(`${roomPath(roomId)}/messages`, {
       after_seq: range.afterSeq,
       before_seq: range.beforeSeq,
       around_seq: range.aroundSeq,
@@ -58,13 +58,13 @@ export abstract class MessageMethods extends ApiBase {
 
   /** Messages that name the caller, `@all` included, newest first, as they are now. */
   mentions(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
-    return this.http.get(query("/mentions", { ...range }), options);
+    return this.http.get(withQuery("/mentions", { ...range }), options);
   }
 
   async cursors(deviceId: string, options?: CallOptions): Promise<readonly DeviceCursor[]> {
-    const path = query("/sync", { device_id: deviceId });
-    const answer = await this.http.get<{ rooms: DeviceCursor[] }>(path, options);
-    return answer.rooms;
+    const path = withQuery("/sync", { device_id: deviceId });
+    const response = await this.http.get<{ rooms: DeviceCursor[] }>(path, options);
+    return response.rooms;
   }
 
   /** Acknowledges for a device, by room id. */

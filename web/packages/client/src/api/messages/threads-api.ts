@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath } from "../paths.js";
@@ -8,7 +8,7 @@ import type { ThreadPage } from "./types.js";
 export class ThreadsApi extends ApiBase {
   /** Answered last first. */
   list(range: PageRange = {}, options?: CallOptions): Promise<ThreadPage> {
-    return this.http.get(query("/threads", { ...range }), options);
+    return this.http.get(withQuery("/threads", { ...range }), options);
   }
 
   /** Moves the caller's read marker of a thread forward, never back. */

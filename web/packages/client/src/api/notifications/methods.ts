@@ -19,8 +19,8 @@ export abstract class NotificationMethods extends ApiBase {
 
   /** Where the user is signed in or notified. */
   async devices(options?: CallOptions): Promise<readonly Device[]> {
-    const answer = await this.http.get<{ devices: Device[] }>("/devices", options);
-    return answer.devices;
+    const response = await this.http.get<{ devices: Device[] }>("/devices", options);
+    return response.devices;
   }
 
   /** Has a device notified of what no device shows; until its sign-in ends. */

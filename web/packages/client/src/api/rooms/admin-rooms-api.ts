@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -12,26 +12,26 @@ import type { KeptRoom, KeptRoomChange, KeptRoomPage, KeptRoomRange } from "./ty
 export class RoomCareApi extends ApiBase {
   /** By any part of their names; `limit` 1 to 200, default 50. */
   list(range: KeptRoomRange = {}, options?: CallOptions): Promise<KeptRoomPage> {
-    return this.http.get(query("/admin/rooms", { ...range }), options);
+    return this.http.get(withQuery("/admin/rooms", { ...range }), options);
   }
 
   /** Gives a room an owner, ends writing in it, or brings it back. */
   change(roomId: string, change: KeptRoomChange, options?: CallOptions): Promise<KeptRoom> {
-    return this.http.patch(pathOf(roomId), toWire(change), options);
+    return this.http.patch(adminRoomPath(roomId), toWire(change), options);
   }
 
   /** Deletes a room with all that it holds. */
   delete(roomId: string, options?: CallOptions): Promise<void> {
-    return this.http.delete(pathOf(roomId), options);
+    return this.http.delete(adminRoomPath(roomId), options);
   }
 
   /** Who can be given a room, by any part of their names. */
   async successors(roomId: string, text?: string, options?: CallOptions): Promise<readonly User[]> {
-    const path = query(`${pathOf(roomId)}/successors`, { query: text });
+    const path = withQuery(`${adminRoomPath(roomId)}/successors`, { query: text });
     return (await this.http.get<{ users: User[] }>(path, options)).users;
   }
 }
 
-function pathOf(roomId: string): string {
+function adminRoomPath(roomId: string): string {
   return `/admin/rooms/${encodeURIComponent(roomId)}`;
 }

@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -25,7 +25,7 @@ export abstract class RoomMethods extends ApiBase {
 
   /** The caller's rooms, newest activity first; `limit` 1 to 500, default 100. */
   rooms(range: RoomRange = {}, options?: CallOptions): Promise<RoomPage> {
-    return this.http.get(query("/rooms", { ...range }), options);
+    return this.http.get(withQuery("/rooms", { ...range }), options);
   }
 
   room(roomId: string, options?: CallOptions): Promise<Room> {
@@ -51,9 +51,9 @@ export abstract class RoomMethods extends ApiBase {
 
   /** Public channels with that anywhere in their name, best matches first; all without it. */
   async channels(text?: string, options?: CallOptions): Promise<readonly Channel[]> {
-    const path = query("/channels", { query: text });
-    const answer = await this.http.get<{ channels: Channel[] }>(path, options);
-    return answer.channels;
+    const path = withQuery("/channels", { query: text });
+    const response = await this.http.get<{ channels: Channel[] }>(path, options);
+    return response.channels;
   }
 
   join(roomId: string, options?: CallOptions): Promise<void> {
@@ -65,13 +65,13 @@ export abstract class RoomMethods extends ApiBase {
   }
 
   members(roomId: string, range: PageRange = {}, options?: CallOptions): Promise<MemberPage> {
-    const path = query(`${roomPath(roomId)}/members`, { ...range });
+    const path = withQuery(`${roomPath(roomId)}/members`, { ...range });
     return this.http.get(path, options);
   }
 
   /** Who joined and left, and the room's names. */
   events(roomId: string, range: EventRange = {}, options?: CallOptions): Promise<EventPage> {
-    const path = query(`${roomPath(roomId)}/events`, {
+    const path = withQuery(`${roomPath(roomId)}/events`, {
       from_seq: range.fromSeq,
       to_seq: range.toSeq,
       limit: range.limit,

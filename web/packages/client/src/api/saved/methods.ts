@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { MessageList } from "../messages/types.js";
@@ -16,7 +16,7 @@ export abstract class SavedMessageMethods extends ApiBase {
 
   /** What the caller saved, saved last first, as it is now. */
   savedMessages(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
-    return this.http.get(query("/saved", { ...range }), options);
+    return this.http.get(withQuery("/saved", { ...range }), options);
   }
 }
 

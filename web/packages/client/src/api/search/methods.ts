@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { ApiBase } from "../api-base.js";
 import type { FoundMessages, SearchOptions } from "./types.js";
 
@@ -10,7 +10,7 @@ export abstract class SearchMethods extends ApiBase {
    */
   search(text: string, options: SearchOptions = {}): Promise<FoundMessages> {
     const { sort, timeZone, limit, cursor } = options;
-    const path = query("/search", { q: text, sort, time_zone: timeZone, limit, cursor });
+    const path = withQuery("/search", { q: text, sort, time_zone: timeZone, limit, cursor });
     return this.http.get(path, options);
   }
 }

@@ -37,11 +37,11 @@ export class AccessApi extends ApiBase {
   /** Finds out who somebody is there. */
   returnFrom(
     providerId: string,
-    answer: ProviderAnswer,
+    response: ProviderAnswer,
     options?: CallOptions,
   ): Promise<ConfirmedIdentity> {
     const path = `${providerPath(providerId)}/identity`;
-    return this.http.post(path, toWire(answer), options);
+    return this.http.post(path, toWire(response), options);
   }
 
   /** Signs in whose account it opens; 404 when there is none. */
@@ -77,10 +77,10 @@ export class AccessApi extends ApiBase {
   }
 
   signInByPasskey(
-    answer: PasskeyAnswer & { readonly deviceId?: string | undefined },
+    response: PasskeyAnswer & { readonly deviceId?: string | undefined },
     options?: CallOptions,
   ): Promise<Grant> {
-    return this.http.post("/auth/passkeys/sign-in", toWire(answer), options);
+    return this.http.post("/auth/passkeys/sign-in", toWire(response), options);
   }
 
   /** The caller's, the oldest first. */
@@ -94,8 +94,8 @@ export class AccessApi extends ApiBase {
   }
 
   /** For a browser to make one with which somebody signs up. */
-  preparePasskeyAccount(person: PasskeyPerson, options?: CallOptions): Promise<PasskeyOptions> {
-    return this.http.post("/auth/passkeys/account/new", toWire(person), options);
+  preparePasskeyAccount(user: PasskeyPerson, options?: CallOptions): Promise<PasskeyOptions> {
+    return this.http.post("/auth/passkeys/account/new", toWire(user), options);
   }
 
   /** Makes an account that it opens, without a password. */
@@ -103,8 +103,8 @@ export class AccessApi extends ApiBase {
     return this.http.post("/auth/passkeys/account", toWire(account), options);
   }
 
-  addPasskey(answer: PasskeyAnswer, options?: CallOptions): Promise<void> {
-    return this.http.post("/auth/passkeys", toWire(answer), options);
+  addPasskey(response: PasskeyAnswer, options?: CallOptions): Promise<void> {
+    return this.http.post("/auth/passkeys", toWire(response), options);
   }
 
   removePasskey(passkeyId: string, options?: CallOptions): Promise<void> {

@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -20,10 +20,10 @@ export abstract class AdminSignInMethods extends ApiBase {
     }[]
   > {
     const body = { user_ids: userIds, expires_in: expiresIn };
-    const answer = await this.http.post<{
+    const response = await this.http.post<{
       tokens: { userId: string; accessToken: string; expiresIn?: number }[];
     }>("/admin/tokens", body, options);
-    return answer.tokens;
+    return response.tokens;
   }
 
   /** A link with which somebody who forgot their password chooses another; good for a day. */
@@ -32,7 +32,7 @@ export abstract class AdminSignInMethods extends ApiBase {
     options: CallOptions & { readonly language?: "en" | "ja" | undefined } = {},
   ): Promise<ResetLink> {
     const { language } = options;
-    const path = query(`${adminUserPath(userId)}/reset`, { language });
+    const path = withQuery(`${adminUserPath(userId)}/reset`, { language });
     return this.http.post(path, undefined, options);
   }
 
@@ -51,8 +51,8 @@ export abstract class AdminSignInMethods extends ApiBase {
   /** A page of a user's sessions, tokens, links and webhooks, without their secrets. */
   credentials(userId: string, cursor?: string, options?: CallOptions): Promise<CredentialPage> {
     const path = `${adminUserPath(userId)}/credentials`;
-    const query = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
-    return this.http.get(path + query, options);
+    const search = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
+    return this.http.get(path + search, options);
   }
 
   revokeCredential(userId: string, credentialId: string, options?: CallOptions): Promise<void> {
@@ -70,8 +70,8 @@ export abstract class AdminSignInMethods extends ApiBase {
   /** Which accounts at companies' providers open somebody's account. */
   async identities(userId: string, options?: CallOptions): Promise<readonly Identity[]> {
     const path = identitiesPath(userId);
-    const answer = await this.http.get<Identities>(path, options);
-    return answer.identities;
+    const response = await this.http.get<IdentityList>(path, options);
+    return response.identities;
   }
 
   /** Has the first who comes from there open somebody's account; the answer is all of theirs. */
@@ -81,8 +81,8 @@ export abstract class AdminSignInMethods extends ApiBase {
     options?: CallOptions,
   ): Promise<readonly Identity[]> {
     const path = identitiesPath(userId);
-    const answer = await this.http.post<Identities>(path, toWire(expected), options);
-    return answer.identities;
+    const response = await this.http.post<IdentityList>(path, toWire(expected), options);
+    return response.identities;
   }
 
   endIdentity(userId: string, identityId: string, options?: CallOptions): Promise<void> {
@@ -91,7 +91,7 @@ export abstract class AdminSignInMethods extends ApiBase {
   }
 }
 
-interface Identities {
+interface IdentityList {
   readonly identities: readonly Identity[];
 }
 

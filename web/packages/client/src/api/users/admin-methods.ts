@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -21,12 +21,12 @@ export abstract class AdminUserMethods extends ApiBase {
     options?: CallOptions & { readonly rejectExisting?: boolean | undefined },
   ): Promise<readonly { readonly userId: string; readonly username: string }[]> {
     const body = { users: users.map(toWire), reject_existing: options?.rejectExisting };
-    const answer = await this.http.post<{ users: { userId: string; username: string }[] }>(
+    const response = await this.http.post<{ users: { userId: string; username: string }[] }>(
       "/admin/users",
       body,
       options,
     );
-    return answer.users;
+    return response.users;
   }
 
   /** Makes these users administrators; the answer is who does not exist. */
@@ -34,12 +34,12 @@ export abstract class AdminUserMethods extends ApiBase {
     usernames: readonly string[],
     options?: CallOptions,
   ): Promise<readonly string[]> {
-    const answer = await this.http.post<{ unknown: string[] }>(
+    const response = await this.http.post<{ unknown: string[] }>(
       "/admin/admins",
       { usernames },
       options,
     );
-    return answer.unknown;
+    return response.unknown;
   }
 
   /** People by any part of a name or address; `limit` 1 to 200, default 50. */
@@ -47,7 +47,7 @@ export abstract class AdminUserMethods extends ApiBase {
     range: PageRange & { readonly query?: string | undefined } = {},
     options?: CallOptions,
   ): Promise<PersonPage> {
-    return this.http.get(query("/admin/users", { ...range }), options);
+    return this.http.get(withQuery("/admin/users", { ...range }), options);
   }
 
   /** Who is deactivated is signed out everywhere within a second. */
@@ -62,7 +62,7 @@ export abstract class AdminUserMethods extends ApiBase {
     messages: "keep" | "delete" = "keep",
     options?: CallOptions,
   ): Promise<void> {
-    const path = query(adminUserPath(userId), { messages });
+    const path = withQuery(adminUserPath(userId), { messages });
     return this.http.delete(path, options);
   }
 }

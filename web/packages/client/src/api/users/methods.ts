@@ -1,4 +1,4 @@
-import { query } from "../../http/http-client.js";
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -36,7 +36,7 @@ export abstract class UserMethods extends ApiBase {
     text: string,
     options: CallOptions & { readonly limit?: number | undefined } = {},
   ): Promise<readonly User[]> {
-    const path = query("/users", { query: text, limit: options.limit });
+    const path = withQuery("/users", { query: text, limit: options.limit });
     return (await this.http.get<{ users: User[] }>(path, options)).users;
   }
 

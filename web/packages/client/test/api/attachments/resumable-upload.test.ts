@@ -85,9 +85,9 @@ describe("a large file", () => {
 
   it("should go on where its connection broke", async () => {
     server.cutAfter = [500_000, 300_000];
-    const told = vi.fn();
+    const onUpload = vi.fn();
 
-    const sent = await api.files.send("5", file, { name: "花見.bin", onUpload: told });
+    const sent = await api.files.send("5", file, { name: "花見.bin", onUpload });
 
     expect(sent).toEqual({ fileId: "9" });
     expect(server.asked).toEqual([
@@ -99,7 +99,7 @@ describe("a large file", () => {
       "PATCH /uploads/1",
       "GET /uploads/1",
     ]);
-    expect(told).toHaveBeenCalledExactlyOnceWith("/rooms/5/uploads/1");
+    expect(onUpload).toHaveBeenCalledExactlyOnceWith("/rooms/5/uploads/1");
     expect([...server.uploads.values()][0]?.bytes.equals(bytes)).toBe(true);
   });
 
