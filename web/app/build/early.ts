@@ -3,7 +3,7 @@ import type { Plugin, Rolldown } from "vite";
 const SOURCE = "/src/early.ts";
 /** What both the chat and the way in use. */
 const SHARED =
-  /lucide-react.dist.esm.(?!icons)|src.(ui.(Field|Link)|chat.(action|rules)|i18n.Sentence)[.]tsx?$/;
+  /lucide-react.dist.esm.(?!icons)|src.(ui.(Field|Link)|requests.useAction|text.validation|i18n.Sentence)[.]tsx?$/;
 
 /**
  * Makes a chunk of its own of `src/early.ts` and what that uses, which the browser runs as soon as it is

@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type { Plugin } from "vite";
-import { romaji } from "../src/chat/romaji.ts";
+import { romaji } from "../src/text/romaji.ts";
 import { READINGS } from "./readings.ts";
 
 const NAME = "virtual:emoji";

@@ -9,14 +9,14 @@ const FIXED = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 /** What `src/early.ts` asks for (the texts, the chat and the way in); with what uploads and the settings need offline. */
 const BEGIN_WITH = [
   "en",
-  "enMore",
+  "enLazy",
   "ja",
-  "jaMore",
+  "jaLazy",
   "chat",
   "signin",
   "ComposerFiles",
-  "keptFiles",
-  "resumable",
+  "uploadStorage",
+  "resumable-upload",
   "SettingsPage",
   "NotificationSettings",
 ];

@@ -1,6 +1,6 @@
 import { firstPage, KodamaApi, Session } from "@kodama/client";
-import { fetchAhead, fetchOrTake } from "./browser/ahead";
 import { SERVER } from "./browser/base";
+import { fetchAhead, fetchOrTake } from "./browser/prefetch";
 import { parseRoute } from "./browser/router";
 import { LAST_VISIT, remembered } from "./browser/storage";
 
@@ -12,7 +12,7 @@ import { LAST_VISIT, remembered } from "./browser/storage";
 export const session = new Session({ baseUrl: SERVER, fetch: fetchOrTake });
 
 async function begin(): Promise<void> {
-  void import("./ChatPage");
+  void import("./app/ChatPage");
   const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: fetchAhead });
   const route = parseRoute(location.pathname);
   const asked: Promise<unknown>[] = [api.rooms(), api.me()];
@@ -48,7 +48,7 @@ const unwatch = session.state.subscribe(() => {
 });
 void session.restore();
 if (remembered(LAST_VISIT) !== null) {
-  void import("./ChatPage"); // It is sure enough that somebody is.
+  void import("./app/ChatPage"); // It is sure enough that somebody is.
 }
 // The texts too; `boot.js` knows in which language.
 void (document.documentElement.lang === "ja" ? import("./i18n/ja") : import("./i18n/en"));

@@ -1,17 +1,17 @@
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { App } from "./App";
+import { App } from "./app/App";
+import { CrashScreen } from "./app/CrashScreen";
 import { BASE } from "./browser/base";
-import { keepShared } from "./browser/shared";
-import { CrashScreen } from "./CrashScreen";
-import { forgetLastVisit } from "./chat/lastVisit";
-import { followPreferences } from "./chat/preferences";
+import { followPreferences } from "./browser/preferences";
+import { keepShared } from "./browser/shareTarget";
+import { forgetLastVisit } from "./chat/store/snapshot";
 import { session } from "./early";
 import { followNotifications } from "./features/notifications/push";
 import { followLanguage, LanguageProvider, learn, useLanguage } from "./i18n/i18n";
 import { copyAsTyped } from "./markdown/copy";
 import { followTheme } from "./theme/theme";
-import { recallHues } from "./ui/hue";
+import { recallHues } from "./ui/userColor";
 import "./styles.css";
 
 const root = document.getElementById("root");

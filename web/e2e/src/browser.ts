@@ -7,8 +7,8 @@ import {
 } from "playwright-core";
 import { watchForBareText } from "../../app/test/bare-text.js";
 import { PASSWORD } from "./accounts.js";
-import { chromiumPath, headlessShellPath } from "./programs.js";
-import { keepSignIn, type SignsIn, signInOf } from "./sign-ins.js";
+import { chromiumPath, headlessShellPath } from "./executables.js";
+import { keepSignIn, type SignsIn, signInOf } from "./sessions.js";
 
 const ARGS = [
   "--headless=new",

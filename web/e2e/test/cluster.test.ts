@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import { connectNow, delivery, launch, message, messages, say, Visitor } from "../src/browser.js";
 import { KodamaCluster } from "../src/cluster.js";
-import { skipIfMissing } from "../src/programs.js";
+import { skipIfMissing } from "../src/executables.js";
 
 const LOST = "Connection lost";
 let cluster: KodamaCluster;

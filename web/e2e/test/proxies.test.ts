@@ -8,7 +8,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
 import { composer, launch, message, say, Visitor } from "../src/browser.js";
-import { nginxPath, skipIfMissing } from "../src/programs.js";
+import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort, KodamaServer } from "../src/server.js";
 
 /** What people copy. */

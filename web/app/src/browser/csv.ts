@@ -1,4 +1,4 @@
-import { saveFile } from "./save";
+import { saveFile } from "./download";
 
 /** What a spreadsheet takes for the beginning of a formula, in any width. */
 const FORMULA = /^[\s\p{Cc}]*[=+\-@＝＋－＠]/u;

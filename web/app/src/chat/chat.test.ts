@@ -3,7 +3,7 @@ import { KodamaError, ProblemError, RefusedError } from "@kodama/client";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
-import { forgetLastVisit, keepLastVisit } from "./lastVisit";
+import { forgetLastVisit, keepLastVisit } from "./store/snapshot";
 
 /** What stands for the SDK: events are given by hand, calls answer what a test says. */
 const fake = vi.hoisted(() => {

@@ -8,29 +8,29 @@ import {
   type Session,
   type Timeline,
 } from "@kodama/client";
+import { Uploads } from "../features/attachments/uploads";
+import { Drafts } from "../features/drafts/drafts";
+import { MessageSearch } from "../features/search/messageSearch";
 import { translatorNow } from "../i18n/i18n";
-import { tellApart } from "../ui/hue";
-import type { Pictures } from "../ui/pictures";
-import { Drafts } from "./drafts";
-import { describe, describeRefusal, report } from "./errors";
-import { RoomFacts } from "./facts";
-import { keepLastVisit, lastVisitOf, whenLeft } from "./lastVisit";
-import { withMemberRead } from "./members";
-import { Membership } from "./membership";
-import { Mentions } from "./mentions";
-import { MessageSearch } from "./messageSearch";
-import { followOwnState } from "./ownState";
-import { Passages } from "./passages";
-import { People } from "./people";
-import { Reads } from "./reads";
-import { Refresher, type Schedule } from "./refresher";
-import { RoomList } from "./roomList";
-import { withChange } from "./rooms";
-import { Saved } from "./saved";
-import { type ChatStore, createChatStore } from "./store";
-import { Threads } from "./threads";
-import { withTyping } from "./typing";
-import { Uploads } from "./uploads";
+import { describe, describeRefusal, report } from "../requests/errors";
+import type { Pictures } from "../ui/avatars";
+import { tellApart } from "../ui/userColor";
+import { RoomFacts } from "./store/groupMembers";
+import { withMemberRead } from "./store/members";
+import { Membership } from "./store/membership";
+import { Mentions } from "./store/mentions";
+import { Passages } from "./store/messageCache";
+import { Reads } from "./store/readTracker";
+import { Refresher, type Schedule } from "./store/refresher";
+import { RoomList } from "./store/roomList";
+import { withChange } from "./store/rooms";
+import { Saved } from "./store/saved";
+import { keepLastVisit, lastVisitOf, whenLeft } from "./store/snapshot";
+import { type ChatStore, createChatStore } from "./store/store";
+import { Threads } from "./store/threads";
+import { withTyping } from "./store/typing";
+import { followOwnState } from "./store/userState";
+import { People } from "./store/users";
 
 /** Who missed more of a room than that, in an absence, reads it as history. */
 const MAX_CATCH_UP = 500;

@@ -1,7 +1,7 @@
 import { createContext, useContext } from "react";
 import { useStore } from "zustand";
 import type { Chat } from "./chat";
-import type { ChatState } from "./store";
+import type { ChatState } from "./store/store";
 
 const ChatContext = createContext<Chat | null>(null);
 

@@ -1,5 +1,5 @@
 import { type Language, type Translate, useSpoken, useT } from "./i18n";
-import { lazily } from "./lazily";
+import { lazily } from "./once";
 
 /** Times of day, days and spans, as a reader of one language expects them; local time. */
 export interface Dates {

@@ -1,5 +1,5 @@
 import type { en } from "./en";
-import type { enMore } from "./enMore";
+import type { enMore } from "./enLazy";
 
 /** A text with a count; `other` serves where a language does not distinguish. */
 export type Plural = { readonly one?: string; readonly other: string };

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { dates, daysBetween } from "./dates";
 import { en as first } from "./en";
-import { enMore } from "./enMore";
+import { enMore } from "./enLazy";
 import { browserLanguage, translator } from "./i18n";
 import { ja as firstInJapanese } from "./ja";
-import { jaMore } from "./jaMore";
+import { jaMore } from "./jaLazy";
 
 const en = { ...first, ...enMore };
 const ja = { ...firstInJapanese, ...jaMore };

@@ -2,7 +2,7 @@ import { createContext, createElement, type ReactNode, use } from "react";
 import { create } from "zustand";
 import { remember, remembered } from "../browser/storage";
 import type { Dictionary, Key, Plural, Text } from "./dictionary";
-import { lazily } from "./lazily";
+import { lazily } from "./once";
 
 export type Language = "en" | "ja";
 
@@ -30,7 +30,7 @@ export async function learn(language: Language): Promise<void> {
   const first = async () =>
     language === "ja" ? (await import("./ja")).ja : (await import("./en")).en;
   const more = async () =>
-    language === "ja" ? (await import("./jaMore")).jaMore : (await import("./enMore")).enMore;
+    language === "ja" ? (await import("./jaLazy")).jaMore : (await import("./enLazy")).enMore;
   const texts = await Promise.all([first(), learning ? more() : undefined]);
   dictionaries.set(language, { ...dictionaries.get(language), ...texts[0], ...texts[1] });
 }

@@ -14,7 +14,7 @@ import { CopyButton } from "../ui/CopyButton";
 import { cx } from "../ui/classes";
 import { rememberTyped } from "./copy";
 import { excerptOf } from "./excerpt";
-import { withNames } from "./names";
+import { withNames } from "./mentions";
 import { parse, useReader, waits } from "./parse";
 import type { Align, Block, Inline, Item } from "./tree";
 

@@ -1,11 +1,11 @@
 import type { Mention, User } from "@kodama/client";
 import { useSyncExternalStore } from "react";
-import { withNames } from "./names";
+import { withNames } from "./mentions";
 import type { Block, Inline, Range, Reading } from "./tree";
 
 export { safeHref } from "./links";
 
-type Reader = typeof import("./read");
+type Reader = typeof import("./parser");
 
 /** Anything that could be a mark. Most messages have none, and need no parser. */
 const SIGNS = /[*_~`[>|\\]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
@@ -16,7 +16,7 @@ const waiting = new Set<() => void>();
 
 /** Loads the parser, which the page does without until a text needs it. */
 export function loadReader(): Promise<void> {
-  loading ??= import("./read").then(
+  loading ??= import("./parser").then(
     (loaded) => {
       reader = loaded;
       for (const tell of waiting) {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { plainTextTest } from "./parse";
-import { read } from "./read";
+import { read } from "./parser";
 import { shortcodesIn } from "./shortcodes";
 import { tokenize } from "./tokenize";
 import type { Range } from "./tree";

@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { useT } from "../i18n/i18n";
+import { usePicture } from "./avatars";
 import { cx } from "./classes";
-import { person } from "./hue";
 import { initials } from "./initials";
-import { usePicture } from "./pictures";
+import { person } from "./userColor";
 
 const SIZES = {
   mini: "size-4.5 text-[0.625rem]",

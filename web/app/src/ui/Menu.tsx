@@ -11,8 +11,8 @@ import {
   useRef,
   useState,
 } from "react";
-import { Beside } from "./Beside";
 import { cx } from "./classes";
+import { Beside } from "./Floating";
 
 const Close = createContext<() => void>(() => undefined);
 

@@ -6,7 +6,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { Beside } from "./Beside";
+import { Beside } from "./Floating";
 
 /** What a button shows beside itself, until the person is done with it. */
 export function Popover({

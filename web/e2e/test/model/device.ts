@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { KodamaApi, type Message, type Session } from "@kodama/client";
 import WebSocket from "ws";
 import { Chat } from "../../../app/src/chat/chat.js";
-import { byActivity } from "../../../app/src/chat/rooms.js";
+import { byActivity } from "../../../app/src/chat/store/rooms.js";
 import type { Account } from "../../src/accounts.js";
 import type { Random, Target, World } from "./world.js";
 

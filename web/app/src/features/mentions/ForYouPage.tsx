@@ -1,17 +1,17 @@
 import { AtSign } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
-import { FoundMessage } from "../../chat/FoundMessage";
-import { ListedItems } from "../../chat/ListedItems";
-import { markAllRead } from "../../chat/markAsRead";
-import { isUnreadMention } from "../../chat/mentions";
-import { useNewForYou } from "../../chat/newForYou";
+import { markAllRead } from "../../chat/store/markAsRead";
+import { isUnreadMention } from "../../chat/store/mentions";
 import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
-import { Choice } from "../../ui/Choice";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
+import { Choice } from "../../ui/SegmentedControl";
+import { FoundMessage } from "../messages/MessageListItem";
+import { ListedItems } from "../messages/ServerListView";
+import { useNewForYou } from "./useUnreadActivity";
 
 type Part = "mentions" | "threads";
 

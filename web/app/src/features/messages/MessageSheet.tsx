@@ -2,14 +2,14 @@ import type { Message, Room } from "@kodama/client";
 import { SmilePlus } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
-import { EmojiSign } from "../../chat/EmojiSign";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
-import { deedsFor, type EmojiSlot } from "./deeds";
-import { isWord, useOften } from "./often";
+import { EmojiSign } from "../emoji/EmojiGlyph";
+import { isWord, useOften } from "./frequentReactions";
+import { deedsFor, type EmojiSlot } from "./messageActions";
+import { react } from "./messageChanges";
 import { reactionName } from "./Reactions";
-import { react } from "./underway";
 
 /** On a phone, where a finger rested on a message: what one can do with it. */
 export default function MessageSheet({

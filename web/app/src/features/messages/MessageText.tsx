@@ -2,7 +2,7 @@ import type { Message } from "@kodama/client";
 import type { ReactNode } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { usePending } from "./underway";
+import { usePending } from "./messageChanges";
 
 /** Shows the text of a message, or that it was deleted. */
 export function MessageText({

@@ -3,11 +3,11 @@ import { Pin } from "lucide-react";
 import { useEffect, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
-import { routeOf } from "../../chat/going";
-import { useName } from "../../chat/names";
-import { usePreview } from "../../chat/preview";
+import { useName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
+import { routeOf } from "./navigation";
 import { withPin } from "./pinned";
+import { usePreview } from "./preview";
 
 /** What is pinned in a room, one at a time: a tap goes to it, and the next one to the one pinned before. */
 export default function PinBar({

@@ -1,5 +1,5 @@
 import { type ComponentProps, Suspense } from "react";
-import { later } from "../../ui/later";
+import { later } from "../../ui/lazy";
 
 const PinBar = later(() => import("./PinBar"));
 

@@ -1,10 +1,10 @@
 import { isInRoom } from "@kodama/client";
 import { navigate } from "../../browser/router";
-import { Excerpt } from "../../chat/Excerpt";
-import { routeOf, useGo } from "../../chat/going";
-import { usePassage } from "../../chat/usePassage";
+import { usePassage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
-import { person } from "../../ui/hue";
+import { person } from "../../ui/userColor";
+import { Excerpt } from "./Excerpt";
+import { routeOf, useGo } from "./navigation";
 
 /** Above an answer: what it answers, as that is now. A tap leads there. */
 export default function Quote({ roomId, seq }: { readonly roomId: string; readonly seq: number }) {

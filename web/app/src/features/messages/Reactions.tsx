@@ -1,12 +1,12 @@
 import type { Message, Reaction } from "@kodama/client";
 import { useChat, useChatState } from "../../chat/context";
-import { EmojiSign } from "../../chat/EmojiSign";
-import { usePeople } from "../../chat/usePeople";
+import { usePeople } from "../../chat/store/useUsers";
 import { type Translate, useLanguage, useT } from "../../i18n/i18n";
+import { Faces } from "../../ui/AvatarStack";
 import { cx } from "../../ui/classes";
-import { Faces } from "../../ui/Faces";
-import { GOT_IT, LATER } from "./often";
-import { react } from "./underway";
+import { EmojiSign } from "../emoji/EmojiGlyph";
+import { GOT_IT, LATER } from "./frequentReactions";
+import { react } from "./messageChanges";
 
 export function reactionName(reaction: string, t: Translate): string {
   return reaction === GOT_IT

@@ -1,15 +1,15 @@
 import type { Message, ReactorPage } from "@kodama/client";
 import { useEffect, useState } from "react";
-import { useAction } from "../../chat/action";
 import { useChat } from "../../chat/context";
-import { EmojiSign } from "../../chat/EmojiSign";
-import { usePeople } from "../../chat/usePeople";
+import { usePeople } from "../../chat/store/useUsers";
 import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
+import { EmojiSign } from "../emoji/EmojiGlyph";
 import { reactionName } from "./Reactions";
 
 type Reacted = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };

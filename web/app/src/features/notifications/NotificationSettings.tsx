@@ -1,14 +1,14 @@
 import type { NotificationSettings as Settings } from "@kodama/client";
 import { useEffect, useState } from "react";
-import { useAction } from "../../chat/action";
+import { prefer, type Sound, usePreferences } from "../../browser/preferences";
 import { useChat, useChatState } from "../../chat/context";
-import { prefer, type Sound, usePreferences } from "../../chat/preferences";
 import { useLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
-import { Choice } from "../../ui/Choice";
-import { Days } from "../../ui/Days";
 import { ErrorNotice } from "../../ui/Notice";
+import { Choice } from "../../ui/SegmentedControl";
 import { Setting, Switch } from "../../ui/Setting";
+import { Days } from "../../ui/WeekdayPicker";
 import { type PushState, pushState, turnOff, turnOn } from "./push";
 import { play } from "./sound";
 

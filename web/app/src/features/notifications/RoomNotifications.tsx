@@ -1,14 +1,14 @@
 import type { Notify, Room, RoomNotificationSettings } from "@kodama/client";
 import { Bell, BellOff, CheckCheck } from "lucide-react";
-import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
-import { markRoomRead } from "../../chat/markAsRead";
-import { withUpdate } from "../../chat/rooms";
+import { markRoomRead } from "../../chat/store/markAsRead";
+import { withUpdate } from "../../chat/store/rooms";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
-import { Choice } from "../../ui/Choice";
 import { ErrorNotice } from "../../ui/Notice";
+import { Choice } from "../../ui/SegmentedControl";
 
 const MUTE_HOURS = 8;
 

@@ -1,4 +1,4 @@
-import type { Sound } from "../../chat/preferences";
+import type { Sound } from "../../browser/preferences";
 
 let audio: AudioContext | undefined;
 

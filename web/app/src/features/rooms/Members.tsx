@@ -2,19 +2,19 @@ import type { Member, Role, Room } from "@kodama/client";
 import { Crown, Ellipsis, MessageCircle, ShieldCheck, ShieldMinus, UserMinus } from "lucide-react";
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
-import { match } from "../../chat/fold";
-import { byRank, NO_MEMBERS } from "../../chat/members";
-import { nameOf, useOnline } from "../../chat/names";
-import { StatusSign } from "../../chat/StatusSign";
+import { byRank, NO_MEMBERS } from "../../chat/store/members";
+import { nameOf, useOnline } from "../../chat/store/names";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { named, Sentence } from "../../i18n/Sentence";
+import { useAction } from "../../requests/useAction";
+import { match } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { Button, IconButton } from "../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
+import { StatusSign } from "../users/UserBadges";
 
 /** Who is in a room, and what may be done about each. */
 export function Members({

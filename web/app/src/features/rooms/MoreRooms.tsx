@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
-import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Spinner } from "../../ui/Spinner";
 

@@ -3,16 +3,16 @@ import { Archive, BellOff, Hash, Lock, Pencil } from "lucide-react";
 import { memo, useEffect, useRef } from "react";
 import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
-import { isMuted, useName, useOnline, useRoomName } from "../../chat/names";
-import { usePreview } from "../../chat/preview";
-import { StatusSign } from "../../chat/StatusSign";
+import { isMuted, useName, useOnline, useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
-import { CHOICE } from "../../ui/choices";
+import { Faces } from "../../ui/AvatarStack";
 import { cx } from "../../ui/classes";
-import { Faces } from "../../ui/Faces";
-import { person } from "../../ui/hue";
 import { Link } from "../../ui/Link";
+import { CHOICE } from "../../ui/listNavigation";
+import { person } from "../../ui/userColor";
+import { usePreview } from "../messages/preview";
+import { StatusSign } from "../users/UserBadges";
 
 /** A line of the list: low on a desk, and easy to hit on a phone. */
 export const LINE =

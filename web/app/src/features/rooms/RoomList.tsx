@@ -5,11 +5,11 @@ import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/later";
+import { later } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
-import type { CreateKind } from "./CreateDialog";
-import type { Sections } from "./places";
+import type { CreateKind } from "./CreateRoomDialog";
 import { LINE, RoomItem } from "./RoomItem";
+import type { Sections } from "./roomOrder";
 
 const MoreRooms = later(() => import("./MoreRooms"));
 

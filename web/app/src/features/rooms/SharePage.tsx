@@ -1,11 +1,11 @@
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
-import { forgetShared, sharedText } from "../../browser/shared";
+import { forgetShared, sharedText } from "../../browser/shareTarget";
 import { useChat, useChatState } from "../../chat/context";
-import { match } from "../../chat/fold";
-import { roomName } from "../../chat/names";
-import { byActivity } from "../../chat/rooms";
+import { roomName } from "../../chat/store/names";
+import { byActivity } from "../../chat/store/rooms";
 import { useT } from "../../i18n/i18n";
+import { match } from "../../text/fold";
 import { Page } from "../../ui/Page";
 import { RoomItem } from "./RoomItem";
 

@@ -3,23 +3,23 @@ import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from "
 import { BASE } from "../../browser/base";
 import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
-import { onCommands } from "../../chat/commands";
 import { useChatState } from "../../chat/context";
-import { isMuted } from "../../chat/names";
-import { byActivity, nextRoom, nextUnread } from "../../chat/rooms";
+import { isMuted } from "../../chat/store/names";
+import { byActivity, nextRoom, nextUnread } from "../../chat/store/rooms";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
-import { useChoices } from "../../ui/choices";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/later";
+import { later } from "../../ui/lazy";
+import { useChoices } from "../../ui/listNavigation";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
-import type { CreateKind } from "./CreateDialog";
-import { NOWHERE, place, type Sections, sections } from "./places";
+import { onCommands } from "../../ui/shortcuts";
+import type { CreateKind } from "./CreateRoomDialog";
 import { routeTo } from "./RoomItem";
 import { RoomList } from "./RoomList";
+import { NOWHERE, place, type Sections, sections } from "./roomOrder";
 
-const BrowseDialog = later(() => import("./BrowseDialog"));
-const CreateDialog = later(() => import("./CreateDialog"));
+const BrowseDialog = later(() => import("./BrowseChannelsDialog"));
+const CreateDialog = later(() => import("./CreateRoomDialog"));
 
 /** Every room of the person in one list, the search, and at its foot the way to themselves. */
 export function Sidebar({

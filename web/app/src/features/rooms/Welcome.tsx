@@ -3,11 +3,11 @@ import { type ReactNode, Suspense, useEffect, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { later } from "../../ui/later";
-import { Spirit } from "../../ui/Spirit";
+import { later } from "../../ui/lazy";
+import { Spirit } from "../../ui/Mascot";
 
-const BrowseDialog = later(() => import("./BrowseDialog"));
-const CreateDialog = later(() => import("./CreateDialog"));
+const BrowseDialog = later(() => import("./BrowseChannelsDialog"));
+const CreateDialog = later(() => import("./CreateRoomDialog"));
 
 /**
  * Where no conversation is open: what to do next. `aloneSlot` is for the first one on a new server.

@@ -1,11 +1,11 @@
 import { Bookmark, BookmarkX } from "lucide-react";
 import { useChat } from "../../chat/context";
-import { FoundMessage } from "../../chat/FoundMessage";
-import { ListedItems } from "../../chat/ListedItems";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
+import { FoundMessage } from "../messages/MessageListItem";
+import { ListedItems } from "../messages/ServerListView";
 
 /** What this person keeps for later. */
 export default function SavedPage() {

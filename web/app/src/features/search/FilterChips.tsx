@@ -4,7 +4,7 @@ import { useDates } from "../../i18n/dates";
 import { type Translate, useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { isSettled, isWhole, OFFERED, withFilter } from "./filters";
-import { type Part, without } from "./parts";
+import { type Part, without } from "./queryParser";
 
 const CHIP =
   "inline-flex min-h-9 max-w-full items-center gap-1.5 rounded-full border px-3 text-fine md:min-h-7.5";

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button, IconButton } from "../../ui/Button";
-import { CHOICE } from "../../ui/choices";
+import { CHOICE } from "../../ui/listNavigation";
 
 /** What this person looked for last, while they have written nothing yet. */
 export function RecentSearches({ onChoose }: { readonly onChoose: (text: string) => void }) {

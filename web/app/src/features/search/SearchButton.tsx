@@ -1,10 +1,10 @@
 import { Search } from "lucide-react";
 import { useEffect } from "react";
 import { navigate, useRoute } from "../../browser/router";
-import { onCommands } from "../../chat/commands";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
+import { onCommands } from "../../ui/shortcuts";
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 

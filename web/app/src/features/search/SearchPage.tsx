@@ -3,14 +3,14 @@ import { Suspense, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { before, navigate } from "../../browser/router";
-import { onCommands } from "../../chat/commands";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { useChoices } from "../../ui/choices";
 import { isComposing } from "../../ui/composing";
 import { Loading } from "../../ui/Loading";
-import { later } from "../../ui/later";
-import type { RoomSlot } from "./SearchRooms";
+import { later } from "../../ui/lazy";
+import { useChoices } from "../../ui/listNavigation";
+import { onCommands } from "../../ui/shortcuts";
+import type { RoomSlot } from "./RoomResults";
 
 const SearchResults = later(() => import("./SearchResults"));
 

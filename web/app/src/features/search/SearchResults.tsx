@@ -5,11 +5,11 @@ import { useT } from "../../i18n/i18n";
 import { isDesk } from "../../ui/focus";
 import { FilterChips } from "./FilterChips";
 import { FilterValues } from "./FilterValues";
-import { FoundMessages } from "./FoundMessages";
 import { filterAt } from "./filters";
-import { isTooLong, MAX_QUERY, partsOf, wantedOf } from "./parts";
+import { FoundMessages } from "./MessageResults";
+import { isTooLong, MAX_QUERY, partsOf, wantedOf } from "./queryParser";
 import { RecentSearches } from "./RecentSearches";
-import { type RoomSlot, SearchRooms } from "./SearchRooms";
+import { type RoomSlot, SearchRooms } from "./RoomResults";
 
 /** Below the field: how to narrow the search, and what it finds. */
 export default function SearchResults({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { DAYS, dayOf, daysAgo, filterAt, isSettled, withFilter, withValue } from "./filters";
-import { partsOf } from "./parts";
+import { partsOf } from "./queryParser";
 
 const writing = (text: string, caret = text.length) => filterAt(partsOf(text), caret)?.filter;
 

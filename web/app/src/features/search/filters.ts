@@ -1,6 +1,6 @@
-import { type Filter, QUOTE, written } from "../../chat/query";
 import type { Key } from "../../i18n/dictionary";
-import { KINDS, type Part } from "./parts";
+import { type Filter, QUOTE, written } from "./query";
+import { KINDS, type Part } from "./queryParser";
 
 /** What can be had with one press; without a value it is asked for next. */
 export const OFFERED = [

@@ -1,25 +1,25 @@
 import { ChevronRight } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { prefer, usePreferences } from "../../browser/preferences";
 import { navigate } from "../../browser/router";
-import { ConfirmDialog } from "../../chat/ConfirmDialog";
 import { useChat, useChatState } from "../../chat/context";
-import { EmojiSetting } from "../../chat/EmojiSetting";
-import { prefer, usePreferences } from "../../chat/preferences";
 import { type Language, useLanguage, useT } from "../../i18n/i18n";
+import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { type Theme, useTheme } from "../../theme/theme";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
-import { Choice } from "../../ui/Choice";
 import { isDesk } from "../../ui/focus";
 import { Page } from "../../ui/Page";
+import { Choice } from "../../ui/SegmentedControl";
 import { SettingGroup } from "../../ui/Setting";
-import { AssistantsDialog } from "./AssistantsDialog";
-import { OwnFiles } from "./OwnFiles";
-import { ProfileDialog } from "./ProfileDialog";
-import { SecurityDialog } from "./SecurityDialog";
+import { OwnFiles } from "../attachments/StorageUsage";
+import { TakeAlong } from "../compliance/AccountArchiveButton";
+import { EmojiSetting } from "../emoji/CustomEmojiSetting";
+import { AssistantsDialog } from "../mcp/McpClientsDialog";
+import { SecurityDialog } from "../signin/security/SecurityDialog";
+import { ProfileDialog } from "../users/ProfileDialog";
+import { StatusDialog } from "../users/StatusDialog";
 import ShortcutsDialog from "./ShortcutsDialog";
-import { StatusDialog } from "./StatusDialog";
-import { TakeAlong } from "./TakeAlong";
 
 /** The person, and how they want Kodama to be: each choice holds at once. */
 export default function SettingsPage({

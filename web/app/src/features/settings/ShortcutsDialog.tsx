@@ -1,7 +1,7 @@
-import { COMMANDS, type Command } from "../../chat/commands";
-import { usePreferences } from "../../chat/preferences";
+import { usePreferences } from "../../browser/preferences";
 import { useT } from "../../i18n/i18n";
 import { Dialog, DialogBody } from "../../ui/Dialog";
+import { COMMANDS, type Command } from "../../ui/shortcuts";
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 const SIGNS: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 import type { Registration } from "@kodama/client";
 import { KeyRound } from "lucide-react";
 import { type FormEvent, useEffect, useRef, useState } from "react";
-import { useAction } from "../../chat/action";
-import { isDisplayName, isPassword, isUsername } from "../../chat/rules";
 import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { isDisplayName, isPassword, isUsername } from "../../text/validation";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";

@@ -4,13 +4,13 @@ import { pathOf, type Route } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 import { Loading } from "../../ui/Loading";
-import { later } from "../../ui/later";
+import { later } from "../../ui/lazy";
 import { AccountForm } from "./AccountForm";
-import { Entrance } from "./Entrance";
-import { OtherWays } from "./OtherWays";
-import { useSecondStep } from "./SecondStep";
+import { Entrance } from "./AuthLayout";
+import { OtherWays } from "./PasswordlessSignIn";
+import { useSecondStep } from "./useTwoFactor";
 
-const AskToJoin = later(() => import("./AskToJoin"));
+const AskToJoin = later(() => import("./RequestInvitationForm"));
 
 /** Signing in, or making an account; both lead into the chat. */
 export default function AuthPage({

@@ -7,19 +7,19 @@ import {
 } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useAction } from "../../chat/action";
-import { describe } from "../../chat/errors";
-import { canUsePasskeys, makePasskey } from "../../chat/passkeys";
 import { useT } from "../../i18n/i18n";
 import { named, Sentence } from "../../i18n/Sentence";
+import { describe } from "../../requests/errors";
+import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { AccountForm } from "./AccountForm";
-import { Entrance } from "./Entrance";
-import { NoGood } from "./NoGood";
-import { OtherWays } from "./OtherWays";
-import { useSecondStep } from "./SecondStep";
+import { Entrance } from "./AuthLayout";
+import { NoGood } from "./InvalidLink";
+import { OtherWays } from "./PasswordlessSignIn";
+import { canUsePasskeys, makePasskey } from "./passkeys";
+import { useSecondStep } from "./useTwoFactor";
 
 type Looked =
   | { readonly status: "looking" | "absent" }

@@ -1,10 +1,10 @@
 import { KodamaApi, type Session } from "@kodama/client";
 import { KeyRound } from "lucide-react";
-import { useAction } from "../../chat/action";
-import { choosePasskey } from "../../chat/passkeys";
 import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
+import { choosePasskey } from "./passkeys";
 
 /** Signs in with a passkey, which says who the person is. */
 export function PasskeyButton({

@@ -4,10 +4,10 @@ import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { useLanguage } from "../../i18n/i18n";
 import AuthPage from "./AuthPage";
-import FirstPage from "./FirstPage";
-import ForgottenPage from "./ForgottenPage";
+import ForgottenPage from "./ForgotPasswordPage";
 import InvitePage from "./InvitePage";
-import ResetPage from "./ResetPage";
+import ResetPage from "./ResetPasswordPage";
+import FirstPage from "./SetupPage";
 
 const INVITATION = {
   name: "Morino",

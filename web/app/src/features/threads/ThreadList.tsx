@@ -1,10 +1,10 @@
 import type { FollowedThread } from "@kodama/client";
 import { MessagesSquare } from "lucide-react";
 import { useChat } from "../../chat/context";
-import { FoundMessage } from "../../chat/FoundMessage";
-import { ListedItems } from "../../chat/ListedItems";
 import { useT } from "../../i18n/i18n";
 import { Empty } from "../../ui/Notice";
+import { FoundMessage } from "../messages/MessageListItem";
+import { ListedItems } from "../messages/ServerListView";
 
 /** The threads that this person follows, with what is new in each. */
 export default function ThreadList() {

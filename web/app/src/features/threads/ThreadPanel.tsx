@@ -2,10 +2,10 @@ import type { Room } from "@kodama/client";
 import { ArrowLeft, Bell, BellOff, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useChat } from "../../chat/context";
-import { useRoomTitle } from "../../chat/names";
-import { useListed } from "../../chat/serverList";
-import { find } from "../../chat/threads";
-import { usePassage } from "../../chat/usePassage";
+import { useRoomTitle } from "../../chat/store/names";
+import { useListed } from "../../chat/store/serverList";
+import { find } from "../../chat/store/threads";
+import { usePassage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 

@@ -1,0 +1,100 @@
+import type { ConnectionState } from "@kodama/client";
+import { act, fireEvent, render, screen } from "@testing-library/react";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { SELF } from "../../test/values";
+import type { Chat } from "../chat/chat";
+import { ChatProvider } from "../chat/context";
+import { createChatStore } from "../chat/store/store";
+import { useLanguage } from "../i18n/i18n";
+import { ConnectionBanner } from "./ConnectionBanner";
+
+const ONLINE: ConnectionState = { status: "online", sessionId: "s", serverId: "x" };
+
+function show() {
+  const client = { reconnectNow: vi.fn(), start: vi.fn() };
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
+  const chat = { client, store } as unknown as Chat;
+  store.setState({ connection: ONLINE, wasOnline: true });
+  render(
+    <ChatProvider value={chat}>
+      <ConnectionBanner />
+    </ChatProvider>,
+  );
+  const become = (connection: ConnectionState) => act(() => store.setState({ connection }));
+  const pass = (ms: number) => act(() => vi.advanceTimersByTime(ms));
+  return { client, become, pass };
+}
+
+function waiting(inMs: number): ConnectionState & { readonly status: "waiting" } {
+  return { status: "waiting", retryAtMs: Date.now() + inMs, closeCode: 1006, cause: "" };
+}
+
+beforeEach(() => {
+  useLanguage.getState().choose("en");
+  vi.useFakeTimers();
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+describe("ConnectionBanner", () => {
+  it("shouldBeSilentWhileConnected", () => {
+    const { pass } = show();
+    pass(10_000);
+    expect(screen.queryByTestId("connection")).toBeNull();
+    expect(screen.getByRole("status")).toBeEmptyDOMElement();
+  });
+
+  it("shouldNotFlashForAQuickReconnect", () => {
+    const { become, pass } = show();
+    become({ status: "connecting", attempt: 1 });
+    pass(500);
+    become(ONLINE);
+    pass(5_000);
+    expect(screen.queryByTestId("connection")).toBeNull();
+  });
+
+  it("shouldCountDownAndLetThePersonTryAtOnce", () => {
+    const { client, become, pass } = show();
+    become(waiting(9_000));
+    pass(1_000);
+    expect(screen.getByTestId("connection")).toHaveTextContent("Next try in 8 s");
+    pass(3_000);
+    expect(screen.getByTestId("connection")).toHaveTextContent("Next try in 5 s");
+    expect(screen.getByRole("status")).not.toHaveTextContent("Next try");
+    fireEvent.click(screen.getByRole("button", { name: "Connect now" }));
+    expect(client.reconnectNow).toHaveBeenCalledOnce();
+  });
+
+  it("shouldSayThatItIsBack", () => {
+    const { become, pass } = show();
+    become(waiting(9_000));
+    pass(1_000);
+    become(ONLINE);
+    expect(screen.queryByTestId("connection")).toBeNull();
+    expect(screen.getByRole("status")).toHaveTextContent("Connected again");
+  });
+
+  it("shouldSayThatTooManyDevicesAreConnectedUntilOneHasGone", () => {
+    const { become, pass } = show();
+    become({ ...waiting(9_000), closeCode: 1013, reason: "too_many_devices" });
+    pass(1_000);
+    expect(screen.getByTestId("connection")).toHaveTextContent("Close one");
+    expect(screen.getByRole("status")).toHaveTextContent("Close one");
+    become({ status: "connecting", attempt: 2 });
+    expect(screen.getByTestId("connection")).toHaveTextContent("Close one");
+    become(ONLINE);
+    become(waiting(9_000));
+    pass(1_000);
+    expect(screen.getByTestId("connection")).not.toHaveTextContent("Close one");
+  });
+
+  it("shouldOfferToTakeTheConnectionBack", () => {
+    const { client, become, pass } = show();
+    become({ status: "stopped", reason: "replaced" });
+    pass(1_000);
+    fireEvent.click(screen.getByRole("button", { name: "Connect now" }));
+    expect(client.start).toHaveBeenCalledOnce();
+  });
+});

@@ -1,0 +1,32 @@
+import { Component, type ReactNode } from "react";
+import { translatorNow } from "../i18n/i18n";
+import { Button } from "../ui/Button";
+import { Empty } from "../ui/Notice";
+
+/** What is shown instead of a page that failed: never a blank one. */
+export class CrashScreen extends Component<
+  { readonly children: ReactNode },
+  { readonly crashed: boolean }
+> {
+  override state = { crashed: false };
+
+  static getDerivedStateFromError() {
+    return { crashed: true };
+  }
+
+  override render() {
+    if (!this.state.crashed) {
+      return this.props.children;
+    }
+    const t = translatorNow();
+    return (
+      <main className="flex h-full items-center justify-center">
+        <Empty title={t("app.crashed")} hint={t("app.crashed.detail")}>
+          <Button kind="primary" onClick={() => location.reload()}>
+            {t("app.reload")}
+          </Button>
+        </Empty>
+      </main>
+    );
+  }
+}

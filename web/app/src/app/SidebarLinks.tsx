@@ -1,0 +1,117 @@
+import { AtSign, Bookmark } from "lucide-react";
+import type { ReactNode } from "react";
+import { type Route, useRoute } from "../browser/router";
+import { useChat } from "../chat/context";
+import { useListed } from "../chat/store/serverList";
+import { useNewForYou } from "../features/mentions/useUnreadActivity";
+import { useT } from "../i18n/i18n";
+import { cx } from "../ui/classes";
+import { Link } from "../ui/Link";
+import { Tab } from "../ui/Tab";
+
+/** Above the rooms: what concerns a person, and what they have put aside. */
+export function Places({ rail }: { readonly rail: boolean }) {
+  const t = useT();
+  const { saved } = useChat();
+  const kept = useListed(saved.list, ({ length }) => length);
+  const { mentions, threads } = useNewForYou();
+  return (
+    <ul className="pt-1 max-md:hidden">
+      <li>
+        <Place
+          to={{ page: "foryou" }}
+          label={t("foryou.title")}
+          count={mentions + threads}
+          isNew
+          rail={rail}
+        >
+          <AtSign size={17} strokeWidth={1.75} aria-hidden="true" />
+        </Place>
+      </li>
+      <li>
+        <Place to={{ page: "later" }} label={t("saved.title")} count={kept} rail={rail}>
+          <Bookmark size={17} strokeWidth={1.75} aria-hidden="true" />
+        </Place>
+      </li>
+    </ul>
+  );
+}
+
+/** The same on a phone, at the foot of the list. */
+export function PlaceTabs() {
+  const t = useT();
+  const { mentions, threads } = useNewForYou();
+  const count = mentions + threads;
+  return (
+    <>
+      <Tab
+        to={{ page: "foryou" }}
+        label={t("foryou.title")}
+        badge={count > 0 ? { count, label: t("foryou.new", { count }) } : undefined}
+      >
+        <AtSign size={23} strokeWidth={1.75} aria-hidden="true" />
+      </Tab>
+      <Tab to={{ page: "later" }} label={t("saved.title")}>
+        <Bookmark size={23} strokeWidth={1.75} aria-hidden="true" />
+      </Tab>
+    </>
+  );
+}
+
+function Place({
+  to,
+  label,
+  count,
+  isNew = false,
+  rail,
+  children,
+}: {
+  readonly to: Route;
+  readonly label: string;
+  readonly count: number;
+  /** Whether it counts what is new. */
+  readonly isNew?: boolean;
+  readonly rail: boolean;
+  readonly children: ReactNode;
+}) {
+  const t = useT();
+  const here = useRoute().page === to.page;
+  return (
+    <Link
+      to={to}
+      title={rail ? label : undefined}
+      aria-current={here ? "page" : undefined}
+      className={cx(
+        "flex min-h-8 items-center gap-2 rounded-lg px-2 text-sm outline-offset-[-2px]",
+        rail && "relative justify-center px-0",
+        isNew && count > 0 && "font-semibold text-ink",
+        here
+          ? "bg-raise text-ink shadow-[inset_0_0_0_1px_var(--line)]"
+          : "text-ink-soft hover:bg-wash",
+      )}
+    >
+      <span className="flex w-5 shrink-0 justify-center">{children}</span>
+      <span className={rail ? "sr-only" : "min-w-0 flex-1 truncate"}>{label}</span>
+      {count > 0 && !rail && (
+        <span className={cx("tabular text-xs", isNew ? "text-ink" : "text-ink-faint")}>
+          {isNew ? <Count count={count} /> : count}
+        </span>
+      )}
+      {count > 0 && rail && isNew && (
+        <span className="absolute top-1 right-1.5 size-1.75 rounded-full bg-ink">
+          <span className="sr-only">{t("foryou.new", { count })}</span>
+        </span>
+      )}
+    </Link>
+  );
+}
+
+function Count({ count }: { readonly count: number }) {
+  const t = useT();
+  return (
+    <>
+      <span aria-hidden="true">{count}</span>
+      <span className="sr-only">{t("foryou.new", { count })}</span>
+    </>
+  );
+}

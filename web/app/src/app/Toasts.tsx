@@ -1,0 +1,35 @@
+import { useEffect, useState } from "react";
+import { useChat, useChatState } from "../chat/context";
+
+const SHOWN_MS = 5_000;
+
+/** What is told in passing, at the foot of the page for a few seconds; it stays while it is pointed at. */
+export function Notices() {
+  const chat = useChat();
+  const notice = useChatState((state) => state.notice);
+  const [held, setHeld] = useState(false);
+  useEffect(() => {
+    if (notice === null || held) {
+      return;
+    }
+    const timer = setTimeout(() => chat.store.setState({ notice: null }), SHOWN_MS);
+    return () => clearTimeout(timer);
+  }, [chat, notice, held]);
+  return (
+    <div
+      role="status"
+      onPointerEnter={() => setHeld(true)}
+      onPointerLeave={() => setHeld(false)}
+      className="fixed bottom-20 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2"
+    >
+      {notice && (
+        <p
+          key={notice.key}
+          className="rise rounded-xl bg-ink px-4 py-3 text-sm font-medium wrap-anywhere text-paper shadow-lift"
+        >
+          {notice.text}
+        </p>
+      )}
+    </div>
+  );
+}

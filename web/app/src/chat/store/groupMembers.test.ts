@@ -1,0 +1,28 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { member, OTHER, room, SELF } from "../../../test/values";
+import { RoomFacts } from "./groupMembers";
+import { createChatStore } from "./store";
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+test("what the list does not tell of a room is asked for once", async () => {
+  const api = {
+    members: vi.fn(async () => ({ members: [member(SELF), member(OTHER)] })),
+  };
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
+  const facts = new RoomFacts(api, store, SELF);
+
+  for (const roomId of ["1", "2", "3"]) {
+    facts.want(room({ roomId, roomType: "group", name: roomId === "3" ? null : "Tea" }));
+    facts.want(room({ roomId }));
+  }
+  await vi.runAllTimersAsync();
+
+  expect(api.members).toHaveBeenCalledExactlyOnceWith("3", expect.anything());
+  expect(store.getState().company.get("3")).toEqual([OTHER]);
+});

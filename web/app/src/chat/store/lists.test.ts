@@ -1,0 +1,124 @@
+import type { FollowedThread, Message, PendingChange } from "@kodama/client";
+import { expect, test, vi } from "vitest";
+import { until } from "../../../test/until";
+import { message, OTHER, SELF } from "../../../test/values";
+import { Mentions, mentionsUser } from "./mentions";
+import { Refresher } from "./refresher";
+import { Saved } from "./saved";
+import { Threads } from "./threads";
+
+/** Runs waiting tasks only on `flush`. */
+const manual = () =>
+  new Refresher(
+    () => true,
+    () => undefined,
+  );
+const seqs = (list: { readonly items: readonly Message[] }) => list.items.map(({ seq }) => seq);
+
+function openSaved() {
+  const pending: Pick<PendingChange, "roomId" | "seq" | "deed">[] = [];
+  const changes = {
+    save: vi.fn(),
+    unsave: vi.fn(),
+    pending: { get: () => pending, subscribe: () => () => undefined },
+  };
+  const api = { savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
+  return { changes, pending, saved: new Saved(api, changes as never, manual()) };
+}
+
+test("what is saved last comes first, and is there at once", async () => {
+  const { changes, saved } = openSaved();
+  await saved.list.load();
+  saved.toggle(message(2));
+  expect(seqs(saved.list)).toEqual([2, 1]);
+  expect(changes.save).toHaveBeenCalledWith(message(2));
+  saved.toggle(message(1));
+  expect(changes.unsave).toHaveBeenCalledWith(message(1));
+  expect(seqs(saved.list)).toEqual([2]);
+});
+
+test("what the server does not have yet stays", async () => {
+  const { pending, saved } = openSaved();
+  await saved.list.load();
+  saved.toggle(message(2));
+  pending.push({ roomId: "r1", seq: 2, deed: { kind: "save", messageId: message(2).messageId } });
+  await saved.list.load();
+  expect(seqs(saved.list)).toEqual([2, 1]);
+  pending.push({ roomId: "r1", seq: 1, deed: { kind: "unsave", messageId: message(1).messageId } });
+  await saved.list.load();
+  expect(seqs(saved.list)).toEqual([2]);
+});
+
+test("a saved message that changes is shown as it is now", async () => {
+  const { saved } = openSaved();
+  await saved.list.load();
+  saved.changed(message(1, { content: "new", rev: 1 }));
+  saved.changed(message(7, { rev: 2 }));
+  expect(saved.list.items).toEqual([message(1, { content: "new", rev: 1 })]);
+});
+
+test("a saved message that is deleted while the list loads is not shown", async () => {
+  const { saved } = openSaved();
+  const loading = saved.list.load();
+  saved.changed(message(1, { messageType: "deleted", rev: 1 }));
+  await loading;
+  expect(saved.list.items).toEqual([]);
+});
+
+test("only the server decides who is mentioned", () => {
+  const byServer = (userId?: string) =>
+    message(1, { content: "@self", mentions: [{ from: 0, to: 2, ...(userId && { userId }) }] });
+  expect(mentionsUser(byServer(SELF), SELF)).toBe(true);
+  expect(mentionsUser(byServer(), SELF)).toBe(true);
+  expect(mentionsUser(byServer(OTHER), SELF)).toBe(false);
+  expect(mentionsUser({ ...byServer(), userId: SELF }, SELF)).toBe(false);
+  expect(mentionsUser(message(1, { content: "`@self`" }), SELF)).toBe(false);
+});
+
+test("mentions come in live, and go when an edit names nobody any more", async () => {
+  const named = { mentions: [{ from: 0, to: 5, userId: SELF }] };
+  const api = { mentions: vi.fn(async () => ({ messages: [message(1, named)] })) };
+  const refresher = manual();
+  const mentions = new Mentions(api, SELF, refresher);
+  mentions.changed(message(2));
+  mentions.changed(message(3, { mentions: [{ from: 0, to: 4 }], userId: SELF }));
+  refresher.flush();
+  expect(api.mentions).not.toHaveBeenCalled();
+  mentions.changed(message(1, named));
+  refresher.flush();
+  await until(() => expect(seqs(mentions.list)).toEqual([1]));
+  mentions.changed(message(1, { rev: 1, content: "never mind" }));
+  expect(seqs(mentions.list)).toEqual([]);
+});
+
+test("a thread that was answered comes first, with what is new in it", async () => {
+  const thread = (seq: number): FollowedThread => ({
+    message: message(seq),
+    unread: 0,
+    readSeq: 5,
+  });
+  const api = { list: vi.fn(async () => ({ threads: [thread(1), thread(2)] })) };
+  const pending = { get: () => [] };
+  const changes = { follow: vi.fn(), unfollow: vi.fn(), pending } as never;
+  const refresher = manual();
+  const threads = new Threads({ threads: api as never }, changes, SELF, refresher);
+  await threads.list.load();
+  const answered = [{ ...thread(2), unread: 1 }, thread(1)];
+  api.list.mockResolvedValue({ threads: answered });
+  expect(threads.heard(message(6, { threadSeq: 2 }))).toBe(true);
+  refresher.flush();
+  await until(() => expect(threads.list.items).toEqual(answered));
+  threads.read("r1", 2, 6);
+  expect(threads.list.items[0]).toEqual({ ...thread(2), readSeq: 6 });
+  // Only the first reply in an unlisted thread needs a request, unless the user writes it.
+  expect(threads.heard(message(7, { threadSeq: 3 }))).toBe(true);
+  expect(threads.heard(message(8, { threadSeq: 3 }))).toBe(false);
+  expect(threads.heard(message(9, { threadSeq: 3, userId: SELF }))).toBe(true);
+  threads.follow(message(2), false);
+  expect(threads.list.items.map((one) => one.message.seq)).toEqual([1]);
+  threads.follow(message(2), true);
+  expect(threads.list.items.map((one) => one.message.seq)).toEqual([2, 1]);
+  threads.follow(message(2), false);
+  threads.changed(message(1, { rev: 3 }));
+  expect(threads.list.items[0]?.message.rev).toBe(3);
+});

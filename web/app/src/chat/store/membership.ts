@@ -1,0 +1,104 @@
+import type { KodamaApi, Role, User } from "@kodama/client";
+import { type MemberList, NO_MEMBERS, retaining, withMembers } from "./members";
+import type { RoomList } from "./roomList";
+import type { ChatStore } from "./store";
+import type { People } from "./users";
+
+const AT_ONCE = 500;
+/** Larger rooms show the members of the first pages only; the rest is found by search. */
+const MOST = 2_000;
+
+/** Who is in the rooms: read into the store, added, changed and removed. */
+export class Membership {
+  readonly #api: KodamaApi;
+  readonly #store: ChatStore;
+  readonly #people: People;
+  readonly #rooms: RoomList;
+  /** Rooms and people who were not among their members and have been looked for there. */
+  readonly #met = new Set<string>();
+
+  constructor(api: KodamaApi, store: ChatStore, people: People, rooms: RoomList) {
+    this.#api = api;
+    this.#store = store;
+    this.#people = people;
+    this.#rooms = rooms;
+  }
+
+  /** Reads who is in a room, up to a bound. */
+  async load(roomId: string): Promise<void> {
+    const store = this.#store;
+    const seen = new Set<string>();
+    try {
+      let cursor: string | undefined;
+      do {
+        const page = await this.#api.members(roomId, { limit: AT_ONCE, cursor });
+        cursor = page.nextCursor;
+        for (const member of page.members) {
+          seen.add(member.userId);
+        }
+        this.#people.learn(page.members);
+        const known = store.getState().members.get(roomId) ?? NO_MEMBERS;
+        this.#putMembers(roomId, withMembers(known, page.members, cursor === undefined));
+      } while (cursor !== undefined && seen.size < MOST);
+      const list = store.getState().members.get(roomId);
+      if (list) {
+        // Who was known from an earlier time and is not there any more has left.
+        this.#putMembers(roomId, retaining(list, seen));
+      }
+    } catch {
+      const { members, rooms } = store.getState();
+      const known = members.get(roomId);
+      // Of a room that has just ended there is nothing to tell.
+      if (known?.status !== "ready" && rooms.has(roomId)) {
+        this.#putMembers(roomId, { ...(known ?? NO_MEMBERS), status: "failed" });
+      }
+    }
+  }
+
+  /** Reads a room and its members again. */
+  async refresh(roomId: string): Promise<void> {
+    await Promise.all([this.#rooms.loadOne(roomId), this.load(roomId)]);
+  }
+
+  async invite(roomId: string, users: readonly User[]): Promise<void> {
+    for (const user of users) {
+      await this.#api.putMember(roomId, user.userId, "member");
+    }
+    await this.refresh(roomId);
+  }
+
+  async setRole(roomId: string, userId: string, role: Role): Promise<void> {
+    await this.#api.putMember(roomId, userId, role);
+    await this.refresh(roomId);
+  }
+
+  async remove(roomId: string, userId: string): Promise<void> {
+    await this.#api.removeMember(roomId, userId);
+    await this.refresh(roomId);
+  }
+
+  /** After an absence: who is known is read again. */
+  catchUp(): void {
+    this.#met.clear();
+    for (const roomId of this.#store.getState().members.keys()) {
+      void this.load(roomId);
+    }
+  }
+
+  /**
+   * Somebody does something in a room whose members are known, and is not among them: they have come
+   * in since, which only they are told.
+   */
+  meet(roomId: string, userId: string): void {
+    const list = this.#store.getState().members.get(roomId);
+    const pair = `${roomId} ${userId}`;
+    if (list?.complete && !list.byId.has(userId) && !this.#met.has(pair)) {
+      this.#met.add(pair);
+      void this.refresh(roomId);
+    }
+  }
+
+  #putMembers(roomId: string, list: MemberList): void {
+    this.#store.setState((state) => ({ members: new Map(state.members).set(roomId, list) }));
+  }
+}

@@ -1,0 +1,46 @@
+import type { KodamaApi, Message, Room } from "@kodama/client";
+import { withState } from "./messageUpdates";
+import type { Refresher } from "./refresher";
+import { ServerList } from "./serverList";
+
+const PAGE = 50;
+
+/** Whether another user's message mentions this user, directly or with `@all`. The server decides. */
+export function mentionsUser(message: Message, userId: string): boolean {
+  return (
+    message.userId !== userId &&
+    (message.mentions ?? []).some((one) => (one.userId ?? userId) === userId)
+  );
+}
+
+/** Whether the room lists this message among the user's unread mentions. */
+export function isUnreadMention(room: Room | undefined, seq: number): boolean {
+  return (room?.mentions ?? []).some((one) => one.seq === seq);
+}
+
+/** The messages that mention this user, newest first. */
+export class Mentions {
+  readonly #selfId: string;
+  readonly list: ServerList<Message>;
+
+  constructor(api: Pick<KodamaApi, "mentions">, selfId: string, refresher: Refresher) {
+    this.#selfId = selfId;
+    this.list = new ServerList("mentions", refresher, async (cursor) => {
+      const { messages, nextCursor } = await api.mentions({ limit: PAGE, cursor });
+      return { items: messages, nextCursor };
+    });
+  }
+
+  /** Applies a new, edited or deleted message. */
+  changed(message: Message): void {
+    // The server also lists the user's own messages that mention them by name.
+    const isMention = (one: Message) =>
+      mentionsUser(one, this.#selfId) ||
+      !!one.mentions?.some(({ userId }) => userId === this.#selfId);
+    const isListed = this.list.items.some(({ messageId }) => messageId === message.messageId);
+    if (isListed !== isMention(message) || (isListed && message.editedAt)) {
+      this.list.loadSoon();
+    }
+    this.list.change((messages) => withState(messages, message).filter(isMention));
+  }
+}

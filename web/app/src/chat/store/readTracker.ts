@@ -1,0 +1,209 @@
+import {
+  isInRoom,
+  type KodamaClient,
+  type MarkedUnread,
+  type Message,
+  ProblemError,
+  type Room,
+} from "@kodama/client";
+import { forget, remember, remembered } from "../../browser/storage";
+import type { Refresher } from "./refresher";
+import type { RoomList } from "./roomList";
+import { readUpTo, withMentions, withUpdate } from "./rooms";
+import type { ChatStore } from "./store";
+import { find, type Threads } from "./threads";
+
+/** The most mentions in one request. */
+const BATCH = 200;
+
+/** The parts of a `Chat` that reads use. */
+export interface ChatParts {
+  readonly client: KodamaClient;
+  readonly store: ChatStore;
+  readonly refresher: Refresher;
+  readonly rooms: RoomList;
+  readonly threads: Threads;
+}
+
+/** What the user has read in one room and the server has not confirmed. */
+interface Pending {
+  /** The room's read marker, or 0. */
+  seq: number;
+  /** Read markers by the `seq` of the thread's first message. */
+  threads: Record<string, number>;
+  /** By the `seq` of a seen mention: whether the room itself shows the message. */
+  mentions: Record<string, boolean>;
+}
+
+/**
+ * Reports what the user has seen: room markers, thread markers and mentions, each independent of the
+ * others. A read shows at once, and is kept over outages and reloads until the server has it.
+ */
+export class Reads {
+  /** Rooms in which the user marked a message unread. Nothing in them is read until they are opened again. */
+  readonly held = new Set<string>();
+  readonly #chat: ChatParts;
+  readonly #key: string;
+  readonly #pending = new Map<string, Pending>();
+  /** The highest marker that this page has reported for each thread. */
+  readonly #threadMarkers = new Map<string, number>();
+
+  constructor(chat: ChatParts, userId: string) {
+    this.#chat = chat;
+    this.#key = `kodama.reads.${userId}`;
+  }
+
+  /** Sends what an earlier page could not. */
+  resume(): void {
+    for (const [roomId, pending] of Object.entries(this.#stored())) {
+      this.#change(roomId, (own) => Object.assign(own, pending));
+      this.#chat.client.read(roomId, pending.seq);
+    }
+  }
+
+  /** For signing out. */
+  clear(): void {
+    this.#pending.clear();
+    forget(this.#key);
+  }
+
+  room(roomId: string, seq: number): void {
+    this.#chat.client.read(roomId, seq);
+    if (seq > (this.#chat.store.getState().rooms.get(roomId)?.readSeq ?? seq)) {
+      this.#change(roomId, (pending) => {
+        pending.seq = seq;
+      });
+    }
+  }
+
+  thread(roomId: string, rootSeq: number, seq: number): void {
+    const { threads, store } = this.#chat;
+    const key = `${roomId} ${rootSeq}`;
+    const listed = () => find(threads.list.items, roomId, rootSeq);
+    const before = listed();
+    if (seq <= Math.max(this.#threadMarkers.get(key) ?? rootSeq, before?.readSeq ?? 0)) {
+      return;
+    }
+    this.#threadMarkers.set(key, seq);
+    threads.read(roomId, rootSeq, seq);
+    if (before?.unread && !listed()?.unread) {
+      store.setState(({ rooms }) => ({
+        rooms: withUpdate(rooms, roomId, (room) => ({
+          ...room,
+          unreadThreads: Math.max(0, (room.unreadThreads ?? 0) - 1),
+        })),
+      }));
+    }
+    this.#change(roomId, (pending) => {
+      pending.threads[rootSeq] = seq;
+    });
+  }
+
+  mention(message: Message): void {
+    const isShown = isInRoom(message);
+    if (!isShown || !this.held.has(message.roomId)) {
+      this.#change(message.roomId, (pending) => {
+        pending.mentions[message.seq] = isShown;
+      });
+    }
+  }
+
+  /** The server's marker of the room has reached `seq`. */
+  confirm(roomId: string, seq: number): void {
+    const pending = this.#pending.get(roomId);
+    if (pending?.seq && pending.seq <= seq) {
+      pending.seq = 0;
+      this.#keep(roomId, pending);
+    }
+  }
+
+  /** Drops the unsent reads that would undo "mark unread". */
+  markedUnread({ roomId, readSeq }: MarkedUnread): void {
+    this.held.add(roomId);
+    this.#change(roomId, (pending) => {
+      const isOnline = this.#chat.client.connection.get().status === "online";
+      pending.seq = isOnline ? 0 : Math.min(pending.seq, readSeq);
+      for (const [seq, isShown] of Object.entries(pending.mentions)) {
+        if (isShown && Number(seq) > readSeq) {
+          delete pending.mentions[seq];
+        }
+      }
+    });
+  }
+
+  /** Returns a room as it will be once the server has the pending reads. */
+  applyTo(room: Room): Room {
+    const pending = this.#pending.get(room.roomId);
+    if (!pending) {
+      return room;
+    }
+    const { mentions = [] } = room;
+    const unseen = mentions.filter(({ seq }) => !(seq in pending.mentions));
+    const read = readUpTo(room, Math.min(pending.seq, room.lastSeq));
+    return unseen.length < mentions.length ? withMentions(read, unseen) : read;
+  }
+
+  #change(roomId: string, change: (pending: Pending) => void): void {
+    const { store, refresher } = this.#chat;
+    const pending = this.#pending.get(roomId) ?? { seq: 0, threads: {}, mentions: {} };
+    change(pending);
+    if (this.#keep(roomId, pending)) {
+      refresher.soon(`reads ${roomId}`, () => this.#send(roomId));
+    }
+    store.setState(({ rooms }) => ({
+      rooms: withUpdate(rooms, roomId, (room) => this.applyTo(room)),
+    }));
+  }
+
+  /** Sends thread markers and mentions. The live connection sends the room's marker. */
+  async #send(roomId: string): Promise<void> {
+    const { client, rooms, threads } = this.#chat;
+    const pending = this.#pending.get(roomId);
+    if (!pending) {
+      return;
+    }
+    for (const [rootSeq, seq] of Object.entries(pending.threads)) {
+      await client.api.threads.markRead(roomId, Number(rootSeq), seq).catch(unlessRejected);
+      if (pending.threads[rootSeq] === seq) {
+        delete pending.threads[rootSeq];
+      }
+      threads.list.loadSoon();
+    }
+    for (;;) {
+      const seqs = Object.keys(pending.mentions).slice(0, BATCH).map(Number);
+      if (seqs.length === 0) {
+        break;
+      }
+      await client.api.markMentionsRead(roomId, { seqs }).catch(unlessRejected);
+      for (const seq of seqs) {
+        delete pending.mentions[seq];
+      }
+    }
+    this.#keep(roomId, pending);
+    rooms.invalidate(roomId);
+  }
+
+  /** Stores a room's entry beside those of other tabs. Returns whether it needs an HTTP request. */
+  #keep(roomId: string, pending: Pending): boolean {
+    const needsRequest = Object.keys({ ...pending.threads, ...pending.mentions }).length > 0;
+    this.#pending.set(roomId, pending);
+    const entry = needsRequest || pending.seq > 0 ? pending : undefined;
+    remember(this.#key, JSON.stringify({ ...this.#stored(), [roomId]: entry }));
+    return needsRequest;
+  }
+
+  #stored(): Record<string, Pending> {
+    try {
+      return { ...JSON.parse(remembered(this.#key) ?? "{}") };
+    } catch {
+      return {};
+    }
+  }
+}
+
+/** Ignores that the room or message is gone, which no retry changes. */
+function unlessRejected(error: unknown): void {
+  if (!(error instanceof ProblemError && /^(not_|invalid$)/.test(error.code))) {
+    throw error;
+  }
+}

@@ -1,0 +1,254 @@
+import { type KodamaApi, type NewRoom, ProblemError, type Room, type User } from "@kodama/client";
+import type { Refresher } from "./refresher";
+import { merged, without } from "./rooms";
+import { heardSince } from "./snapshot";
+import type { ChatStore } from "./store";
+import type { People } from "./users";
+
+const FOUND = 20;
+/** The counts cover the loaded rooms, so at least this many are loaded without scrolling. */
+const EAGER = 1_000;
+const LARGEST_PAGE = 500;
+
+/** This person's rooms: read into the store, made, entered and left. */
+export class RoomList {
+  readonly #api: KodamaApi;
+  readonly #store: ChatStore;
+  readonly #people: People;
+  /** Rooms that this tab is leaving or deleting: that needs no telling. */
+  readonly #leaving = new Set<string>();
+
+  readonly #refresher: Refresher;
+  readonly #withPendingReads: (room: Room) => Room;
+  /** Orders requests and events. */
+  #clock = 0;
+  /** By room: when the last event changed it, and when the request for its stored state began. */
+  readonly #changedAt = new Map<string, number>();
+  readonly #fetchedAt = new Map<string, number>();
+
+  constructor(
+    api: KodamaApi,
+    store: ChatStore,
+    people: People,
+    refresher: Refresher,
+    withPendingReads: (room: Room) => Room,
+  ) {
+    this.#refresher = refresher;
+    this.#withPendingReads = withPendingReads;
+    this.#api = api;
+    this.#store = store;
+    this.#people = people;
+  }
+
+  /** Whether this tab gave the room up by itself. */
+  isLeaving(roomId: string): boolean {
+    return this.#leaving.has(roomId);
+  }
+
+  /** An event changed the room, so responses in flight are stale. */
+  touch(roomId: string): void {
+    this.#changedAt.set(roomId, ++this.#clock);
+  }
+
+  /** The room changed in a way that only the server knows. */
+  invalidate(roomId: string): void {
+    this.touch(roomId);
+    this.#refetch(roomId);
+  }
+
+  /** Fetches the room soon, unless the user reads it to its end first. */
+  doubtCount(roomId: string, isInDoubt: boolean): void {
+    const key = `count ${roomId}`;
+    if (isInDoubt) {
+      this.#refresher.soon(key, () => this.loadOne(roomId));
+    } else {
+      this.#refresher.cancel(key);
+    }
+  }
+
+  /** Fetches the room list. A failure is retried. */
+  async load(): Promise<void> {
+    try {
+      await this.#refresher.now("rooms", this.#fetchAll);
+    } catch {
+      this.#store.setState((state) => ({
+        roomsStatus: state.roomsStatus === "ready" ? "ready" : "failed",
+      }));
+    }
+  }
+
+  loadSoon(): void {
+    this.#refresher.soon("rooms", this.#fetchAll);
+  }
+
+  readonly #fetchAll = async (): Promise<void> => {
+    const store = this.#store;
+    const wanted = Math.max(EAGER, store.getState().rooms.size);
+    const listed = new Set<string>();
+    let cursor: string | undefined;
+    do {
+      const accept = this.#begin();
+      const page = await this.#api.rooms(cursor ? { cursor, limit: LARGEST_PAGE } : {});
+      accept(page.rooms, true);
+      cursor = page.nextCursor;
+      for (const { roomId } of page.rooms) {
+        listed.add(roomId);
+      }
+    } while (cursor !== undefined && listed.size < wanted);
+    store.setState({ roomsCursor: cursor });
+    for (const { roomId, role } of store.getState().rooms.values()) {
+      if (role !== null && !listed.has(roomId)) {
+        this.#refetch(roomId); // The user may have left it.
+      }
+    }
+  };
+
+  /** Reads the next page of the room list; nothing when all are there. */
+  async loadMore(): Promise<void> {
+    const cursor = this.#store.getState().roomsCursor;
+    if (cursor === undefined) {
+      return;
+    }
+    const accept = this.#begin();
+    const page = await this.#api.rooms({ cursor });
+    accept(page.rooms);
+    this.#store.setState((state) => ({
+      roomsCursor: state.roomsCursor === cursor ? page.nextCursor : state.roomsCursor,
+    }));
+  }
+
+  /** Reads into the list those rooms with a text in their names that are on none of its pages yet. */
+  async find(query: string, signal: AbortSignal): Promise<readonly Room[]> {
+    const { roomsCursor } = this.#store.getState();
+    if (roomsCursor === undefined) {
+      return [];
+    }
+    const accept = this.#begin();
+    const { rooms } = await this.#api.rooms({ query, limit: FOUND }, { signal });
+    accept(rooms);
+    return rooms;
+  }
+
+  /** Reads one room; one that is not there for this person is remembered as absent. A failure is retried. */
+  async loadOne(roomId: string): Promise<void> {
+    await this.#refresher
+      .now(`room ${roomId}`, () => this.#fetchOne(roomId))
+      .catch(() => undefined);
+  }
+
+  #refetch(roomId: string): void {
+    this.doubtCount(roomId, false);
+    this.#refresher.soon(`room ${roomId}`, () => this.#fetchOne(roomId));
+  }
+
+  async #fetchOne(roomId: string): Promise<void> {
+    const accept = this.#begin();
+    const startedAt = this.#clock;
+    try {
+      accept([await this.#api.room(roomId)]);
+    } catch (error) {
+      // By the server's own word: a proxy that has lost its server answers 404 too.
+      const isAbsent =
+        error instanceof ProblemError && (error.code === "not_found" || error.code === "invalid");
+      const newest = Math.max(this.#changedAt.get(roomId) ?? 0, this.#fetchedAt.get(roomId) ?? 0);
+      if (!isAbsent || newest > startedAt) {
+        throw error;
+      }
+      this.#fetchedAt.set(roomId, startedAt);
+      this.#store.setState((state) => ({
+        rooms: without(state.rooms, roomId),
+        absent: new Set(state.absent).add(roomId),
+      }));
+    }
+  }
+
+  /**
+   * Call before a request. Returns the function that stores the rooms of its response. A room that an event
+   * has changed in the meantime is fetched again.
+   */
+  #begin(): (fresh: readonly Room[], isList?: boolean) => void {
+    const store = this.#store;
+    const startedAt = ++this.#clock;
+    const before = store.getState().rooms;
+    return (fresh, isList) => {
+      const state = store.getState();
+      const { lastVisit } = state;
+      const rooms = new Map(isList ? heardSince(state.rooms, lastVisit) : state.rooms);
+      const absent = new Set(state.absent);
+      for (const room of fresh) {
+        const { roomId } = room;
+        if ((this.#fetchedAt.get(roomId) ?? 0) > startedAt) {
+          continue;
+        }
+        const known = rooms.get(roomId);
+        const isStale = (this.#changedAt.get(roomId) ?? 0) > startedAt;
+        const isBehind = known !== before.get(roomId) && (known?.lastSeq ?? 0) > room.lastSeq;
+        if (isStale || isBehind) {
+          this.#refetch(roomId);
+        }
+        if (isStale && before.has(roomId) && !lastVisit) {
+          continue;
+        }
+        this.#fetchedAt.set(roomId, startedAt);
+        absent.delete(roomId);
+        const next = this.#withPendingReads(room);
+        rooms.set(roomId, isBehind ? merged(known, next) : next);
+      }
+      store.setState({ rooms, absent, ...(isList && { roomsStatus: "ready", lastVisit: null }) });
+      this.#people.learn(fresh.flatMap(({ roomId }) => rooms.get(roomId)?.peer ?? []));
+    };
+  }
+
+  create(room: NewRoom): Promise<Room> {
+    return this.#put(this.#api.createRoom(room));
+  }
+
+  direct(user: User): Promise<Room> {
+    return this.create({ roomType: "direct", memberIds: [user.userId] });
+  }
+
+  async join(roomId: string): Promise<void> {
+    this.#leaving.delete(roomId);
+    await this.#api.join(roomId);
+    await this.loadOne(roomId);
+  }
+
+  async leave(roomId: string): Promise<void> {
+    await this.#quietly(roomId, () => this.#api.leave(roomId));
+  }
+
+  async rename(roomId: string, name: string): Promise<void> {
+    await this.#put(this.#api.updateRoom(roomId, { name }));
+  }
+
+  async archive(roomId: string, archived: boolean): Promise<void> {
+    await this.#put(this.#api.updateRoom(roomId, { archived }));
+  }
+
+  async delete(roomId: string): Promise<void> {
+    await this.#quietly(roomId, () => this.#api.deleteRoom(roomId));
+  }
+
+  /** Gives a room up without a notice about it. */
+  async #quietly(roomId: string, giveUp: () => Promise<void>): Promise<void> {
+    this.#leaving.add(roomId);
+    try {
+      await giveUp();
+    } catch (error) {
+      this.#leaving.delete(roomId);
+      throw error;
+    }
+    if (this.#store.getState().rooms.has(roomId)) {
+      // The event is still on its way, or the user has been added again.
+      this.invalidate(roomId);
+      this.#store.setState((state) => ({ rooms: without(state.rooms, roomId) }));
+    }
+  }
+
+  /** The response to a change lacks the user's counts and settings, so the room is fetched. */
+  async #put(request: Promise<Room>): Promise<Room> {
+    const room = await request;
+    await this.loadOne(room.roomId);
+    return room;
+  }
+}

@@ -1,0 +1,70 @@
+import type { KodamaApi, LocalChanges, Message } from "@kodama/client";
+import { withState } from "./messageUpdates";
+import type { Refresher } from "./refresher";
+import { ServerList } from "./serverList";
+
+/** As many are known at once; who keeps more finds the others in the list, page by page. */
+const PAGE = 200;
+
+/** The messages that this person keeps for later, saved last first. */
+export class Saved {
+  readonly #changes: Pick<LocalChanges, "save" | "unsave" | "pending">;
+  readonly list: ServerList<Message>;
+
+  constructor(
+    api: Pick<KodamaApi, "savedMessages">,
+    changes: Pick<LocalChanges, "save" | "unsave" | "pending">,
+    refresher: Refresher,
+  ) {
+    this.#changes = changes;
+    this.list = new ServerList("saved", refresher, async (cursor) => {
+      const { messages, nextCursor } = await api.savedMessages({ limit: PAGE, cursor });
+      return { items: this.#withPending(messages, cursor === undefined), nextCursor };
+    });
+  }
+
+  has(messageId: string): boolean {
+    return this.list.items.some((one) => one.messageId === messageId);
+  }
+
+  /** Keeps a message, or lets it go: at once here, and on the server as soon as that is possible. */
+  toggle(message: Message): void {
+    const isSaved = this.has(message.messageId);
+    this.#changes[isSaved ? "unsave" : "save"](message);
+    this.#put(message, !isSaved);
+  }
+
+  /** Applies an edit or a deletion. */
+  changed(message: Message): void {
+    if (message.messageType === "deleted" && this.has(message.messageId)) {
+      this.list.loadSoon(); // The next page moves up.
+    }
+    this.list.change((messages) =>
+      withState(messages, message).filter(({ messageType }) => messageType !== "deleted"),
+    );
+  }
+
+  /** What the server answers, as it will be once it has what was done here. */
+  #withPending(messages: readonly Message[], isBeginning: boolean): readonly Message[] {
+    let list = messages;
+    for (const { deed } of this.#changes.pending.get()) {
+      if (deed.kind !== "save" && deed.kind !== "unsave") {
+        continue;
+      }
+      const isIt = ({ messageId }: Message) => messageId === deed.messageId;
+      const known = list.find(isIt) ?? this.list.items.find(isIt);
+      list = list.filter((one) => !isIt(one));
+      if (deed.kind === "save" && isBeginning && known) {
+        list = [known, ...list];
+      }
+    }
+    return list;
+  }
+
+  #put(message: Message, isSaved: boolean): void {
+    this.list.change((messages) => {
+      const others = messages.filter(({ messageId }) => messageId !== message.messageId);
+      return isSaved ? [message, ...others] : others;
+    });
+  }
+}

@@ -1,0 +1,24 @@
+import type { User } from "@kodama/client";
+import { useEffect } from "react";
+import { useChat, useChatState } from "../context";
+import { nameOf } from "./names";
+
+/** The people of these ids, as far as their names are known; the others are asked for. */
+export function usePeople(
+  userIds: readonly string[],
+): readonly Pick<User, "userId" | "displayName">[] {
+  const chat = useChat();
+  const known = useChatState((state) => state.people);
+  useEffect(() => {
+    for (const userId of userIds) {
+      if (!known.has(userId)) {
+        chat.people.want(userId);
+      }
+    }
+  }, [chat, known, userIds]);
+  // One string, so that the selector's result is stable.
+  const names = useChatState((state) =>
+    userIds.map((userId) => nameOf(state, userId)).join("\n"),
+  ).split("\n");
+  return userIds.map((userId, i) => ({ userId, displayName: names[i] || "…" }));
+}

@@ -1,0 +1,180 @@
+import { isInRoom, type Message, type PendingChange, type StateChange } from "@kodama/client";
+import { isUnreadMention, type Mentions, mentionsUser } from "./mentions";
+import type { ChatParts, Reads } from "./readTracker";
+import { type Rooms, withChanged, withMessage, withRead, withUnread } from "./rooms";
+import type { Saved } from "./saved";
+import type { People } from "./users";
+
+interface OwnStateParts extends ChatParts {
+  readonly reads: Reads;
+  readonly mentions: Mentions;
+  readonly saved: Saved;
+  readonly people: People;
+}
+
+/**
+ * Keeps the user's own state equal to the server's: unread counts, mentions, threads, saved messages,
+ * settings and profile. A plain message is counted here. Every event whose result only the server knows
+ * causes a refetch. Returns the functions that stop listening.
+ */
+export function followOwnState(chat: OwnStateParts): (() => void)[] {
+  const { client, store, refresher, rooms, reads, threads, mentions, saved } = chat;
+  const selfId = client.userId;
+  const roomOf = (roomId: string) => store.getState().rooms.get(roomId);
+  const update = (next: (rooms: Rooms) => Rooms) =>
+    store.setState((state) => ({ rooms: next(state.rooms) }));
+
+  function loadSelf(): void {
+    void refresher.now("self", async (isLatest) => {
+      const self = await client.api.me();
+      if (isLatest()) {
+        store.setState({ self });
+        chat.people.learn([self]);
+      }
+    });
+  }
+
+  function loadSettings(): void {
+    void refresher.now("settings", async (isLatest) => {
+      const notificationSettings = await client.api.notificationSettings();
+      if (isLatest()) {
+        store.setState({ notificationSettings });
+      }
+    });
+  }
+
+  function loadListsSoon(): void {
+    threads.invalidate();
+    mentions.list.loadSoon();
+    saved.list.loadSoon();
+  }
+
+  function loadAll(): void {
+    refresher.reset();
+    if (store.getState().roomsStatus === "loading") {
+      rooms.loadSoon(); // The request in flight began before the connection.
+    } else {
+      void rooms.load();
+    }
+    loadSelf();
+    loadListsSoon();
+    loadSettings();
+  }
+
+  function onMessage(message: Message): void {
+    const { roomId, seq } = message;
+    const room = roomOf(roomId);
+    update((all) => withMessage(all, message, selfId));
+    mentions.changed(message);
+    const isFollowed = threads.heard(message);
+    if (!room) {
+      void rooms.loadOne(roomId);
+    } else if (isFollowed || mentionsUser(message, selfId) || seq > room.lastSeq + 1) {
+      rooms.invalidate(roomId);
+    } else if (message.userId === selfId) {
+      rooms.doubtCount(roomId, true);
+    }
+  }
+
+  function onChanged(message: Message): void {
+    const { roomId, seq } = message;
+    const room = roomOf(roomId);
+    const isDeleted = message.messageType === "deleted";
+    update((all) => withChanged(all, message));
+    for (const list of [saved, threads, mentions]) {
+      list.changed(message);
+    }
+    const wasCounted =
+      (isInRoom(message) && seq > (room?.readSeq ?? 0)) ||
+      (message.threadSeq !== undefined && room?.unreadThreads);
+    const changesMention = isUnreadMention(room, seq) !== mentionsUser(message, selfId);
+    if (isDeleted ? wasCounted || changesMention : message.editedAt && changesMention) {
+      rooms.invalidate(roomId);
+    } else if (isDeleted || message.editedAt || seq >= (room?.lastMessage?.seq ?? 0)) {
+      rooms.touch(roomId);
+    }
+  }
+
+  function onState({ changed, roomId }: StateChange): void {
+    if (roomId !== undefined && /^(mentions|threads|room_settings)$/.test(changed)) {
+      rooms.invalidate(roomId);
+    }
+    if (changed === "threads") {
+      threads.invalidate();
+    } else if (changed === "saved") {
+      saved.list.loadSoon();
+    } else if (changed === "settings") {
+      loadSettings();
+    } else if (changed === "all") {
+      loadAll();
+    }
+  }
+
+  /** A change made here shows at once. If the server rejects or ignores it, no event corrects the page. */
+  let pending: readonly PendingChange[] = [];
+  function onPendingChanges(): void {
+    const before = pending;
+    pending = client.changes.pending.get();
+    const remaining = new Set(pending.map(({ clientId }) => clientId));
+    for (const { clientId, roomId, deed } of before) {
+      if (!remaining.has(clientId)) {
+        onState({ changed: STATE_OF[deed.kind.replace(/^un/, "")] ?? "", roomId });
+      }
+    }
+  }
+
+  loadSelf();
+  loadSettings();
+  return [
+    client.changes.pending.subscribe(onPendingChanges),
+    client.on("welcome", loadAll),
+    client.on("state", onState),
+    client.on("message", onMessage),
+    client.on("changed", onChanged),
+    client.on("people", (users) => users.some(({ userId }) => userId === selfId) && loadSelf()),
+    client.on("room", ({ roomId, change }) => {
+      rooms.touch(roomId);
+      if (change !== "updated") {
+        loadListsSoon();
+      }
+      if (change === "removed" || change === "deleted") {
+        reads.confirm(roomId, Number.POSITIVE_INFINITY);
+      }
+    }),
+    client.on("outbox", ({ roomId, threadSeq, state, seq }) => {
+      if (threadSeq !== undefined) {
+        return;
+      }
+      if (state === "queued") {
+        reads.held.delete(roomId);
+      }
+      // The user's own message is read, unless that would skip messages that were never on screen.
+      const room = roomOf(roomId);
+      if (state === "confirmed" && seq && (room?.unread === 0 || room?.readSeq === seq - 1)) {
+        reads.room(roomId, seq);
+      }
+    }),
+    client.on("read", (mark) => {
+      const { roomId, userId, seq } = mark;
+      if (userId === selfId) {
+        reads.confirm(roomId, seq);
+        rooms.touch(roomId);
+        update((all) => withRead(all, mark, selfId));
+        const room = roomOf(roomId);
+        rooms.doubtCount(roomId, !!room && room.readSeq < (room.lastMessage?.seq ?? room.lastSeq));
+      }
+    }),
+    client.on("unread", (mark) => {
+      reads.markedUnread(mark);
+      update((all) => withUnread(all, mark));
+      rooms.invalidate(mark.roomId);
+    }),
+  ];
+}
+
+/** The state that each kind of local change affects. */
+const STATE_OF: Readonly<Record<string, StateChange["changed"]>> = {
+  save: "saved",
+  follow: "threads",
+  markUnread: "mentions",
+};

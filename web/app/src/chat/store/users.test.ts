@@ -1,0 +1,62 @@
+import type { User } from "@kodama/client";
+import { expect, it, vi } from "vitest";
+import { until } from "../../../test/until";
+import { member, OTHER, room, SELF } from "../../../test/values";
+import { NO_MEMBERS, withMembers } from "./members";
+import { createChatStore } from "./store";
+import { People } from "./users";
+
+const looking = (displayName: string, more: Partial<User> = {}): User => ({
+  userId: OTHER,
+  username: "other",
+  displayName,
+  ...more,
+});
+
+function setUp() {
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
+  const user = vi.fn(async () => looking("Ken"));
+  return { store, user, people: new People({ user, findUsers: async () => [] }, store) };
+}
+
+it("shouldReadAgainAfterAnAbsenceWhoWasReadOneByOne", async () => {
+  const { store, user, people } = setUp();
+  people.want(OTHER);
+  people.want(OTHER);
+  await until(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Ken"));
+  expect(user).toHaveBeenCalledOnce();
+
+  user.mockResolvedValue(looking("Kenji"));
+  people.catchUp();
+
+  await until(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Kenji"));
+});
+
+it("shouldShowANewLookWhereverTheOldOneStood", () => {
+  const { store, people } = setUp();
+  const before = looking("Kenji", { status: { text: "away" } });
+  people.learn([before]);
+  const direct = room({ roomType: "direct", name: null, peer: before });
+  store.setState({
+    rooms: new Map([[direct.roomId, direct]]),
+    members: new Map([
+      [direct.roomId, withMembers(NO_MEMBERS, [member(OTHER, { ...before, readSeq: 7 })], true)],
+    ]),
+  });
+
+  people.learn([looking("Ken", { pictureUrl: "/p" })]);
+
+  const { rooms, members } = store.getState();
+  expect(rooms.get(direct.roomId)?.peer).toEqual(looking("Ken", { pictureUrl: "/p" }));
+  expect(members.get(direct.roomId)?.byId.get(OTHER)).toEqual(
+    member(OTHER, { ...looking("Ken", { pictureUrl: "/p" }), readSeq: 7 }),
+  );
+});
+
+it("shouldLeaveEverythingAsItIsWhenNobodyLooksDifferent", () => {
+  const { store, people } = setUp();
+  people.learn([looking("Ken")]);
+  const before = store.getState();
+  people.learn([looking("Ken")]);
+  expect(store.getState()).toBe(before);
+});

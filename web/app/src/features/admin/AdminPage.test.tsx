@@ -1,0 +1,379 @@
+import type { KeptRoom, Person } from "@kodama/client";
+import { render, screen, waitFor, within } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { SELF } from "../../../test/values";
+import { useTeamName } from "../../browser/teamName";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { createChatStore } from "../../chat/store/store";
+import { useLanguage } from "../../i18n/i18n";
+import ManagePage from "./AdminPage";
+import { duration, isFixed, withValue } from "./settings/settings";
+
+const BEN: Person = {
+  userId: "u-ben",
+  username: "ben",
+  displayName: "<i>Ben</i>",
+  admin: false,
+  deactivated: false,
+  createdAt: "2026-01-01T00:00:00.000Z",
+};
+const DESIGN: KeptRoom = {
+  roomId: "r-design",
+  roomType: "channel",
+  name: "Design",
+  membersCount: 2,
+  owner: { userId: "u-ben", username: "ben", displayName: "Ben", deactivated: true },
+  createdAt: "2026-01-01T00:00:00.000Z",
+  filesCount: 0,
+  filesBytes: 0,
+};
+const SETTINGS = {
+  name: "Morino",
+  registration: "invite",
+  invites: "members",
+  emoji: "members",
+  editWindowS: 600,
+  maxFileSize: 104_857_600,
+  retentionDays: 365,
+  roomRetention: "admins",
+  emailDomains: [],
+  fileQuota: 0,
+  fileQuotaPerPerson: 0,
+  fixed: ["registration"],
+} as const;
+
+const HOLD = {
+  holdId: "7",
+  userId: "u-ben",
+  name: "<i>Ben</i> (@ben)",
+  reason: "Case 26-114",
+  createdAt: "2026-01-01T00:00:00.000Z",
+};
+
+function show(admin = true) {
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self", admin });
+  const api = {
+    people: vi.fn(async () => ({ users: [BEN] })),
+    changePerson: vi.fn(async (_: string, change: object) => ({ ...BEN, ...change })),
+    resetPassword: vi.fn(async () => ({
+      code: "xyz",
+      url: "https://chat.example/reset/xyz",
+      expiresAt: "2027-01-02T03:00:00.000Z",
+    })),
+    removePerson: vi.fn(async () => undefined),
+    identities: vi.fn(async () => []),
+    expectIdentity: vi.fn(async (_: string, { email = "" }: { readonly email?: string }) => [
+      { identityId: "7", providerId: "company", provider: "Morino", label: email, expected: true },
+    ]),
+    rooms: {
+      list: vi.fn(async () => ({ rooms: [DESIGN] })),
+      change: vi.fn(async (_: string, { archived }: { readonly archived?: boolean }) => ({
+        ...DESIGN,
+        ...(archived ? { archivedAt: "2026-01-02T00:00:00.000Z" } : { owner: BEN }),
+      })),
+      successors: vi.fn(async () => [{ ...BEN, userId: "u-cai", displayName: "Cai" }]),
+      delete: vi.fn(async () => undefined),
+    },
+    settings: vi.fn(async () => SETTINGS),
+    metrics: vi.fn(async () => ({
+      timestamp: "2026-01-09T00:00:00.000Z",
+      processes: [{ oldestBackupAt: "2026-01-02T03:00:00.000Z" }, {}],
+    })),
+    holds: vi.fn(async () => [HOLD]),
+    hold: vi.fn(async () => HOLD),
+    releaseHold: vi.fn(async () => undefined),
+    changeSettings: vi.fn(async (change: object) => ({ ...SETTINGS, ...change })),
+    audit: vi.fn(async ({ cursor }: { readonly cursor?: string }) => ({
+      entries: [
+        {
+          timestamp: "2026-01-02T03:00:00.000Z",
+          userId: SELF,
+          action: cursor === undefined ? "user_deactivated" : "of_a_later_server",
+          target: "u-ben",
+          address: "192.0.2.1",
+        },
+      ],
+      ...(cursor === undefined && { nextCursor: "2" }),
+    })),
+  };
+  store.setState({
+    people: new Map([
+      [BEN.userId, BEN],
+      [SELF, { ...BEN, userId: SELF, displayName: "Self" }],
+    ]),
+  });
+  const access = { providers: async () => [{ providerId: "company", name: "Morino" }] };
+  const chat = {
+    client: { api: { admin: api, server: async () => ({}), access } },
+    store,
+    people: { want: vi.fn() },
+  };
+  render(
+    <ChatProvider value={chat as unknown as Chat}>
+      <ManagePage actionsSlot={null} />
+    </ChatProvider>,
+  );
+  const choose = async (item: string) => {
+    await userEvent.click(await screen.findByRole("button", { name: /^Actions for/ }));
+    await userEvent.click(screen.getByRole("menuitem", { name: item }));
+  };
+  return { api, choose };
+}
+
+beforeEach(() => useLanguage.getState().choose("en"));
+
+describe("the people of a server", () => {
+  it("shouldBeForAdministratorsOnly", () => {
+    const { api } = show(false);
+    expect(screen.getByText(/for the administrators/)).toBeVisible();
+    expect(api.people).not.toHaveBeenCalled();
+  });
+
+  it("shouldBeFoundByWhatIsTyped", async () => {
+    const { api } = show();
+    expect(await screen.findByText("<i>Ben</i>")).toBeVisible();
+    await userEvent.type(screen.getByRole("searchbox"), "be");
+    await waitFor(() =>
+      expect(api.people).toHaveBeenLastCalledWith(
+        { query: "be", cursor: undefined },
+        expect.anything(),
+      ),
+    );
+  });
+
+  it("shouldBeSavedAllOfThemAsAFileForSpreadsheets", async () => {
+    const { api } = show();
+    await screen.findByText("<i>Ben</i>");
+    const next = { users: [{ ...BEN, username: "cai", displayName: "=1+1" }] };
+    api.people.mockResolvedValueOnce({ users: [BEN], nextCursor: "2" } as never);
+    api.people.mockResolvedValueOnce(next);
+    const saved: Blob[] = [];
+    vi.stubGlobal("URL", {
+      createObjectURL: (file: Blob) => `blob:${saved.push(file)}`,
+      revokeObjectURL: () => undefined,
+    });
+    vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
+    await userEvent.click(screen.getByRole("button", { name: "Save as CSV" }));
+    await waitFor(() => expect(saved).toHaveLength(1));
+    const text = await new Promise<string>((resolve) => {
+      const reader = new FileReader();
+      reader.onload = () => resolve(String(reader.result));
+      reader.readAsText(saved[0] as Blob);
+    });
+    expect(text.split("\r\n")).toHaveLength(4);
+    expect(text).toContain("cai,'=1+1,");
+    vi.unstubAllGlobals();
+  });
+
+  it("shouldBeDeactivatedAfterAQuestionAndReturn", async () => {
+    const { api, choose } = show();
+    await choose("Deactivate");
+    const question = screen.getByRole("dialog");
+    await userEvent.click(within(question).getByRole("button", { name: "Deactivate" }));
+    expect(await screen.findByText("Deactivated")).toBeVisible();
+    await choose("Let return");
+    expect(api.changePerson).toHaveBeenLastCalledWith("u-ben", { deactivated: false });
+    await waitFor(() => expect(screen.queryByText("Deactivated")).toBeNull());
+  });
+
+  it("shouldGetALinkForANewPassword", async () => {
+    const { choose } = show();
+    await choose("Reset password");
+    expect(await screen.findByLabelText("Link for a new password")).toHaveValue(
+      "https://chat.example/reset/xyz",
+    );
+  });
+
+  it("shouldBeRemovedOnlyAfterASecondQuestion", async () => {
+    const { api, choose } = show();
+    await choose("Remove for good");
+    await userEvent.click(screen.getByRole("radio", { name: /Delete their messages/ }));
+    await userEvent.click(screen.getByRole("button", { name: "Continue" }));
+    expect(api.removePerson).not.toHaveBeenCalled();
+    expect(screen.getByText(/all their messages are deleted/)).toBeVisible();
+    await userEvent.click(screen.getByRole("button", { name: "Remove for good" }));
+    expect(api.removePerson).toHaveBeenCalledWith("u-ben", "delete");
+    await waitFor(() => expect(screen.queryByText("<i>Ben</i>")).toBeNull());
+  });
+});
+
+describe("the settings of a server", () => {
+  it("shouldHoldAtOnceAndSayWhatIsDecidedElsewhere", async () => {
+    const { api } = show();
+    await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+    const invites = await screen.findByRole("radiogroup", { name: "Who can invite" });
+    await userEvent.click(within(invites).getByRole("radio", { name: "Administrators" }));
+    expect(api.changeSettings).toHaveBeenCalledWith({ invites: "admins" });
+    expect(screen.queryByRole("radiogroup", { name: "Who can register" })).toBeNull();
+    expect(screen.getByText(/Set in the configuration/)).toBeVisible();
+    expect(screen.getByRole("option", { name: "10 minutes", selected: true })).toBeDefined();
+  });
+
+  it("shouldCallTheTeamAsItIsNamedFromThenOn", async () => {
+    show();
+    await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+    const name = await screen.findByRole("textbox", { name: "Name of the team" });
+    await userEvent.clear(name);
+    await userEvent.type(name, "Yakushima");
+    await userEvent.click(screen.getByRole("button", { name: "Save" }));
+    await waitFor(() => expect(useTeamName.getState().name).toBe("Yakushima"));
+  });
+
+  it("shouldBeNamedAsTheWireSpellsThem", () => {
+    expect(isFixed({ ...SETTINGS, fixed: ["edit_window_s"] }, "editWindowS")).toBe(true);
+    expect(isFixed({ ...SETTINGS, fixed: ["max_file_size"] }, "maxFileSize")).toBe(true);
+    expect(withValue([0, 900], 600)).toEqual([0, 600, 900]);
+    expect(duration(86_400, "en")).toBe("1 day");
+    expect(duration(5_400, "en")).toBe("90 minutes");
+  });
+});
+
+it("shouldShowWhereSomebodyIsSignedInAndEndThat", async () => {
+  const { api, choose } = show();
+  const phone = { signInId: "7", client: "", address: "192.0.2.0", lastUsedAt: BEN.createdAt };
+  const signIns = vi.fn(async () => [phone]).mockResolvedValueOnce([phone]);
+  const endSignIn = vi.fn(async () => undefined);
+  Object.assign(api, { signIns, endSignIn, credentials: async () => ({ credentials: [] }) });
+  await choose("Devices and tokens");
+  signIns.mockResolvedValue([]);
+  await userEvent.click(await screen.findByRole("button", { name: "Sign out" }));
+  expect(endSignIn).toHaveBeenCalledWith("u-ben", "7");
+  expect(await screen.findByText("Not signed in anywhere")).toBeVisible();
+});
+
+it("shouldListEveryPageOfCredentialsAndRevokeOne", async () => {
+  const { api, choose } = show();
+  const session = { credentialId: "9", kind: "session", createdAt: BEN.createdAt };
+  const token = { credentialId: "8", kind: "mcp_token", name: "Desk", createdAt: BEN.createdAt };
+  let older = [token];
+  const credentials = async (_: string, cursor?: string) =>
+    cursor === "9" ? { credentials: older } : { credentials: [session], nextCursor: "9" };
+  const revokeCredential = vi.fn(async () => {
+    older = [];
+  });
+  Object.assign(api, { signIns: async () => [], credentials, revokeCredential });
+  await choose("Devices and tokens");
+  expect(await screen.findByText("Assistant token (MCP)")).toBeVisible();
+  await userEvent.click(screen.getByRole("button", { name: "Revoke" }));
+  expect(revokeCredential).toHaveBeenCalledWith("u-ben", "8");
+  await waitFor(() => expect(screen.queryByText("Assistant token (MCP)")).toBeNull());
+});
+
+it("shouldAskTheLogForAPersonAnActionAndWholeDays", async () => {
+  const { api } = show();
+  await userEvent.click(screen.getByRole("radio", { name: "Log" }));
+  await userEvent.type(screen.getByLabelText("Person"), "ben");
+  await userEvent.selectOptions(screen.getByLabelText("What was done"), "Settings changed");
+  await userEvent.type(screen.getByLabelText("To", { selector: "input" }), "2026-12-24");
+  await waitFor(() =>
+    expect(api.audit).toHaveBeenLastCalledWith(
+      expect.objectContaining({
+        userId: "u-ben",
+        action: "settings_changed",
+        until: new Date(2026, 11, 25).toISOString(),
+      }),
+      expect.anything(),
+    ),
+  );
+});
+
+it("shouldTellWhoDidWhatPageByPage", async () => {
+  show();
+  await userEvent.click(screen.getByRole("radio", { name: "Log" }));
+  expect(await screen.findByText("Deactivated", { selector: "span" })).toBeVisible();
+  await userEvent.click(screen.getByRole("button", { name: "Load more" }));
+  expect(await screen.findByText("of_a_later_server")).toBeVisible();
+  expect(screen.getAllByRole("listitem")).toHaveLength(2);
+});
+
+it("shouldSayThatSomebodyWasInvitedWithoutANumber", async () => {
+  const { api } = show();
+  const entry = { timestamp: "2026-01-02T03:00:00.000Z", userId: "u-ben", target: "u-ben" };
+  const came = { ...entry, action: "user_registered", detail: "invitation 128884679599194112" };
+  api.audit.mockResolvedValue({ entries: [{ ...came, address: "192.0.2.1" }] });
+  await userEvent.click(screen.getByRole("radio", { name: "Log" }));
+  expect(await screen.findByText("by invitation")).toBeVisible();
+  expect(screen.queryByText(/128884679599194112/)).toBeNull();
+});
+
+it("shouldAskBeforeMessagesAreKeptForLess", async () => {
+  const { api } = show();
+  await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+  const kept = await screen.findByLabelText("How long messages are kept");
+  expect(await screen.findByText(/Backups go back 7 days/)).toBeVisible();
+  await userEvent.selectOptions(kept, "3 years");
+  expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 1095 });
+  await userEvent.selectOptions(kept, "30 days");
+  expect(api.changeSettings).toHaveBeenCalledTimes(1);
+  await userEvent.click(screen.getByRole("button", { name: "Delete older messages" }));
+  expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 30 });
+});
+
+it("shouldSayWhichCompanyAccountOpensSomebodysAccount", async () => {
+  const { api, choose } = show();
+  await choose("Company account");
+  expect(await screen.findByText("None yet")).toBeVisible();
+  await userEvent.type(screen.getByLabelText(/address/), "ben@morino.example{Enter}");
+  expect(await screen.findByText("Not used yet")).toBeVisible();
+  expect(api.expectIdentity).toHaveBeenCalledWith("u-ben", {
+    providerId: "company",
+    email: "ben@morino.example",
+  });
+});
+
+describe("the channels of a server", () => {
+  const open = async () => {
+    const shown = show();
+    await userEvent.click(screen.getByRole("radio", { name: "Channels" }));
+    await screen.findByText("Design");
+    return shown;
+  };
+
+  it("shouldBeGivenToSomebodyWhereTheOwnerHasLeft", async () => {
+    const { api, choose } = await open();
+    expect(screen.getAllByText("No owner")).toHaveLength(2);
+    await choose("Choose an owner");
+    await userEvent.click(await screen.findByRole("button", { name: /Cai/ }));
+    expect(api.rooms.change).toHaveBeenCalledWith("r-design", { ownerId: "u-cai" });
+    await waitFor(() => expect(screen.getAllByText("No owner")).toHaveLength(1));
+  });
+
+  it("shouldBeArchivedAfterAQuestion", async () => {
+    const { choose } = await open();
+    await choose("Archive");
+    const question = screen.getByRole("dialog");
+    await userEvent.click(within(question).getByRole("button", { name: "Archive" }));
+    await waitFor(() => expect(screen.getAllByText("Archived")).toHaveLength(2));
+  });
+
+  it("shouldBeDeletedOnlyByWhoTypesTheName", async () => {
+    const { api, choose } = await open();
+    await choose("Delete");
+    const button = within(screen.getByRole("dialog")).getByRole("button", { name: "Delete" });
+    await userEvent.type(screen.getByRole("textbox"), "Desig");
+    expect(button).toBeDisabled();
+    await userEvent.type(screen.getByRole("textbox"), "n");
+    await userEvent.click(button);
+    expect(api.rooms.delete).toHaveBeenCalledWith("r-design");
+    await waitFor(() => expect(screen.queryByText("Design")).toBeNull());
+  });
+});
+
+it("shouldHoldWhatSomebodyWritesAndReleaseIt", async () => {
+  const { api, choose } = show();
+  await choose("Legal hold");
+  await userEvent.type(screen.getByLabelText(/^Reason/), "Case 26-114");
+  await userEvent.click(screen.getByRole("button", { name: "Legal hold" }));
+  expect(api.hold).toHaveBeenCalledWith({ userId: "u-ben", reason: "Case 26-114" });
+  await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+  expect(await screen.findByText("<i>Ben</i> (@ben)")).toBeVisible();
+  await userEvent.click(screen.getByRole("button", { name: "Release" }));
+  api.holds.mockResolvedValue([]);
+  await userEvent.click(
+    within(screen.getByRole("dialog")).getByRole("button", { name: "Release" }),
+  );
+  expect(api.releaseHold).toHaveBeenCalledWith("7");
+  await waitFor(() => expect(screen.queryByText("<i>Ben</i> (@ben)")).toBeNull());
+});

@@ -1,0 +1,107 @@
+import type { AuditRange } from "@kodama/client";
+import { type ReactNode, useId } from "react";
+import { useT } from "../../../i18n/i18n";
+import { ACTIONS } from "./actions";
+
+/** What an administrator looks for in the log. */
+export interface Wanted {
+  /** A user name or an address, as it is typed. */
+  readonly person: string;
+  readonly action: string;
+  /** Days as the browser has them, `2026-12-24`; empty for none. */
+  readonly from: string;
+  readonly to: string;
+}
+
+export const EVERYTHING: Wanted = { person: "", action: "", from: "", to: "" };
+
+const BOX = "h-11 w-full rounded-lg border border-edge bg-raise px-2.5 text-base md:h-9 md:text-sm";
+
+/** The first moment of a day here, or of the one after. */
+function moment(day: string, after = 0): string | undefined {
+  if (day === "") {
+    return undefined;
+  }
+  const [year = 0, month = 1, date = 1] = day.split("-").map(Number);
+  return new Date(year, month - 1, date + after).toISOString();
+}
+
+/** The same for the server; both days are wanted whole. */
+export function rangeOf({ action, from, to }: Wanted, userId?: string): AuditRange {
+  return { userId, action: action || undefined, since: moment(from), until: moment(to, 1) };
+}
+
+export function AuditFilter({
+  wanted,
+  onChange,
+}: {
+  readonly wanted: Wanted;
+  readonly onChange: (wanted: Wanted) => void;
+}) {
+  const t = useT();
+  const change = (some: Partial<Wanted>) => onChange({ ...wanted, ...some });
+  return (
+    <div className="grid grid-cols-2 gap-3 pb-3 md:grid-cols-4">
+      <Labelled label={t("audit.person")}>
+        {(id) => (
+          <input
+            id={id}
+            type="search"
+            autoComplete="off"
+            value={wanted.person}
+            onChange={(event) => change({ person: event.target.value })}
+            className={BOX}
+          />
+        )}
+      </Labelled>
+      <Labelled label={t("audit.action")}>
+        {(id) => (
+          <select
+            id={id}
+            value={wanted.action}
+            onChange={(event) => change({ action: event.target.value })}
+            className={BOX}
+          >
+            <option value="">{t("audit.any")}</option>
+            {ACTIONS.map((one) => (
+              <option key={one} value={one}>
+                {t(`audit.${one}`)}
+              </option>
+            ))}
+          </select>
+        )}
+      </Labelled>
+      {(["from", "to"] as const).map((end) => (
+        <Labelled key={end} label={t(`audit.${end}`)}>
+          {(id) => (
+            <input
+              id={id}
+              type="date"
+              value={wanted[end]}
+              onChange={(event) => change({ [end]: event.target.value })}
+              className={BOX}
+            />
+          )}
+        </Labelled>
+      ))}
+    </div>
+  );
+}
+
+function Labelled({
+  label,
+  children,
+}: {
+  readonly label: string;
+  readonly children: (id: string) => ReactNode;
+}) {
+  const id = useId();
+  return (
+    <div className="min-w-0">
+      <label htmlFor={id} className="mb-1 block text-fine text-ink-soft">
+        {label}
+      </label>
+      {children(id)}
+    </div>
+  );
+}

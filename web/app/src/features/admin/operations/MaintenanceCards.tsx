@@ -1,0 +1,127 @@
+import type { StoredFiles } from "@kodama/client";
+import { CircleAlert, CircleCheck, TriangleAlert } from "lucide-react";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { useSize } from "../../../i18n/size";
+import { cx } from "../../../ui/classes";
+import { filesLevel, type Level, upkeep } from "./maintenance";
+import type { Process } from "./metrics";
+import { bytes } from "./scale";
+
+/** Disk, version, certificate and backup, each with what to do when it is not well. */
+export function UpkeepCards({
+  processes,
+  nowMs,
+  files = null,
+}: {
+  readonly processes: readonly Process[];
+  /** By the server's clock. */
+  readonly nowMs: number;
+  readonly files?: StoredFiles | null;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const size = useSize();
+  const now = new Date(nowMs);
+  const { disk, versions, certificate, backup } = upkeep(processes, nowMs);
+  return (
+    <dl className="grid gap-2 sm:grid-cols-2 md:gap-3 wide:grid-cols-5">
+      {disk && (
+        <Card
+          label={t("ops.disk")}
+          value={t("ops.disk.free", { free: bytes(disk.free) })}
+          detail={t("ops.disk.total", { total: bytes(disk.total) })}
+          level={disk.level}
+          advice={t(disk.level === "now" ? "ops.disk.full" : "ops.disk.low")}
+        />
+      )}
+      {files && (
+        <Card
+          label={t("ops.files")}
+          value={size(files.filesBytes)}
+          detail={
+            files.quota === undefined
+              ? t("ops.files.count", { count: files.filesCount })
+              : t("ops.files.quota", { all: size(files.quota) })
+          }
+          level={filesLevel(files)}
+          advice={t(filesLevel(files) === "now" ? "ops.files.full" : "ops.files.much")}
+        />
+      )}
+      <Card
+        label={t("ops.backup")}
+        value={backup.atMs === null ? t("ops.backup.none") : dates.day(new Date(backup.atMs), now)}
+        detail={backup.atMs === null ? undefined : dates.time(new Date(backup.atMs))}
+        level={backup.level}
+        advice={t(backup.atMs === null ? "ops.backup.unknown" : "ops.backup.old")}
+      />
+      {certificate ? (
+        <Card
+          label={t("ops.certificate")}
+          value={dates.date(new Date(certificate.endsAtMs))}
+          detail={t("ops.certificate.lastDay")}
+          level={certificate.level}
+          advice={t(certificate.level === "now" ? "ops.certificate.ended" : "ops.certificate.ends")}
+        />
+      ) : (
+        <Card
+          label={t("ops.certificate")}
+          value={t(isSecureContext ? "ops.certificate.elsewhere" : "ops.certificate.none")}
+          level={isSecureContext ? "good" : "soon"}
+          advice={t("ops.certificate.needed")}
+        />
+      )}
+      <Card
+        label={t("ops.version")}
+        value={versions.join(" · ") || "–"}
+        level={versions.length > 1 ? "soon" : "good"}
+        advice={t("ops.version.several")}
+      />
+    </dl>
+  );
+}
+
+const ICONS = {
+  good: <CircleCheck size={16} aria-hidden="true" className="text-ink-faint" />,
+  soon: <TriangleAlert size={16} aria-hidden="true" />,
+  now: <CircleAlert size={16} aria-hidden="true" />,
+};
+
+const TONES = {
+  good: "bg-surface",
+  soon: "bg-warn-soft text-warn-ink",
+  now: "bg-danger-soft text-danger",
+};
+
+function Card({
+  label,
+  value,
+  detail,
+  level,
+  advice,
+}: {
+  readonly label: string;
+  readonly value: string;
+  readonly detail?: string | undefined;
+  readonly level: Level;
+  /** What to do; shown unless all is well. */
+  readonly advice: string;
+}) {
+  const well = level === "good";
+  const icon = ICONS[level];
+  return (
+    <div className={cx("rounded-xl px-4 py-3", TONES[level])}>
+      <dt className={cx("flex items-center justify-between text-xs", well && "text-ink-soft")}>
+        <span>{label}</span>
+        {icon}
+      </dt>
+      <dd className="mt-0.5">
+        <p className="tabular">
+          <span className="text-base font-bold">{value}</span>
+          {detail && <span className="ml-2 text-xs">{detail}</span>}
+        </p>
+        {!well && <p className="phrases mt-1 text-fine">{advice}</p>}
+      </dd>
+    </div>
+  );
+}

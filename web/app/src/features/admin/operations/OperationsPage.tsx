@@ -1,0 +1,267 @@
+import type { Session } from "@kodama/client";
+import { ArrowLeft, ChartNoAxesCombined, ShieldX } from "lucide-react";
+import { type ReactNode, useEffect, useState } from "react";
+import { useT } from "../../../i18n/i18n";
+import { cx } from "../../../ui/classes";
+import { Link } from "../../../ui/Link";
+import { Empty } from "../../../ui/Notice";
+import { Choice } from "../../../ui/SegmentedControl";
+import { Spinner } from "../../../ui/Spinner";
+import { LineChart, type Series } from "./LineChart";
+import { UpkeepCards } from "./MaintenanceCards";
+import { HOPS, lately, type Sample } from "./metrics";
+import { Pipeline } from "./Pipeline";
+import { ProcessTable } from "./ProcessTable";
+import { milliseconds, short } from "./scale";
+import { useMetrics, useNow, type Watched } from "./useMetrics";
+
+/** Without an answer for longer, the page says how old its numbers are. */
+const STALE_MS = 7_000;
+
+/** How far back the charts may go: to see what happens now, or how it came to that. */
+const MINUTES = { "3": 3, "15": 15 } as const;
+type Minutes = keyof typeof MINUTES;
+/** A line comes in from the left edge, and does not begin somewhere behind it. */
+const BEYOND_MS = 5_000;
+
+/** For administrators: the server's pipeline as it runs, and its last 15 minutes. */
+export default function OpsPage({ session }: { readonly session: Session }) {
+  const t = useT();
+  const watched = useMetrics(session);
+  const now = useNow();
+  useEffect(() => {
+    document.title = `${t("ops.title")} – Kodama`;
+    return () => {
+      document.title = "Kodama";
+    };
+  }, [t]);
+  return (
+    <div className="quiet-scroll h-full overflow-y-auto">
+      <header className="sticky top-0 z-10 flex h-14 items-center gap-2 bg-ground px-2 md:px-4">
+        <Link
+          to={{ page: "home" }}
+          aria-label={t("ops.back")}
+          title={t("ops.back")}
+          className="inline-flex size-10 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-hover"
+        >
+          <ArrowLeft size={20} aria-hidden="true" />
+        </Link>
+        <div className="min-w-0 flex-1">
+          <h1 className="truncate leading-tight font-bold">{t("ops.title")}</h1>
+        </div>
+        <Freshness watched={watched} now={now} />
+      </header>
+      <main className="mx-auto max-w-[100rem] px-3 pb-6 md:px-6">
+        <Content watched={watched} nowMs={now + watched.skewMs} />
+      </main>
+    </div>
+  );
+}
+
+function Freshness({ watched, now }: { readonly watched: Watched; readonly now: number }) {
+  const t = useT();
+  if (watched.status !== "watching" || watched.heardAtMs === null) {
+    return null;
+  }
+  const age = now - watched.heardAtMs;
+  const stale = age > STALE_MS;
+  return (
+    <p
+      className={cx(
+        "inline-flex shrink-0 items-center gap-2 rounded-full px-3 py-1 text-xs",
+        stale ? "bg-warn-soft text-warn-ink" : "text-ink-soft",
+      )}
+    >
+      {!stale && (
+        <span aria-hidden="true" className="size-2 animate-pulse rounded-full bg-online" />
+      )}
+      <span>{stale ? t("ops.stale", { seconds: Math.round(age / 1000) }) : t("ops.live")}</span>
+    </p>
+  );
+}
+
+function Content({ watched, nowMs }: { readonly watched: Watched; readonly nowMs: number }) {
+  const t = useT();
+  switch (watched.status) {
+    case "forbidden":
+      return <Empty icon={<ShieldX size={22} aria-hidden="true" />} title={t("ops.forbidden")} />;
+    case "absent":
+      return (
+        <Empty
+          icon={<ChartNoAxesCombined size={22} aria-hidden="true" />}
+          title={t("ops.absent")}
+        />
+      );
+    case "waiting":
+      return (
+        <div className="flex justify-center p-16">
+          <Spinner label={t("ops.waiting")} />
+        </div>
+      );
+    case "watching":
+      return <Numbers watched={watched} nowMs={nowMs} />;
+  }
+}
+
+function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs: number }) {
+  const t = useT();
+  const { processes } = watched;
+  const [chosen, choose] = useState<Minutes>("15");
+  const minutes = MINUTES[chosen];
+  const from = nowMs - minutes * 60_000 - BEYOND_MS;
+  const samples = watched.samples.filter((sample) => sample.atMs > from);
+  const reasons = topReasons(samples);
+  const flow: readonly Series[] = [
+    { label: t("ops.accepted"), value: (sample) => sample.accepted / sample.seconds },
+    { label: t("ops.stored"), value: (sample) => sample.stored / sample.seconds },
+    { label: t("ops.delivered"), value: (sample) => sample.delivered / sample.seconds },
+  ];
+  const queue: readonly Series[] = [
+    { label: t("ops.windowDepth"), value: (sample) => sample.windowDepth },
+    { label: t("ops.queueDepth"), value: (sample) => sample.queueDepth },
+  ];
+  const chart = { samples, nowMs, minutes };
+  return (
+    <div className="space-y-7">
+      <Section title={t("ops.upkeep")}>
+        <UpkeepCards processes={processes} nowMs={nowMs} files={watched.files} />
+      </Section>
+      <Section title={t("ops.subtitle")}>
+        <Pipeline sample={lately(watched.samples)} processes={processes} />
+      </Section>
+      <Section
+        title={t("ops.window", { count: minutes })}
+        aside={
+          <Choice<Minutes>
+            compact
+            label={t("ops.window.choose")}
+            value={chosen}
+            options={(["3", "15"] as const).map((value) => ({
+              value,
+              label: t("ops.window.minutes", { count: MINUTES[value] }),
+            }))}
+            onChange={choose}
+          />
+        }
+      >
+        <div className="grid gap-3 md:grid-cols-2 md:gap-4 2xl:grid-cols-3">
+          <LineChart {...chart} title={t("ops.chart.flow")} series={flow} format={short} />
+          {HOPS.map((hop) => (
+            <LineChart
+              key={hop}
+              {...chart}
+              title={t("ops.chart.latency", { hop: t(`ops.hop.${hop}`) })}
+              series={(["p50", "p95", "p99"] as const).map((name) => ({
+                label: name,
+                value: (sample) => sample.hops[hop]?.[name] ?? null,
+              }))}
+              format={milliseconds}
+            />
+          ))}
+          <LineChart {...chart} title={t("ops.chart.queue")} series={queue} format={short} />
+          <LineChart
+            {...chart}
+            title={t("ops.queueAge")}
+            series={[{ label: t("ops.queueAge"), value: (sample) => sample.queueOldestMs }]}
+            format={milliseconds}
+          />
+          <LineChart
+            {...chart}
+            title={t("ops.chart.batches")}
+            series={[
+              { label: t("ops.frame"), value: (sample) => sample.frameMean },
+              { label: t("ops.batch"), value: (sample) => sample.batchMean },
+            ]}
+            format={short}
+          />
+          <LineChart
+            {...chart}
+            title={t("ops.chart.connections")}
+            series={[{ label: t("ops.connections"), value: (sample) => sample.connections }]}
+            format={short}
+          />
+          <LineChart
+            {...chart}
+            title={t("ops.chart.refusals")}
+            series={
+              reasons.length === 0
+                ? [{ label: t("ops.refused.none"), value: () => 0 }]
+                : reasons.map((reason) => ({
+                    label: reason,
+                    value: (sample) => (sample.refused[reason] ?? 0) / sample.seconds,
+                  }))
+            }
+            format={short}
+          />
+        </div>
+        <Totals samples={samples} />
+      </Section>
+      <Section title={t("ops.processes")}>
+        <ProcessTable processes={processes} nowMs={nowMs} />
+      </Section>
+    </div>
+  );
+}
+
+/** Sums over the window of what should stay rare. */
+function Totals({ samples }: { readonly samples: readonly Sample[] }) {
+  const t = useT();
+  const sum = (value: (sample: Sample) => number) =>
+    samples.reduce((total, sample) => total + value(sample), 0);
+  const totals = [
+    [t("ops.duplicates"), sum((sample) => sample.duplicate)],
+    [t("ops.parked"), sum((sample) => sample.parked)],
+    [t("ops.slowCloses"), sum((sample) => sample.slowCloses)],
+    [
+      t("ops.refused"),
+      sum((sample) => Object.values(sample.refused).reduce((total, count) => total + count, 0)),
+    ],
+  ] as const;
+  return (
+    <dl className="mt-4 grid grid-cols-2 gap-3 md:grid-cols-4 md:gap-4">
+      {totals.map(([label, count]) => (
+        <div key={label} className="rounded-xl bg-surface px-4 py-3">
+          <dt className="text-xs text-ink-faint">{label}</dt>
+          <dd className="tabular text-lg font-bold">{short(count)}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Section({
+  title,
+  aside,
+  children,
+}: {
+  readonly title: string;
+  readonly aside?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section>
+      <div className="mb-3 flex items-center justify-between gap-4">
+        <h2 className="text-sm font-bold">{title}</h2>
+        {aside}
+      </div>
+      {children}
+    </section>
+  );
+}
+
+/** The four most frequent reasons for refusals in the window. */
+function topReasons(samples: readonly Sample[]): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const sample of samples) {
+    for (const [reason, count] of Object.entries(sample.refused)) {
+      if (count > 0) {
+        counts.set(reason, (counts.get(reason) ?? 0) + count);
+      }
+    }
+  }
+  return [...counts]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, 4)
+    .map(([reason]) => reason)
+    .sort();
+}

@@ -1,0 +1,181 @@
+import { Cog, Database, Inbox, RadioTower, Send } from "lucide-react";
+import type { ReactNode } from "react";
+import { useT } from "../../../i18n/i18n";
+import { cx } from "../../../ui/classes";
+import type { Hop, Process, Sample } from "./metrics";
+import { bytes, milliseconds, short } from "./scale";
+
+/** The way of a message, stage by stage, with what flows and how long each hop takes. */
+export function Pipeline({
+  sample,
+  processes,
+}: {
+  readonly sample: Sample | undefined;
+  readonly processes: readonly Process[];
+}) {
+  const t = useT();
+  const rate = (count: number | undefined) =>
+    count === undefined || sample === undefined
+      ? "–"
+      : `${short(count / sample.seconds)}${t("ops.perSecond")}`;
+  const perSecond = (count: number | undefined) =>
+    count === undefined || sample === undefined ? 0 : count / sample.seconds;
+  const withRole = (role: string) => {
+    const all = processes.filter((process) => process.roles.includes(role));
+    return all.length === 0 ? undefined : `${all.filter((one) => one.ready).length}/${all.length}`;
+  };
+  return (
+    <ol className="grid gap-0 lg:grid-cols-[1fr_6.5rem_1fr_2rem_1fr_6.5rem_1fr_6.5rem_1fr] lg:items-stretch">
+      <Stage
+        icon={<RadioTower size={18} />}
+        name={t("ops.stage.gateways")}
+        ready={withRole("gateway")}
+      >
+        <Figure label={t("ops.accepted")} value={rate(sample?.accepted)} strong />
+        <Figure label={t("ops.connections")} value={sample ? short(sample.connections) : "–"} />
+      </Stage>
+      <Flow perSecond={perSecond(sample?.accepted)} hop="ingest_to_ack" sample={sample} />
+      <Stage icon={<Inbox size={18} />} name={t("ops.stage.queue")}>
+        <Figure
+          label={t("ops.queueDepth")}
+          value={sample ? short(sample.queueDepth) : "–"}
+          strong
+        />
+        <Figure
+          label={t("ops.queueAge")}
+          value={sample ? milliseconds(sample.queueOldestMs) : "–"}
+        />
+      </Stage>
+      <Flow perSecond={perSecond(sample?.stored)} sample={sample} />
+      <Stage icon={<Cog size={18} />} name={t("ops.stage.workers")} ready={withRole("worker")}>
+        <Figure label={t("ops.stored")} value={rate(sample?.stored)} strong />
+        <Figure
+          label={t("ops.batch")}
+          value={sample?.batchMean == null ? "–" : short(sample.batchMean)}
+        />
+      </Stage>
+      <Flow perSecond={perSecond(sample?.stored)} hop="ack_to_commit" sample={sample} />
+      <Stage icon={<Database size={18} />} name={t("ops.stage.database")}>
+        <Figure
+          label={`${t("ops.hop.commit")} p50`}
+          value={sample?.hops.commit ? milliseconds(sample.hops.commit.p50) : "–"}
+          strong
+        />
+        <Figure
+          label="p99"
+          value={sample?.hops.commit ? milliseconds(sample.hops.commit.p99) : "–"}
+        />
+      </Stage>
+      <Flow perSecond={perSecond(sample?.delivered)} hop="commit_to_delivery" sample={sample} />
+      <Stage icon={<Send size={18} />} name={t("ops.stage.delivery")}>
+        <Figure label={t("ops.delivered")} value={rate(sample?.delivered)} strong />
+        <Figure label={t("ops.outbox")} value={sample ? bytes(sample.outboxBytes) : "–"} />
+      </Stage>
+    </ol>
+  );
+}
+
+function Stage({
+  icon,
+  name,
+  ready,
+  children,
+}: {
+  readonly icon: ReactNode;
+  readonly name: string;
+  /** Ready processes of all. */
+  readonly ready?: string | undefined;
+  readonly children: ReactNode;
+}) {
+  return (
+    <li className="rounded-xl bg-surface p-4">
+      <h3 className="flex items-center gap-2 text-sm font-bold">
+        <span aria-hidden="true" className="text-ink-faint">
+          {icon}
+        </span>
+        <span className="flex-1">{name}</span>
+        {ready !== undefined && (
+          <span className="tabular text-xs font-normal text-ink-faint">{ready}</span>
+        )}
+      </h3>
+      <dl className="mt-3 grid grid-cols-2 gap-2 lg:grid-cols-1">{children}</dl>
+    </li>
+  );
+}
+
+function Figure({
+  label,
+  value,
+  strong = false,
+}: {
+  readonly label: string;
+  readonly value: string;
+  readonly strong?: boolean;
+}) {
+  return (
+    <div>
+      <dt className="text-xs text-ink-faint">{label}</dt>
+      <dd
+        className={cx(
+          "tabular",
+          strong ? "text-xl leading-tight font-bold" : "text-sm font-semibold",
+        )}
+      >
+        {value}
+      </dd>
+    </div>
+  );
+}
+
+/** What flows from one stage to the next: dashes that run while messages do, and the hop's times. */
+function Flow({
+  perSecond,
+  hop,
+  sample,
+}: {
+  readonly perSecond: number;
+  readonly hop?: Hop;
+  readonly sample: Sample | undefined;
+}) {
+  const t = useT();
+  const times = hop && sample?.hops[hop];
+  const running = perSecond > 0;
+  // A tenfold rate looks about twice as fast.
+  const seconds = running ? Math.max(0.25, 1.6 / (1 + Math.log10(1 + perSecond))) : 0;
+  const strokes = {
+    stroke: running ? "var(--accent)" : "var(--line-strong)",
+    strokeWidth: 2.5,
+    strokeDasharray: "8 8",
+    style: running ? { animation: `flow ${seconds.toFixed(2)}s linear infinite` } : undefined,
+  };
+  return (
+    <li className="flex items-center gap-3 px-6 py-1 lg:flex-col lg:justify-center lg:gap-2 lg:px-1.5">
+      <svg viewBox="0 0 8 48" aria-hidden="true" className="h-12 w-2 shrink-0 lg:hidden">
+        <line x1={4} x2={4} y1={0} y2={48} {...strokes} />
+      </svg>
+      <svg
+        viewBox="0 0 96 8"
+        preserveAspectRatio="none"
+        aria-hidden="true"
+        className="hidden h-2 w-full lg:block"
+      >
+        <line x1={0} x2={96} y1={4} y2={4} {...strokes} />
+      </svg>
+      {hop && (
+        <div className="lg:text-center">
+          <p className="text-xs text-ink-soft">{t(`ops.hop.${hop}`)}</p>
+          <p className="tabular text-xs leading-snug text-ink-faint">
+            {(["p50", "p95", "p99"] as const).map((name) => (
+              <span key={name} className="mr-2 inline-block lg:mr-0 lg:block">
+                <span>{`${name} `}</span>
+                <span className="font-semibold text-ink">
+                  {times ? milliseconds(times[name]) : "–"}
+                </span>
+              </span>
+            ))}
+          </p>
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,139 @@
+import { CircleAlert, CircleCheck, CircleHelp } from "lucide-react";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { cx } from "../../../ui/classes";
+import type { Process } from "./metrics";
+import { bytes, short } from "./scale";
+
+/** A process that has said nothing for longer is not heard of. */
+const SILENT_MS = 10_000;
+
+/** Each process of the cluster: what it is there for and how it does. */
+export function ProcessTable({
+  processes,
+  nowMs,
+}: {
+  readonly processes: readonly Process[];
+  /** By the server's clock. */
+  readonly nowMs: number;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const head = "px-3 py-2 text-left text-xs font-semibold text-ink-faint whitespace-nowrap";
+  const cell = "px-3 py-2.5 whitespace-nowrap";
+  const figure = cx(cell, "tabular text-right");
+  return (
+    <section
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: who has no mouse must be able to scroll it
+      tabIndex={0}
+      aria-label={t("ops.processes")}
+      className="quiet-scroll overflow-x-auto rounded-xl bg-surface"
+    >
+      <table className="w-full text-sm">
+        <thead className="border-b border-line">
+          <tr>
+            <th scope="col" className={head}>
+              {t("ops.process")}
+            </th>
+            <th scope="col" className={head}>
+              {t("ops.state")}
+            </th>
+            <th scope="col" className={head}>
+              {t("ops.roles")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.connections")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.rooms")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.partitions")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.outbox")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.cpu")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.heap")}
+            </th>
+            <th scope="col" className={cx(head, "text-right")}>
+              {t("ops.up")}
+            </th>
+          </tr>
+        </thead>
+        <tbody className="divide-y divide-line">
+          {processes.map((process) => (
+            <tr key={process.id}>
+              <th scope="row" className={cx(cell, "text-left font-semibold")}>
+                <span translate="no">{process.id}</span>
+                <span translate="no" className="block text-xs font-normal text-ink-faint">
+                  {[process.host, process.version].filter(Boolean).join(" · ")}
+                </span>
+              </th>
+              <td className={cell}>
+                <State process={process} nowMs={nowMs} />
+              </td>
+              <td className={cell}>
+                <span className="flex gap-1">
+                  {process.roles.map((role) => (
+                    <span
+                      key={role}
+                      className="rounded-full bg-wash px-2 py-0.5 text-xs text-ink-soft"
+                    >
+                      {role}
+                    </span>
+                  ))}
+                </span>
+              </td>
+              <td className={figure}>{short(process.connections)}</td>
+              <td className={figure}>{short(process.rooms)}</td>
+              <td className={figure}>{short(process.partitions)}</td>
+              <td className={figure}>{bytes(process.outboxBytes)}</td>
+              <td className={figure}>
+                {process.cpu === null ? "–" : `${Math.round(process.cpu * 100)} %`}
+              </td>
+              <td className={figure}>
+                <span>{process.heapUsed === null ? "–" : bytes(process.heapUsed)}</span>
+                {process.heapMax !== null && process.heapUsed !== null && (
+                  <span className="text-ink-faint">{` / ${bytes(process.heapMax)}`}</span>
+                )}
+              </td>
+              <td className={figure}>
+                {process.startedAtMs === null
+                  ? "–"
+                  : dates.span((nowMs - process.startedAtMs) / 1000)}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+function State({ process, nowMs }: { readonly process: Process; readonly nowMs: number }) {
+  const t = useT();
+  const silentMs = process.seenAtMs === null ? 0 : nowMs - process.seenAtMs;
+  if (silentMs > SILENT_MS) {
+    return (
+      <span className="inline-flex items-center gap-1.5 text-ink-soft">
+        <CircleHelp size={16} aria-hidden="true" />
+        <span>{t("ops.silent", { seconds: Math.round(silentMs / 1000) })}</span>
+      </span>
+    );
+  }
+  return process.ready ? (
+    <span className="inline-flex items-center gap-1.5 text-ink-soft">
+      <CircleCheck size={16} aria-hidden="true" />
+      <span>{t("ops.ready")}</span>
+    </span>
+  ) : (
+    <span className="inline-flex items-center gap-1.5 text-danger">
+      <CircleAlert size={16} aria-hidden="true" />
+      <span>{t("ops.notReady", { parts: process.failing.join(", ") || "?" })}</span>
+    </span>
+  );
+}

@@ -1,0 +1,65 @@
+import { describe, expect, it } from "vitest";
+import { upkeep } from "./maintenance";
+import { parseMetrics } from "./metrics";
+
+const NOW = Date.parse("2026-05-01T12:00:00Z");
+
+function looked(...processes: readonly Record<string, unknown>[]) {
+  return upkeep(parseMetrics({ processes }).processes, NOW);
+}
+
+describe("upkeep", () => {
+  it("shouldFindNothingToDoWhereAllIsWell", () => {
+    const all = looked({
+      version: "1.0",
+      diskFreeBytes: 50e9,
+      diskTotalBytes: 100e9,
+      certificateEndsAt: "2026-07-01T00:00:00Z",
+      backupAt: "2026-05-01T03:00:00Z",
+    });
+    expect(all.disk?.level).toBe("good");
+    expect(all.certificate?.level).toBe("good");
+    expect(all.backup.level).toBe("good");
+    expect(all.versions).toEqual(["1.0"]);
+  });
+
+  it("shouldTellOfTheWorstOfAllProcesses", () => {
+    const all = looked(
+      {
+        version: "1.1",
+        diskFreeBytes: 9e9,
+        diskTotalBytes: 100e9,
+        certificateEndsAt: "2026-05-20T00:00:00Z",
+        backupAt: "2026-04-20T00:00:00Z",
+      },
+      { version: "1.0", diskFreeBytes: 50e9, diskTotalBytes: 100e9 },
+    );
+    expect(all.disk).toMatchObject({ free: 9e9, level: "soon" });
+    expect(all.certificate?.level).toBe("soon");
+    expect(all.backup.level).toBe("soon");
+    expect(all.versions).toEqual(["1.0", "1.1"]);
+  });
+
+  it("shouldWarnOfACertificateOnlyWhenItsRenewalIsOverdue", () => {
+    const level = (certificateOverdueAt: string) =>
+      looked({ certificateEndsAt: "2026-05-17T00:00:00Z", certificateOverdueAt }).certificate
+        ?.level;
+    expect(level("2026-05-05T00:00:00Z")).toBe("good");
+    expect(level("2026-05-01T00:00:00Z")).toBe("soon");
+  });
+
+  it("shouldKnowWhatCannotWait", () => {
+    const all = looked({
+      diskFreeBytes: 1e6,
+      diskTotalBytes: 100e9,
+      certificateEndsAt: "2026-04-30T00:00:00Z",
+    });
+    expect(all.disk?.level).toBe("now");
+    expect(all.certificate?.level).toBe("now");
+    expect(all.backup).toEqual({ atMs: null, level: "soon" });
+  });
+
+  it("shouldTellOfNoDiskWhereProcessesKeepNoData", () => {
+    expect(looked({ diskFreeBytes: null, diskTotalBytes: null }).disk).toBeNull();
+  });
+});

@@ -1,0 +1,80 @@
+import type { KeptRoom } from "@kodama/client";
+import { useCallback, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { ListEnd } from "../../../requests/LoadMore";
+import { useSettled } from "../../../requests/useDebounced";
+import { usePages } from "../../../requests/usePages";
+import { Empty } from "../../../ui/Notice";
+import { Choice } from "../../../ui/SegmentedControl";
+import { KeptRoomRow } from "./AdminRoomRow";
+
+const STATES = ["any", "live", "archived", "ownerless"] as const;
+type State = (typeof STATES)[number];
+type Sort = "newest" | "largest";
+
+/** All channels and groups, found by any part of their names; what is said there stays there. */
+export function RoomsList() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [typed, setTyped] = useState("");
+  const [state, setState] = useState<State>("any");
+  const [sort, setSort] = useState<Sort>("newest");
+  const query = useSettled(typed.trim());
+  const load = useCallback(
+    async (cursor: string | undefined, signal: AbortSignal) => {
+      const range = { query, cursor, sort, state: state === "any" ? undefined : state };
+      const { rooms, nextCursor } = await api.admin.rooms.list(range, { signal });
+      return { items: rooms, nextCursor };
+    },
+    [api, query, state, sort],
+  );
+  const pages = usePages<KeptRoom>(load);
+  const put = (room: KeptRoom) =>
+    pages.change((items) => items.map((one) => (one.roomId === room.roomId ? room : one)));
+  const remove = (roomId: string) =>
+    pages.change((items) => items.filter((one) => one.roomId !== roomId));
+  return (
+    <>
+      <input
+        type="search"
+        value={typed}
+        autoComplete="off"
+        aria-label={t("kept.search")}
+        placeholder={t("kept.search")}
+        onChange={(event) => setTyped(event.target.value)}
+        className="mb-3 h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
+      />
+      <div className="flex flex-wrap gap-2">
+        <Choice<State>
+          compact
+          label={t("kept.state")}
+          value={state}
+          options={STATES.map((value) => ({ value, label: t(`kept.state.${value}`) }))}
+          onChange={setState}
+        />
+        <Choice<Sort>
+          compact
+          label={t("kept.sort")}
+          value={sort}
+          options={[
+            { value: "newest", label: t("kept.sort.newest") },
+            { value: "largest", label: t("kept.sort.largest") },
+          ]}
+          onChange={setSort}
+        />
+      </div>
+      <ul aria-busy={pages.loading} className="mt-2 divide-y divide-line">
+        {pages.items.map((room) => (
+          <li key={room.roomId}>
+            <KeptRoomRow room={room} onChanged={put} onDeleted={() => remove(room.roomId)} />
+          </li>
+        ))}
+      </ul>
+      {pages.items.length === 0 && !pages.loading && pages.failure == null && (
+        <Empty title={query === "" ? t("kept.none") : t("search.none", { query })} />
+      )}
+      <ListEnd pages={pages} />
+    </>
+  );
+}

@@ -1,0 +1,159 @@
+import type { KeptRoom, KeptRoomChange } from "@kodama/client";
+import { Archive, ArchiveRestore, Crown, Ellipsis, Hash, Lock, Scale, Trash2 } from "lucide-react";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { named, Sentence } from "../../../i18n/Sentence";
+import { useSize } from "../../../i18n/size";
+import { useToday } from "../../../i18n/today";
+import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { useAction } from "../../../requests/useAction";
+import { IconButton } from "../../../ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
+import { ErrorNotice } from "../../../ui/Notice";
+import { HoldDialog } from "../../compliance/LegalHoldDialog";
+import { OwnerDialog } from "./ChangeOwnerDialog";
+import { DeleteRoomDialog } from "./DeleteRoomDialog";
+
+/** A channel or group, and what an administrator may do with it. */
+export function KeptRoomRow({
+  room,
+  onChanged,
+  onDeleted,
+}: {
+  readonly room: KeptRoom;
+  readonly onChanged: (room: KeptRoom) => void;
+  readonly onDeleted: () => void;
+}) {
+  const t = useT();
+  const { rooms } = useChat().client.api.admin;
+  const [asks, setAsks] = useState<"owner" | "archive" | "hold" | "delete">();
+  const restoring = useAction();
+  const name = room.name ?? t("room.unnamed");
+  const change = async (wanted: KeptRoomChange) =>
+    onChanged(await rooms.change(room.roomId, wanted));
+  const close = () => setAsks(undefined);
+  return (
+    <>
+      <div className="flex min-h-15 items-center gap-3 py-2">
+        <Facts room={room} name={name} />
+        <Menu
+          trigger={
+            <IconButton label={t("members.actions", { name })}>
+              <Ellipsis size={18} aria-hidden="true" />
+            </IconButton>
+          }
+        >
+          <MenuItem icon={<Crown size={16} aria-hidden="true" />} onSelect={() => setAsks("owner")}>
+            {t("kept.owner")}
+          </MenuItem>
+          {room.archivedAt === undefined ? (
+            <MenuItem
+              icon={<Archive size={16} aria-hidden="true" />}
+              onSelect={() => setAsks("archive")}
+            >
+              {t("manage.archive")}
+            </MenuItem>
+          ) : (
+            <MenuItem
+              icon={<ArchiveRestore size={16} aria-hidden="true" />}
+              onSelect={() => void restoring.run(() => change({ archived: false }))}
+            >
+              {t("manage.restore")}
+            </MenuItem>
+          )}
+          <MenuItem icon={<Scale size={16} aria-hidden="true" />} onSelect={() => setAsks("hold")}>
+            {t("hold.make")}
+          </MenuItem>
+          <MenuSeparator />
+          <MenuItem
+            danger
+            icon={<Trash2 size={16} aria-hidden="true" />}
+            onSelect={() => setAsks("delete")}
+          >
+            {t("manage.delete")}
+          </MenuItem>
+        </Menu>
+      </div>
+      {restoring.error !== null && <ErrorNotice>{restoring.error}</ErrorNotice>}
+      {asks === "owner" && (
+        <OwnerDialog
+          roomId={room.roomId}
+          name={name}
+          onClose={close}
+          onChoose={(ownerId) => change({ ownerId })}
+        />
+      )}
+      {asks === "hold" && <HoldDialog of={{ roomId: room.roomId }} name={name} onClose={close} />}
+      {asks === "archive" && (
+        <ConfirmDialog
+          title={t("manage.archive.title", { name })}
+          hint={t("manage.archive.hint")}
+          action={t("manage.archive")}
+          onClose={close}
+          onConfirm={() => change({ archived: true })}
+        />
+      )}
+      {asks === "delete" && (
+        <DeleteRoomDialog
+          name={name}
+          onClose={close}
+          onDelete={async () => {
+            await rooms.delete(room.roomId);
+            onDeleted();
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+function Facts({ room, name }: { readonly room: KeptRoom; readonly name: string }) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const size = useSize();
+  const { owner, lastMessageAt, archivedAt, filesCount, filesBytes } = room;
+  const Icon = archivedAt ? Archive : room.roomType === "channel" ? Hash : Lock;
+  const lost = owner === undefined || owner.deactivated === true;
+  return (
+    <>
+      <Icon size={18} aria-hidden="true" className="shrink-0 text-ink-faint" />
+      <div className="min-w-0 flex-1">
+        <p className="flex flex-wrap items-center gap-x-2 font-semibold">
+          <bdi translate="no" className="min-w-0 truncate">
+            {name}
+          </bdi>
+          {archivedAt !== undefined && <Mark text={t("kept.archived")} />}
+          {lost && <Mark text={t("kept.state.ownerless")} />}
+        </p>
+        <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint">
+          <span>{t(`room.${room.roomType}`)}</span>
+          <span>{t("room.members", { count: room.membersCount })}</span>
+          {owner !== undefined && (
+            <span className="min-w-0 truncate">
+              <Sentence
+                text={t(lost ? "kept.ownedBy.gone" : "kept.ownedBy", {
+                  name: named(owner.displayName),
+                })}
+              />
+            </span>
+          )}
+          <span>
+            {lastMessageAt === undefined
+              ? t("kept.silent")
+              : t("kept.last", { when: dates.brief(new Date(lastMessageAt), today) })}
+          </span>
+          {filesCount > 0 && (
+            <span>{t("kept.files", { count: filesCount, size: size(filesBytes) })}</span>
+          )}
+        </p>
+      </div>
+    </>
+  );
+}
+
+function Mark({ text }: { readonly text: string }) {
+  return <span className="rounded-md bg-wash px-1.5 text-xs leading-5 text-ink-soft">{text}</span>;
+}

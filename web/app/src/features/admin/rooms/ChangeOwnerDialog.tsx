@@ -1,0 +1,89 @@
+import type { User } from "@kodama/client";
+import { useCallback, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { describe } from "../../../requests/errors";
+import { useAction } from "../../../requests/useAction";
+import { useSearch } from "../../../requests/useSearch";
+import { Avatar } from "../../../ui/Avatar";
+import { Dialog, DialogBody } from "../../../ui/Dialog";
+import { ErrorNotice } from "../../../ui/Notice";
+import { Spinner } from "../../../ui/Spinner";
+
+/** Who can own a room, by name; to choose somebody is all there is to do. */
+export function OwnerDialog({
+  roomId,
+  name,
+  onClose,
+  onChoose,
+}: {
+  readonly roomId: string;
+  readonly name: string;
+  readonly onClose: () => void;
+  readonly onChoose: (userId: string) => Promise<unknown>;
+}) {
+  const t = useT();
+  const { rooms } = useChat().client.api.admin;
+  const [typed, setTyped] = useState("");
+  const choosing = useAction();
+  const find = useCallback(
+    (text: string, signal: AbortSignal) => rooms.successors(roomId, text, { signal }),
+    [rooms, roomId],
+  );
+  const found = useSearch<User>(typed.trim(), find);
+  const choose = async (userId: string) => {
+    if (await choosing.run(() => onChoose(userId))) {
+      onClose();
+    }
+  };
+  const failure = choosing.error ?? (found.failure == null ? null : describe(found.failure, t));
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("kept.owner.title", { name })}
+      hint={t("kept.owner.hint")}
+    >
+      <DialogBody>
+        <input
+          data-autofocus
+          type="search"
+          value={typed}
+          autoComplete="off"
+          aria-label={t("members.filter")}
+          placeholder={t("members.filter")}
+          onChange={(event) => setTyped(event.target.value)}
+          className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
+        />
+        {failure !== null && <ErrorNotice>{failure}</ErrorNotice>}
+        <ul aria-busy={found.searching || choosing.busy} className="mt-2 min-h-56 pb-3">
+          {found.items.map((user) => (
+            <li key={user.userId}>
+              <button
+                type="button"
+                disabled={choosing.busy}
+                onClick={() => void choose(user.userId)}
+                className="flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-left hover:bg-hover"
+              >
+                <Avatar id={user.userId} name={user.displayName} />
+                <span translate="no" className="min-w-0 flex-1">
+                  <span className="block truncate text-sm font-medium">{user.displayName}</span>
+                  <span className="block truncate text-xs text-ink-faint">{`@${user.username}`}</span>
+                </span>
+              </button>
+            </li>
+          ))}
+          {found.items.length === 0 && (
+            <li className="flex h-56 items-center justify-center text-sm text-ink-faint">
+              {found.searching ? (
+                <Spinner label={t("search.searching")} />
+              ) : (
+                <span>{t("create.people.none")}</span>
+              )}
+            </li>
+          )}
+        </ul>
+      </DialogBody>
+    </Dialog>
+  );
+}

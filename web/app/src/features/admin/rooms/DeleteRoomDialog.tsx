@@ -1,0 +1,56 @@
+import { type FormEvent, useState } from "react";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+import { Field } from "../../../ui/Field";
+import { ErrorNotice } from "../../../ui/Notice";
+
+/** Asks twice: what goes is everybody's, so its name has to be typed too. */
+export function DeleteRoomDialog({
+  name,
+  onClose,
+  onDelete,
+}: {
+  readonly name: string;
+  readonly onClose: () => void;
+  readonly onDelete: () => Promise<unknown>;
+}) {
+  const t = useT();
+  const [typed, setTyped] = useState("");
+  const deleting = useAction();
+  const same = typed.normalize("NFKC").trim() === name.normalize("NFKC").trim();
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (same && (await deleting.run(onDelete))) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("manage.delete.title", { name })}
+      hint={t("manage.delete.hint")}
+    >
+      <form onSubmit={(event) => void submit(event)} noValidate>
+        <DialogBody>
+          <Field
+            data-autofocus
+            label={t("kept.delete.type", { name })}
+            value={typed}
+            autoComplete="off"
+            onChange={(event) => setTyped(event.target.value)}
+          />
+          {deleting.error !== null && <ErrorNotice>{deleting.error}</ErrorNotice>}
+        </DialogBody>
+        <DialogActions>
+          <Button onClick={onClose}>{t("app.cancel")}</Button>
+          <Button kind="danger" type="submit" busy={deleting.busy} disabled={!same}>
+            {t("manage.delete")}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

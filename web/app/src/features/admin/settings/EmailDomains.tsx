@@ -1,0 +1,53 @@
+import type { ServerSettings } from "@kodama/client";
+import { type FormEvent, useEffect, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { Button } from "../../../ui/Button";
+import { Field } from "../../../ui/Field";
+
+/** Whose e-mail addresses open an account, where anybody may register. They are proved by a letter. */
+export function EmailDomains({
+  settings,
+  onChange,
+}: {
+  readonly settings: ServerSettings;
+  readonly onChange: (emailDomains: readonly string[]) => Promise<boolean>;
+}) {
+  const t = useT();
+  const { api } = useChat().client;
+  const present = settings.emailDomains.join(", ");
+  const [typed, setTyped] = useState(present);
+  const [sendsMail, setSendsMail] = useState<boolean>();
+  useEffect(() => {
+    api.server().then(
+      ({ email }) => setSendsMail(email === true),
+      () => setSendsMail(undefined),
+    );
+  }, [api]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const wanted = typed.split(/[\s,、;]+/).filter((one) => one !== "");
+    void onChange(wanted);
+  };
+  return (
+    <form onSubmit={submit} noValidate className="flex flex-wrap items-start gap-2 py-3">
+      <Field
+        label={t("team.domains")}
+        hint={t(sendsMail === false ? "team.domains.noMail" : "team.domains.hint")}
+        value={typed}
+        placeholder="example.com"
+        autoCapitalize="none"
+        autoComplete="off"
+        spellCheck={false}
+        disabled={sendsMail === false && present === ""}
+        onChange={(event) => setTyped(event.target.value)}
+        className="min-w-52 flex-1"
+      />
+      {typed.trim() !== present && (
+        <Button kind="primary" type="submit" className="mt-6.5 min-h-11 md:min-h-11">
+          {t("app.save")}
+        </Button>
+      )}
+    </form>
+  );
+}

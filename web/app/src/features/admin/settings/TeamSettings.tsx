@@ -1,0 +1,269 @@
+import type { ServerSettings, SettingsChoice } from "@kodama/client";
+import { type FormEvent, useEffect, useState } from "react";
+import { useTeamName } from "../../../browser/teamName";
+import { useChat } from "../../../chat/context";
+import { useLanguage, useT } from "../../../i18n/i18n";
+import { useSize } from "../../../i18n/size";
+import { describe } from "../../../requests/errors";
+import { useAction } from "../../../requests/useAction";
+import { isRoomName, MAX_ROOM_NAME } from "../../../text/validation";
+import { Button } from "../../../ui/Button";
+import { Field } from "../../../ui/Field";
+import { ErrorNotice } from "../../../ui/Notice";
+import { Choice } from "../../../ui/SegmentedControl";
+import { Setting } from "../../../ui/Setting";
+import { Spinner } from "../../../ui/Spinner";
+import { Keeping, span } from "../../compliance/RetentionField";
+import { useBackupDays } from "../../compliance/useBackupDays";
+import { EmojiSetting } from "../../emoji/CustomEmojiSetting";
+import { EmailDomains } from "./EmailDomains";
+import { duration, isFixed, withValue } from "./settings";
+
+const MEGABYTE = 1024 * 1024;
+/** As sizes of files are told everywhere in the page. */
+const GIGABYTE = 1e9;
+const WINDOWS_S = [0, 900, 3600, 86_400, 604_800];
+const SIZES = [10, 25, 100, 250, 1000].map((size) => size * MEGABYTE);
+
+const PERSON_QUOTAS = [0, 1, 5, 20, 100].map((size) => size * GIGABYTE);
+const QUOTAS = [0, 50, 100, 500, 1000, 5000].map((size) => size * GIGABYTE);
+
+/** What holds for everybody; each choice holds at once, unless the server's own files decide. */
+export function TeamSettings() {
+  const t = useT();
+  const language = useLanguage((state) => state.language);
+  const fileSize = useSize();
+  const { api } = useChat().client;
+  const [settings, setSettings] = useState<ServerSettings>();
+  const [failure, setFailure] = useState<unknown>(null);
+  const saving = useAction();
+  const backupDays = useBackupDays(api.admin);
+  useEffect(() => {
+    api.admin.settings().then(setSettings, setFailure);
+  }, [api]);
+  if (settings === undefined) {
+    return failure == null ? (
+      <div className="flex justify-center p-10">
+        <Spinner label={t("app.loading")} />
+      </div>
+    ) : (
+      <ErrorNotice>{describe(failure, t)}</ErrorNotice>
+    );
+  }
+  const change = (choice: Partial<SettingsChoice>) =>
+    saving.run(async () => {
+      const changed = await api.admin.changeSettings(choice);
+      setSettings(changed);
+      useTeamName.setState({ name: changed.name });
+    });
+  const circle = [
+    { value: "members", label: t("team.members") },
+    { value: "admins", label: t("team.admins") },
+  ] as const;
+  const size = (bytes: number) => t("team.size.count", { count: Math.round(bytes / MEGABYTE) });
+  const quota = (bytes: number) =>
+    bytes === 0 ? t("team.quota.none") : t("team.quota.most", { size: fileSize(bytes) });
+  const window = (seconds: number) =>
+    seconds === 0 ? t("team.edit.always") : duration(seconds, language);
+  const kept = (days: number) => (days === 0 ? t("keep.forever") : span(days, language));
+  return (
+    <div className="divide-y divide-line border-y border-line">
+      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      <Name settings={settings} onChange={(name) => change({ name })} />
+      <OneOf
+        name="registration"
+        label={t("team.registration")}
+        settings={settings}
+        options={[
+          { value: "open", label: t("team.registration.open") },
+          { value: "invite", label: t("team.registration.invite") },
+          { value: "closed", label: t("team.registration.closed") },
+        ]}
+        onChange={(registration) => void change({ registration })}
+      />
+      {settings.registration === "open" &&
+        (isFixed(settings, "emailDomains") ? (
+          <Fixed label={t("team.domains")} value={settings.emailDomains.join(", ")} />
+        ) : (
+          <EmailDomains
+            key={settings.emailDomains.join()}
+            settings={settings}
+            onChange={(emailDomains) => change({ emailDomains })}
+          />
+        ))}
+      <OneOf
+        name="invites"
+        label={t("team.invites")}
+        settings={settings}
+        options={circle}
+        onChange={(invites) => void change({ invites })}
+      />
+      <OneOf
+        name="emoji"
+        label={t("team.emoji")}
+        settings={settings}
+        options={circle}
+        onChange={(emoji) => void change({ emoji })}
+      />
+      <EmojiSetting />
+      <Amount
+        name="editWindowS"
+        label={t("team.edit")}
+        settings={settings}
+        usual={WINDOWS_S}
+        say={window}
+        onChange={(editWindowS) => void change({ editWindowS })}
+      />
+      <Amount
+        name="maxFileSize"
+        label={t("team.size")}
+        settings={settings}
+        usual={SIZES}
+        say={size}
+        onChange={(maxFileSize) => void change({ maxFileSize })}
+      />
+      <Amount
+        name="fileQuotaPerPerson"
+        label={t("team.quota.person")}
+        settings={settings}
+        usual={PERSON_QUOTAS}
+        say={quota}
+        onChange={(fileQuotaPerPerson) => void change({ fileQuotaPerPerson })}
+      />
+      <Amount
+        name="fileQuota"
+        label={t("team.quota")}
+        settings={settings}
+        usual={QUOTAS}
+        say={quota}
+        onChange={(fileQuota) => void change({ fileQuota })}
+      />
+      {isFixed(settings, "retentionDays") ? (
+        <Fixed label={t("keep.label")} value={kept(settings.retentionDays)} />
+      ) : (
+        <Keeping
+          label={t("keep.label")}
+          days={settings.retentionDays}
+          backupDays={backupDays}
+          onChange={(retentionDays = 0) => change({ retentionDays })}
+        />
+      )}
+      <OneOf
+        name="roomRetention"
+        label={t("team.keep.rooms")}
+        settings={settings}
+        options={[
+          { value: "admins", label: t("team.admins") },
+          { value: "owners", label: t("team.keep.owners") },
+        ]}
+        onChange={(roomRetention) => void change({ roomRetention })}
+      />
+    </div>
+  );
+}
+
+function Name({
+  settings,
+  onChange,
+}: {
+  readonly settings: ServerSettings;
+  readonly onChange: (name: string) => Promise<boolean>;
+}) {
+  const t = useT();
+  const [name, setName] = useState(settings.name);
+  if (isFixed(settings, "name")) {
+    return <Fixed label={t("team.name")} value={settings.name} />;
+  }
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void onChange(name.trim());
+  };
+  const changed = name.trim() !== settings.name;
+  const good = isRoomName(name);
+  return (
+    <form onSubmit={submit} noValidate className="flex flex-wrap items-start gap-2 py-3">
+      <Field
+        label={t("team.name")}
+        hint={t("start.name.hint")}
+        error={good ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+        className="min-w-52 flex-1"
+      />
+      {changed && good && (
+        <Button kind="primary" type="submit" className="mt-6.5 min-h-11 md:min-h-11">
+          {t("app.save")}
+        </Button>
+      )}
+    </form>
+  );
+}
+
+function OneOf<K extends "registration" | "invites" | "emoji" | "roomRetention">({
+  name,
+  label,
+  settings,
+  options,
+  onChange,
+}: {
+  readonly name: K;
+  readonly label: string;
+  readonly settings: ServerSettings;
+  readonly options: readonly { readonly value: ServerSettings[K]; readonly label: string }[];
+  readonly onChange: (value: ServerSettings[K]) => void;
+}) {
+  const value = settings[name];
+  return isFixed(settings, name) ? (
+    <Fixed label={label} value={options.find((one) => one.value === value)?.label ?? value} />
+  ) : (
+    <Choice label={label} value={value} options={options} onChange={onChange} />
+  );
+}
+
+/** A number out of the usual ones; one that was set elsewhere stands among them. */
+function Amount({
+  name,
+  label,
+  settings,
+  usual,
+  say,
+  onChange,
+}: {
+  readonly name: "editWindowS" | "maxFileSize" | "fileQuota" | "fileQuotaPerPerson";
+  readonly label: string;
+  readonly settings: ServerSettings;
+  readonly usual: readonly number[];
+  readonly say: (value: number) => string;
+  readonly onChange: (value: number) => void;
+}) {
+  const value = settings[name];
+  if (isFixed(settings, name)) {
+    return <Fixed label={label} value={say(value)} />;
+  }
+  return (
+    <Setting label={label}>
+      <select
+        aria-label={label}
+        value={value}
+        onChange={(event) => onChange(Number(event.target.value))}
+        className="h-10 rounded-lg border border-edge bg-raise px-2 md:h-9"
+      >
+        {withValue(usual, value).map((one) => (
+          <option key={one} value={one}>
+            {say(one)}
+          </option>
+        ))}
+      </select>
+    </Setting>
+  );
+}
+
+/** What was set where the server is run, and can only be changed there. */
+function Fixed({ label, value }: { readonly label: string; readonly value: string }) {
+  const t = useT();
+  return (
+    <Setting label={label} hint={t("team.fixed")}>
+      <span className="font-semibold wrap-anywhere">{value}</span>
+    </Setting>
+  );
+}

@@ -1,0 +1,54 @@
+import type { UserCredential } from "@kodama/client";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { useToday } from "../../../i18n/today";
+import { Button } from "../../../ui/Button";
+
+const KINDS = [
+  "access_token",
+  "mcp_token",
+  "bot_token",
+  "invitation",
+  "password_reset",
+  "incoming_webhook",
+  "outgoing_webhook",
+] as const;
+
+/** A user's tokens, links and webhooks, each with a button that revokes it. */
+export function CredentialList({
+  credentials,
+  busy,
+  onRevoke,
+}: {
+  readonly credentials: readonly UserCredential[];
+  readonly busy: boolean;
+  readonly onRevoke: (credentialId: string) => void;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const label = (kind: string) => {
+    const known = KINDS.find((one) => one === kind);
+    return known === undefined ? kind : t(`credentials.kind.${known}`);
+  };
+  return (
+    <section className="my-3">
+      <h3 className="font-semibold text-sm">{t("credentials.title")}</h3>
+      <ul aria-busy={busy} className="divide-y divide-line">
+        {credentials.map(({ credentialId, kind, name, createdAt }) => (
+          <li key={credentialId} className="flex items-center gap-3 py-2 text-sm">
+            <div className="min-w-0 flex-1">
+              <p className="truncate">{label(kind)}</p>
+              <p className="truncate text-fine text-ink-soft">
+                {`${dates.brief(new Date(createdAt), today)} ${name ?? ""}`}
+              </p>
+            </div>
+            <Button kind="quietDanger" busy={busy} onClick={() => onRevoke(credentialId)}>
+              {t("credentials.revoke")}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

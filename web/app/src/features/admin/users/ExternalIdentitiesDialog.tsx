@@ -1,0 +1,109 @@
+import type { Identity, Person, Provider } from "@kodama/client";
+import { type FormEvent, useEffect, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+import { Field } from "../../../ui/Field";
+import { Empty, ErrorNotice } from "../../../ui/Notice";
+
+/** Which accounts of the company open somebody's account here: those that do, and those that will. */
+export function CompanyDialog({
+  person,
+  providers,
+  onClose,
+}: {
+  readonly person: Person;
+  readonly providers: readonly Provider[];
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const { admin } = useChat().client.api;
+  const [identities, setIdentities] = useState<readonly Identity[]>();
+  const [typed, setTyped] = useState("");
+  const [providerId, setProviderId] = useState(providers[0]?.providerId ?? "");
+  const { run, busy, error } = useAction();
+  useEffect(() => {
+    void run(async () => setIdentities(await admin.identities(person.userId)));
+  }, [admin, person.userId, run]);
+  const end = (identityId: string) =>
+    void run(async () => {
+      await admin.endIdentity(person.userId, identityId);
+      setIdentities(await admin.identities(person.userId));
+    });
+  const add = (event: FormEvent) => {
+    event.preventDefault();
+    const mark = typed.trim();
+    if (mark !== "") {
+      void run(async () => {
+        const who = mark.includes("@") ? { email: mark } : { subject: mark };
+        setIdentities(await admin.expectIdentity(person.userId, { providerId, ...who }));
+        setTyped("");
+      });
+    }
+  };
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("companies.title", { name: person.displayName })}
+      hint={t("companies.hint")}
+    >
+      <DialogBody>
+        {identities?.length === 0 && <Empty title={t("companies.none")} />}
+        <ul aria-busy={busy} className="divide-y divide-line">
+          {identities?.map(({ identityId, provider, label, expected }) => (
+            <li key={identityId} className="flex items-center gap-3 py-2 text-sm">
+              <div className="min-w-0 flex-1">
+                <p translate="no" className="truncate">
+                  {label}
+                </p>
+                <p className="flex gap-2 text-fine text-ink-soft">
+                  <span translate="no">{provider}</span>
+                  {expected && <span>{t("companies.expected")}</span>}
+                </p>
+              </div>
+              <Button kind="quietDanger" busy={busy} onClick={() => end(identityId)}>
+                {t("companies.end")}
+              </Button>
+            </li>
+          ))}
+        </ul>
+        <form onSubmit={add} noValidate className="flex items-start gap-2 pt-3">
+          {providers.length > 1 && (
+            <select
+              aria-label={t("companies.provider")}
+              value={providerId}
+              onChange={(event) => setProviderId(event.target.value)}
+              className="mt-6.5 h-11 rounded-lg border border-line-strong bg-surface px-2"
+            >
+              {providers.map((one) => (
+                <option key={one.providerId} value={one.providerId}>
+                  {one.name}
+                </option>
+              ))}
+            </select>
+          )}
+          <Field
+            data-autofocus
+            label={t("companies.who")}
+            value={typed}
+            autoCapitalize="none"
+            autoComplete="off"
+            spellCheck={false}
+            onChange={(event) => setTyped(event.target.value)}
+            className="min-w-0 flex-1"
+          />
+          <Button kind="primary" type="submit" busy={busy} className="mt-6.5 min-h-11 md:min-h-11">
+            {t("companies.add")}
+          </Button>
+        </form>
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.close")}</Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

@@ -1,0 +1,67 @@
+import type { Person, ResetLink } from "@kodama/client";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { named, Sentence } from "../../../i18n/Sentence";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { CopyField } from "../../../ui/CopyField";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+import { ErrorNotice } from "../../../ui/Notice";
+
+/** The link by which somebody chooses a new password; nobody sees it. */
+export function ResetDialog({
+  person,
+  link,
+  onClose,
+}: {
+  readonly person: Person;
+  readonly link: ResetLink;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const { api } = useChat().client;
+  const [ended, setEnded] = useState(false);
+  const ending = useAction();
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("manage.reset.title", { name: person.displayName })}
+      hint={t("manage.reset.hint")}
+    >
+      <DialogBody>
+        <CopyField
+          label={t("manage.reset.link")}
+          hint={t("manage.reset.until", { when: dates.full(new Date(link.expiresAt)) })}
+          value={link.url}
+        />
+        {link.sentTo !== undefined && (
+          <p className="phrases mt-3">
+            <Sentence text={t("manage.reset.sent", { address: named(link.sentTo) })} />
+          </p>
+        )}
+        <p className="phrases mt-5 text-fine text-ink-faint">{t("manage.step.hint")}</p>
+        <Button
+          className="mt-2"
+          busy={ending.busy}
+          disabled={ended}
+          onClick={() =>
+            void ending.run(async () => {
+              await api.admin.takeSecondStepAway(person.userId);
+              setEnded(true);
+            })
+          }
+        >
+          {t(ended ? "manage.step.ended" : "manage.step.end")}
+        </Button>
+        {ending.error !== null && <ErrorNotice>{ending.error}</ErrorNotice>}
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.close")}</Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

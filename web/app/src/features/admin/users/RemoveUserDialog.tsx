@@ -1,0 +1,70 @@
+import { useState } from "react";
+import { useT } from "../../../i18n/i18n";
+import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+
+type Messages = "keep" | "delete";
+
+/** What becomes of somebody's messages, and then whether that is really meant. */
+export function RemoveDialog({
+  name,
+  onClose,
+  onRemove,
+}: {
+  readonly name: string;
+  readonly onClose: () => void;
+  readonly onRemove: (messages: Messages) => Promise<unknown>;
+}) {
+  const t = useT();
+  const [messages, setMessages] = useState<Messages>("keep");
+  const [asks, setAsks] = useState(false);
+  if (asks) {
+    return (
+      <ConfirmDialog
+        title={t("manage.erase.sure", { name })}
+        hint={t(`manage.erase.sure.${messages}`)}
+        action={t("manage.erase")}
+        onClose={onClose}
+        onConfirm={() => onRemove(messages)}
+      />
+    );
+  }
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("manage.erase.title", { name })}
+      hint={t("manage.erase.hint")}
+    >
+      <DialogBody>
+        <fieldset>
+          <legend className="font-semibold">{t("manage.erase.messages")}</legend>
+          {(["keep", "delete"] as const).map((value) => (
+            <label key={value} className="flex items-start gap-3 py-2">
+              <input
+                type="radio"
+                name="messages"
+                checked={messages === value}
+                onChange={() => setMessages(value)}
+                className="mt-0.5 size-4.5 shrink-0 accent-ink"
+              />
+              <span>
+                <span className="block">{t(`manage.erase.${value}`)}</span>
+                <span className="phrases block text-fine text-ink-faint">
+                  {t(`manage.erase.${value}.hint`)}
+                </span>
+              </span>
+            </label>
+          ))}
+        </fieldset>
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.cancel")}</Button>
+        <Button kind="danger" onClick={() => setAsks(true)}>
+          {t("manage.erase.next")}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

@@ -1,0 +1,84 @@
+import type { Person, SignIn, UserCredential } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
+import { clientName } from "../../../browser/clientName";
+import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { useToday } from "../../../i18n/today";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+import { Empty, ErrorNotice } from "../../../ui/Notice";
+import { CredentialList } from "./CredentialList";
+
+/** Older ones appear as these are revoked. */
+const MAX_CREDENTIALS = 500;
+
+/** Lets an administrator see and revoke a user's sessions and other credentials. */
+export function DevicesDialog({
+  person,
+  onClose,
+}: {
+  readonly person: Person;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const { admin } = useChat().client.api;
+  const dates = useDates();
+  const today = useToday();
+  const [signIns, setSignIns] = useState<readonly SignIn[]>();
+  const [credentials, setCredentials] = useState<readonly UserCredential[]>([]);
+  const { run, busy, error } = useAction();
+  const { userId } = person;
+  const load = useCallback(async () => {
+    setSignIns(await admin.signIns(userId));
+    const all: UserCredential[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await admin.credentials(userId, cursor);
+      all.push(...page.credentials);
+      cursor = page.nextCursor;
+    } while (cursor !== undefined && all.length < MAX_CREDENTIALS);
+    setCredentials(all.filter(({ kind }) => kind !== "session"));
+  }, [admin, userId]);
+  useEffect(() => {
+    void run(load);
+  }, [load, run]);
+  const end = (signInId?: string) => void run(() => admin.endSignIn(userId, signInId).then(load));
+  const revoke = (id: string) => void run(() => admin.revokeCredential(userId, id).then(load));
+  return (
+    <Dialog open onClose={onClose} title={t("devices.title", { name: person.displayName })}>
+      <DialogBody>
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        {signIns?.length === 0 && <Empty title={t("devices.none")} />}
+        <ul aria-busy={busy} className="divide-y divide-line">
+          {signIns?.map((signIn) => (
+            <li key={signIn.signInId} className="flex items-center gap-3 py-2 text-sm">
+              <div className="min-w-0 flex-1">
+                <p className="truncate">{clientName(signIn.client) || t("security.unknown")}</p>
+                <p className="truncate text-fine text-ink-soft">
+                  {`${dates.brief(new Date(signIn.lastUsedAt), today)} ${signIn.address}`}
+                </p>
+              </div>
+              <Button kind="quietDanger" busy={busy} onClick={() => end(signIn.signInId)}>
+                {t("devices.end")}
+              </Button>
+            </li>
+          ))}
+        </ul>
+        {credentials.length > 0 && (
+          <CredentialList credentials={credentials} busy={busy} onRevoke={revoke} />
+        )}
+        <p className="text-fine text-ink-soft">{t("devices.endAll.hint")}</p>
+      </DialogBody>
+      <DialogActions>
+        {signIns !== undefined && (
+          <Button kind="danger" busy={busy} onClick={() => end()}>
+            {t("devices.endAll")}
+          </Button>
+        )}
+        <Button onClick={onClose}>{t("app.close")}</Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

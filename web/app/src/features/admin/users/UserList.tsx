@@ -1,0 +1,64 @@
+import type { Person, Provider } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { ListEnd } from "../../../requests/LoadMore";
+import { useSettled } from "../../../requests/useDebounced";
+import { usePages } from "../../../requests/usePages";
+import { Empty } from "../../../ui/Notice";
+import { SavePeople } from "./ExportUsersButton";
+import { PersonRow } from "./UserRow";
+
+/** Everybody who has an account, found by any part of a name or address. */
+export function PeopleList() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [typed, setTyped] = useState("");
+  const query = useSettled(typed.trim());
+  const load = useCallback(
+    async (cursor: string | undefined, signal: AbortSignal) => {
+      const { users, nextCursor } = await api.admin.people({ query, cursor }, { signal });
+      return { items: users, nextCursor };
+    },
+    [api, query],
+  );
+  const pages = usePages<Person>(load);
+  const [providers, setProviders] = useState<readonly Provider[]>([]);
+  useEffect(() => {
+    api.access.providers().then(setProviders, () => undefined);
+  }, [api]);
+  const put = (person: Person) =>
+    pages.change((items) => items.map((one) => (one.userId === person.userId ? person : one)));
+  const remove = (userId: string) =>
+    pages.change((items) => items.filter((one) => one.userId !== userId));
+  return (
+    <>
+      <input
+        type="search"
+        value={typed}
+        autoComplete="off"
+        aria-label={t("people.search")}
+        placeholder={t("people.search")}
+        onChange={(event) => setTyped(event.target.value)}
+        className="h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
+      />
+      <SavePeople query={query} />
+      <ul aria-busy={pages.loading} className="mt-2 divide-y divide-line">
+        {pages.items.map((person) => (
+          <li key={person.userId}>
+            <PersonRow
+              person={person}
+              providers={providers}
+              onChanged={put}
+              onRemoved={() => remove(person.userId)}
+            />
+          </li>
+        ))}
+      </ul>
+      {pages.items.length === 0 && !pages.loading && pages.failure == null && (
+        <Empty title={t("search.none", { query })} />
+      )}
+      <ListEnd pages={pages} />
+    </>
+  );
+}

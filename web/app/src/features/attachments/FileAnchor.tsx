@@ -1,0 +1,65 @@
+import type { Attachment } from "@kodama/client";
+import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { isFresh, useFileLink } from "./fileLinks";
+
+/**
+ * Downloads a file, or opens it in a new tab. A download first requests the URL again, because only
+ * the server knows whether the URL is still valid and the file still exists.
+ */
+export function FileAnchor({
+  file: { fileId, name },
+  opens = false,
+  ...rest
+}: {
+  readonly file: Attachment;
+  readonly opens?: boolean;
+  readonly className?: string;
+  readonly style?: CSSProperties;
+  readonly children: ReactNode;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const [link, renew] = useFileLink(fileId);
+  const [isBusy, setBusy] = useState(false);
+  const target = opens ? { target: "_blank", rel: "noreferrer" } : { download: name };
+  const follow = async (event: MouseEvent) => {
+    // Some browsers open a tab only during the click itself.
+    const opensTab = opens || event.button === 1 || event.ctrlKey || event.metaKey;
+    if (event.button > 1 || (opensTab && isFresh(link))) {
+      return;
+    }
+    event.preventDefault();
+    if (isBusy) {
+      return;
+    }
+    setBusy(true);
+    const renewed = await renew();
+    setBusy(false);
+    if (isFresh(renewed)) {
+      const anchor = document.createElement("a");
+      Object.assign(anchor, { href: renewed.url, ...target });
+      anchor.click();
+    } else {
+      chat.notify(
+        t(renewed.status === "deleted" ? "file.save.deleted" : "file.save.failed", { name }),
+      );
+    }
+  };
+  if (link.status === "deleted") {
+    return <span {...rest} />;
+  }
+  const props = {
+    ...rest,
+    "aria-label": t(opens ? "file.open" : "file.save", { name }),
+    "aria-busy": isBusy || undefined,
+    onClick: follow,
+    onAuxClick: follow,
+  };
+  return isFresh(link) ? (
+    <a href={link.url} {...target} {...props} />
+  ) : (
+    <button type="button" {...props} />
+  );
+}

@@ -1,0 +1,155 @@
+import type { Attachment } from "@kodama/client";
+import { ChevronLeft, ChevronRight, Download, X } from "lucide-react";
+import { Dialog } from "radix-ui";
+import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { openLayer } from "../../browser/history";
+import { useT } from "../../i18n/i18n";
+import { useSize } from "../../i18n/size";
+import { IconButton } from "../../ui/Button";
+import { cx } from "../../ui/classes";
+import { FileName } from "../../ui/FileName";
+import { focusPage } from "../../ui/focus";
+import { FileAnchor } from "./FileAnchor";
+import { FileCard } from "./FileCard";
+import { FileImage } from "./FileImage";
+import { largest } from "./imageSources";
+import { useFileSource } from "./useFileSource";
+
+const BUTTON = "text-white hover:bg-white/15 hover:text-white";
+
+/** A picture as large as the window, with those sent beside it one step away. */
+export default function Viewer({
+  pictures,
+  first,
+  onClose,
+}: {
+  readonly pictures: readonly Attachment[];
+  readonly first: Attachment;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const [index, setIndex] = useState(() => Math.max(0, pictures.indexOf(first)));
+  const [isLarge, setLarge] = useState(false);
+  const [opener] = useState(() => document.activeElement);
+  const picture = useRef<HTMLButtonElement>(null);
+  const file = pictures[index] ?? first;
+  const { width = 1, height = 1 } = file;
+  const source = useFileSource(file.fileId);
+  const size = useSize();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Back closes it, however often it is drawn
+  useEffect(() => openLayer(onClose), []);
+  useEffect(() => {
+    if (source.hasFailed) {
+      // The hidden image may have had the focus, which the arrow keys need.
+      picture.current?.closest<HTMLElement>("[role=dialog]")?.focus();
+    }
+  }, [source.hasFailed]);
+  const go = (steps: number) => {
+    setLarge(false);
+    setIndex((now) => Math.min(pictures.length - 1, Math.max(0, now + steps)));
+  };
+  const onKeyDown = ({ key }: KeyboardEvent) => {
+    if (key === "ArrowLeft" || key === "ArrowRight") {
+      go(key === "ArrowLeft" ? -1 : 1);
+    }
+  };
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
+      <Dialog.Portal>
+        <Dialog.Content
+          aria-describedby={undefined}
+          onOpenAutoFocus={(event) => {
+            event.preventDefault();
+            picture.current?.focus();
+          }}
+          onCloseAutoFocus={(event) => {
+            event.preventDefault();
+            if (opener instanceof HTMLElement && opener.isConnected && opener !== document.body) {
+              opener.focus({ preventScroll: true });
+            } else {
+              focusPage();
+            }
+          }}
+          onKeyDown={onKeyDown}
+          className="fade fixed inset-0 z-50 flex flex-col bg-black/90 text-white outline-none"
+        >
+          <header className="flex items-center gap-1 p-2 pl-4">
+            <Dialog.Title className="min-w-0 text-sm font-semibold">
+              <FileName name={file.name} />
+            </Dialog.Title>
+            <span className="flex-1 px-2 text-xs whitespace-nowrap text-white/80">
+              {size(file.size)}
+            </span>
+            {!source.hasFailed && (
+              <FileAnchor
+                file={file}
+                className={cx(
+                  "inline-flex size-10 shrink-0 items-center justify-center rounded-lg",
+                  BUTTON,
+                )}
+              >
+                <Download size={18} aria-hidden="true" />
+              </FileAnchor>
+            )}
+            <Dialog.Close asChild>
+              <IconButton label={t("app.close")} className={BUTTON}>
+                <X size={20} aria-hidden="true" />
+              </IconButton>
+            </Dialog.Close>
+          </header>
+          <div className="flex min-h-0 flex-1 items-center">
+            {pictures.length > 1 && (
+              <IconButton
+                label={t("file.before")}
+                disabled={index === 0}
+                onClick={() => go(-1)}
+                className={BUTTON}
+              >
+                <ChevronLeft size={24} aria-hidden="true" />
+              </IconButton>
+            )}
+            <div className="flex h-full min-w-0 flex-1 overflow-auto [container-type:size]">
+              {source.hasFailed && (
+                <div className="m-auto max-w-full rounded-lg bg-raise">
+                  <FileCard file={file} problem={t("file.noPreview")} />
+                </div>
+              )}
+              <button
+                ref={picture}
+                type="button"
+                hidden={source.hasFailed}
+                onClick={() => setLarge(!isLarge)}
+                aria-label={t(isLarge ? "file.whole" : "file.large")}
+                className={cx(
+                  "m-auto shrink-0 -outline-offset-3 outline-white",
+                  isLarge ? "cursor-zoom-out" : "size-full cursor-zoom-in",
+                )}
+              >
+                <FileImage
+                  key={file.fileId}
+                  source={source}
+                  sources={(url) => ({ src: largest(file, url) })}
+                  alt={file.name}
+                  loading="eager"
+                  className={isLarge ? "max-w-none" : "m-auto max-h-[100cqh]"}
+                  // The element has the image's shape, so that its background does too.
+                  style={isLarge ? {} : { width: `min(100cqw, ${(100 * width) / height}cqh)` }}
+                />
+              </button>
+            </div>
+            {pictures.length > 1 && (
+              <IconButton
+                label={t("file.after")}
+                disabled={index === pictures.length - 1}
+                onClick={() => go(1)}
+                className={BUTTON}
+              >
+                <ChevronRight size={24} aria-hidden="true" />
+              </IconButton>
+            )}
+          </div>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

@@ -1,0 +1,135 @@
+import type { Message, SentFile } from "@kodama/client";
+import { Download, FileText } from "lucide-react";
+import { useCallback, useEffect, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useName } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { useSize } from "../../i18n/size";
+import { useToday } from "../../i18n/today";
+import { ListEnd } from "../../requests/LoadMore";
+import { usePages } from "../../requests/usePages";
+import { cx } from "../../ui/classes";
+import { FileName } from "../../ui/FileName";
+import { Link } from "../../ui/Link";
+import { FileAnchor } from "./FileAnchor";
+import { FileImage } from "./FileImage";
+import { useFileLink } from "./fileLinks";
+import { useFileSource } from "./useFileSource";
+
+/** Enough to find the one from this morning; more are a tap away. */
+const FIRST = 5;
+const MORE = 50;
+const RETRY_MS = 5_000;
+
+/** What people have sent to a room besides text, the newest first; nothing where there is none. */
+export function RoomFiles({ roomId }: { readonly roomId: string }) {
+  const t = useT();
+  const { client } = useChat();
+  const [attempt, setAttempt] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new function loads the list again
+  const load = useCallback(
+    async (cursor: string | undefined, signal: AbortSignal) => {
+      const range = { limit: cursor === undefined ? FIRST : MORE, cursor };
+      const { files, nextCursor } = await client.api.files.list(roomId, range, { signal });
+      return { items: files, nextCursor };
+    },
+    [client, roomId, attempt],
+  );
+  const pages = usePages(load);
+  const { items, change } = pages;
+  const hasFailed = items.length === 0 && pages.failure != null;
+  useEffect(() => {
+    const timer = hasFailed ? setTimeout(() => setAttempt(attempt + 1), RETRY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [hasFailed, attempt]);
+  useEffect(() => {
+    const follow = (message: Message) => {
+      if (message.roomId === roomId && (message.files || message.messageType === "deleted")) {
+        change((before) => withMessage(before, message));
+      }
+    };
+    const ends = [client.on("message", follow), client.on("changed", follow)];
+    return () => {
+      for (const end of ends) {
+        end();
+      }
+    };
+  }, [client, roomId, change]);
+  return items.length === 0 ? null : (
+    <section aria-label={t("files.title")} className="px-2 pt-3">
+      <h3 className="px-3 pb-1 text-sm font-bold">{t("files.title")}</h3>
+      <ul>
+        {items.map((file) => (
+          <li key={file.fileId}>
+            <FileItem roomId={roomId} file={file} />
+          </li>
+        ))}
+      </ul>
+      {(pages.more || pages.loading || pages.failure != null) && <ListEnd pages={pages} />}
+    </section>
+  );
+}
+
+/** With those of a new message first, and without those of a deleted one. */
+function withMessage(files: readonly SentFile[], message: Message): readonly SentFile[] {
+  const { seq, userId, timestamp } = message;
+  if (message.messageType === "deleted") {
+    return files.filter((file) => file.seq !== seq);
+  }
+  const isNew = files.every((file) => file.seq < seq);
+  const own = isNew ? [...(message.files ?? [])].reverse() : [];
+  return [...own.map((file) => ({ ...file, seq, userId, timestamp })), ...files];
+}
+
+function FileItem({ roomId, file }: { readonly roomId: string; readonly file: SentFile }) {
+  const t = useT();
+  const size = useSize();
+  const dates = useDates();
+  const today = useToday();
+  const sender = useName(file.userId);
+  const isDeleted = useFileLink(file.fileId)[0].status === "deleted";
+  const source = useFileSource(file.fileId);
+  const preview = file.preview?.[0];
+  return (
+    <div className="relative flex min-h-13 items-center gap-3 rounded-lg px-3 py-1.5 hover:bg-hover">
+      <span className="flex size-10 shrink-0 items-center justify-center overflow-hidden rounded-lg bg-wash text-ink-soft">
+        {preview !== undefined && (
+          <FileImage
+            source={source}
+            sources={(url) => ({ src: `${url}&preview=${preview}` })}
+            className={cx(
+              "size-full object-cover",
+              file.contentType === "application/pdf" && "object-top",
+            )}
+          />
+        )}
+        {(preview === undefined || !source.url || source.hasFailed) && (
+          <FileText size={20} aria-hidden="true" />
+        )}
+      </span>
+      <div className="min-w-0 flex-1 leading-snug">
+        <Link
+          to={{ page: "room", roomId, seq: file.seq }}
+          aria-label={file.name}
+          className="block text-sm font-medium after:absolute after:inset-0 after:rounded-lg"
+        >
+          <FileName name={file.name} />
+        </Link>
+        <p className="truncate text-xs text-ink-faint">
+          <bdi translate="no">{sender}</bdi>
+          <span>{` · ${dates.brief(new Date(file.timestamp), today)} · ${size(file.size)}`}</span>
+        </p>
+        {isDeleted && <p className="text-xs text-ink-soft">{t("file.deleted")}</p>}
+      </div>
+      {!isDeleted && (
+        <FileAnchor
+          file={file}
+          className="relative z-1 flex size-9 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-press max-md:size-11"
+        >
+          <Download size={18} aria-hidden="true" />
+        </FileAnchor>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,255 @@
+import "fake-indexeddb/auto";
+import { Blob, File } from "node:buffer";
+import type { Attachment, SendOptions, UploadOptions } from "@kodama/client";
+import { LocalLocks, NetworkError, ProblemError } from "@kodama/client";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { until } from "../../../test/until";
+import { SELF } from "../../../test/values";
+import { createChatStore } from "../../chat/store/store";
+import { Drafts } from "../drafts/drafts";
+import { type Desk, Uploads } from "./uploads";
+
+type Send = (roomId: string, file: globalThis.File, options: UploadOptions) => Promise<Attachment>;
+
+const letter = { content: "look", options: { inRoom: false } };
+const plan = () =>
+  new File(["x".repeat(9)], "花見.txt", { type: "text/plain" }) as unknown as globalThis.File;
+
+function attachment(fileId: string): Attachment {
+  return { fileId, name: "花見.txt", contentType: "text/plain", size: 9 };
+}
+
+/** A page: what is sent from it, and how it ends. */
+function page(send: Send, userId = SELF) {
+  const client = {
+    userId,
+    send: vi.fn<(roomId: string, content: string, options: SendOptions) => void>(),
+    kept: async () => undefined,
+    api: { files: { send: vi.fn(send), remove: vi.fn(async () => undefined) } },
+  };
+  const self = { userId, username: "self", displayName: "Self" };
+  const notify = vi.fn();
+  const drafts = new Drafts(userId);
+  const desk = { client, store: createChatStore(self), drafts, notify } as unknown as Desk;
+  const uploads = new Uploads(desk);
+  const at = (place: string) => uploads.parcels.getState().get(place);
+  return { uploads, client, notify, drafts, at };
+}
+
+/** On its way for as long as the page is there. */
+const never: Send = (_, __, { onUpload, signal }) =>
+  new Promise((_resolve, reject) => {
+    onUpload?.("/rooms/5/uploads/7");
+    signal?.addEventListener("abort", () => reject(signal.reason));
+  });
+
+beforeEach(() => {
+  localStorage.clear();
+  // Those of jsdom cannot be kept.
+  vi.stubGlobal("File", File);
+  vi.stubGlobal("Blob", Blob);
+  const locks = new LocalLocks();
+  // As the browser has them: free when the page is gone.
+  vi.stubGlobal("navigator", {
+    ...{ language: "en", languages: ["en"], platform: "" },
+    locks: {
+      request: async (name: string, _: LockOptions, task: (lock: object | null) => unknown) => {
+        const release = await locks.take(name, 0);
+        return Promise.resolve(task(release ? {} : null)).finally(release);
+      },
+    },
+  });
+});
+
+describe("Uploads", () => {
+  it("should send a message when its files are there, whatever is on the page", async () => {
+    let arrive: (file: Attachment) => void = () => undefined;
+    const { uploads, client, drafts, at } = page(
+      () =>
+        new Promise((resolve) => {
+          arrive = resolve;
+        }),
+    );
+    drafts.put("r1", "look");
+    const shown = vi.fn();
+    drafts.watch("r1", shown);
+    uploads.add("r1", "r1", [plan()]);
+    uploads.post("r1", letter);
+    expect(client.send).not.toHaveBeenCalled();
+
+    arrive(attachment("7"));
+
+    await until(() => expect(client.send).toHaveBeenCalledOnce());
+    const sent = { files: [attachment("7")], inRoom: false, clientId: expect.any(String) };
+    expect(client.send).toHaveBeenCalledWith("r1", "look", sent);
+    expect(at("r1")).toBeUndefined();
+    expect(drafts.get("r1")).toBe("");
+    expect(shown).toHaveBeenCalledWith("");
+  });
+
+  it("should go on after a reload where it stopped", async () => {
+    const before = page(never);
+    before.uploads.add("r1/3", "r1", [plan()]);
+    before.uploads.post("r1/3", letter);
+    await until(() => expect(before.at("r1/3")?.uploads[0]?.upload).toBeDefined());
+    const { clientId } = before.at("r1/3")?.letter ?? {};
+    await before.uploads.close();
+
+    const after = page(async () => attachment("8"));
+    after.uploads.resume();
+
+    await until(() => expect(after.client.send).toHaveBeenCalledOnce());
+    const [roomId, file, options] = after.client.api.files.send.mock.lastCall ?? [];
+    expect([roomId, file?.name, file?.size]).toEqual(["r1", "花見.txt", 9]);
+    expect(options?.upload).toBe("/rooms/5/uploads/7");
+    const sent = { inRoom: false, clientId, files: [attachment("8")] };
+    expect(after.client.send).toHaveBeenCalledWith("r1", "look", sent);
+    await after.uploads.close();
+
+    const last = page(never);
+    last.uploads.resume();
+    await last.uploads.close();
+    expect(last.client.api.files.send).not.toHaveBeenCalled();
+  });
+
+  it("should send no message without a file that was lost with its page", async () => {
+    const before = page(never);
+    const film = plan();
+    Object.defineProperty(film, "size", { value: 1e9 });
+    before.uploads.add("r1", "r1", [plan(), film]);
+    before.uploads.post("r1", letter);
+    await until(() => expect(before.at("r1")?.uploads[1]?.isFleeting).toBe(true));
+    await before.uploads.close();
+
+    const after = page(async () => attachment("8"));
+    after.uploads.resume();
+    await until(() => expect(after.at("r1")?.uploads[0]?.attachment).toBeDefined());
+    expect(after.at("r1")).toMatchObject({ letter: undefined, uploads: [{}] });
+    expect(after.client.send).not.toHaveBeenCalled();
+    await after.uploads.forget();
+  });
+
+  it("should leave what somebody writes here to them, whatever another page has left", async () => {
+    const before = page(never);
+    before.uploads.add("r1", "r1", [plan()]);
+    before.uploads.post("r1", letter);
+    await until(() => expect(before.at("r1")?.uploads[0]?.upload).toBeDefined());
+    await before.uploads.close();
+
+    const after = page(async () => attachment("8"));
+    after.drafts.put("r1", "something else");
+    after.uploads.resume();
+    await after.uploads.close();
+    expect(after.client.send).not.toHaveBeenCalled();
+    expect(after.drafts.get("r1")).toBe("something else");
+
+    const next = page(async () => attachment("8"));
+    next.drafts.put("r1", "look");
+    next.uploads.resume();
+    await until(() => expect(next.client.send).toHaveBeenCalledOnce());
+    await next.uploads.forget();
+  });
+
+  it("should send a file again that the server has forgotten before its message went", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    let arrive: (file: Attachment) => void = () => undefined;
+    const { uploads, client } = page(never);
+    client.api.files.send
+      .mockResolvedValueOnce(attachment("7"))
+      .mockImplementationOnce(
+        () =>
+          new Promise((resolve) => {
+            arrive = resolve;
+          }),
+      )
+      .mockResolvedValueOnce(attachment("9"));
+    uploads.add("r1", "r1", [plan(), plan()]);
+    uploads.post("r1", letter);
+    await until(() =>
+      expect(uploads.parcels.getState().get("r1")?.uploads[0]?.attachment).toBeDefined(),
+    );
+    vi.setSystemTime(Date.now() + 48 * 3_600_000);
+    arrive(attachment("8"));
+
+    await until(() => expect(client.send).toHaveBeenCalledOnce());
+    vi.useRealTimers();
+    expect(client.send.mock.lastCall?.[2].files).toEqual([attachment("9"), attachment("8")]);
+    await uploads.forget();
+  });
+
+  it("should leave alone what another tab is sending, and other people's", async () => {
+    const here = page(never);
+    here.uploads.add("r1", "r1", [plan()]);
+    await until(() => expect(here.at("r1")?.uploads[0]?.upload).toBeDefined());
+
+    const tab = page(never);
+    const other = page(never, "u9");
+    for (const { uploads } of [tab, other]) {
+      uploads.resume();
+      await uploads.close();
+    }
+    expect(tab.at("r1")).toBeUndefined();
+    expect(other.at("r1")).toBeUndefined();
+    await here.uploads.forget();
+  });
+
+  it("should keep nothing of who signs out", async () => {
+    const before = page(never);
+    before.uploads.add("r1", "r1", [plan()]);
+    await before.uploads.forget();
+    localStorage.setItem(`kodama.files.${SELF}`, "1");
+
+    const after = page(never);
+    after.uploads.resume();
+    await after.uploads.close();
+    expect(after.at("r1")).toBeUndefined();
+    expect(before.client.api.files.send.mock.lastCall?.[2].signal?.aborted).toBe(true);
+  });
+
+  it("should say when a file is too large to be kept", async () => {
+    const { uploads, at } = page(never);
+    const film = plan();
+    Object.defineProperty(film, "size", { value: 1e9 });
+    uploads.add("r1", "r1", [film]);
+    await until(() => expect(at("r1")?.uploads[0]?.isFleeting).toBe(true));
+    await uploads.forget();
+  });
+
+  it("should tell wherever one is when a message stays behind", async () => {
+    const { uploads, client, notify, at } = page(async () => {
+      throw new ProblemError(413, "too_large", "too large", undefined);
+    });
+    uploads.add("r1", "r1", [plan()]);
+    uploads.post("r1", letter);
+    await until(() => expect(notify).toHaveBeenCalledOnce());
+    expect(at("r1")).toMatchObject({ letter: undefined, uploads: [{ trouble: "tooLarge" }] });
+    expect(client.send).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    { others: [], files: [] },
+    { others: [plan()], files: [attachment("7")] },
+  ])("should send a message without its unreadable file", async ({ others, files }) => {
+    const { uploads, client, notify, at } = page(async () => attachment("7"));
+    client.api.files.send.mockRejectedValueOnce(new DOMException("gone", "NotFoundError"));
+    uploads.add("r1", "r1", [plan(), ...others]);
+    uploads.post("r1", letter);
+
+    await until(() => expect(client.send).toHaveBeenCalledOnce());
+    expect(client.send).toHaveBeenCalledWith("r1", "look", expect.objectContaining({ files }));
+    expect(notify).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("cannot be read"));
+    expect(at("r1")).toBeUndefined();
+    await uploads.forget();
+  });
+
+  it("should try again while there is no connection", async () => {
+    vi.useFakeTimers({ toFake: ["setTimeout"] });
+    const { uploads, client, at } = page(never);
+    client.api.files.send.mockRejectedValueOnce(new NetworkError("away"));
+    uploads.add("r1", "r1", [plan()]);
+    await vi.advanceTimersByTimeAsync(3_000);
+    vi.useRealTimers();
+    expect(client.api.files.send).toHaveBeenCalledTimes(2);
+    expect(at("r1")?.uploads[0]?.trouble).toBeUndefined();
+  });
+});

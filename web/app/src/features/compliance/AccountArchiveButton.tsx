@@ -1,0 +1,27 @@
+import { saveFile } from "../../browser/download";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { Setting } from "../../ui/Setting";
+
+/** All that the server has of this person, as a file. */
+export function TakeAlong() {
+  const t = useT();
+  const { api } = useChat().client;
+  const saving = useAction();
+  return (
+    <>
+      <Setting label={t("data.save")} hint={t("data.save.hint")}>
+        <Button
+          busy={saving.busy}
+          onClick={() => void saving.run(async () => saveFile("kodama.zip", await api.archive()))}
+        >
+          {t("data.save.do")}
+        </Button>
+      </Setting>
+      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+    </>
+  );
+}

@@ -1,0 +1,60 @@
+import { type FormEvent, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+
+const MAX_REASON = 500;
+
+/** Places a legal hold on a room, or on what a person writes. */
+export function HoldDialog({
+  of,
+  name,
+  onClose,
+}: {
+  readonly of: { readonly roomId: string } | { readonly userId: string };
+  readonly name: string;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const { api } = useChat().client;
+  const [reason, setReason] = useState("");
+  const holding = useAction();
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (await holding.run(() => api.admin.hold({ ...of, reason: reason.trim() }))) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("hold.make.title", { name })}
+      hint={t("hold.make.hint")}
+    >
+      <form onSubmit={(event) => void submit(event)}>
+        <DialogBody>
+          <Field
+            data-autofocus
+            label={t("hold.reason")}
+            value={reason}
+            maxLength={MAX_REASON}
+            autoComplete="off"
+            onChange={(event) => setReason(event.target.value)}
+          />
+          {holding.error !== null && <ErrorNotice>{holding.error}</ErrorNotice>}
+        </DialogBody>
+        <DialogActions>
+          <Button onClick={onClose}>{t("app.cancel")}</Button>
+          <Button kind="primary" type="submit" busy={holding.busy} disabled={reason.trim() === ""}>
+            {t("hold.make")}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,64 @@
+import type { Hold } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
+import { saveFile } from "../../browser/download";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { ConfirmDialog } from "../../requests/ConfirmDialog";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { Setting, SettingGroup } from "../../ui/Setting";
+
+/** The legal holds that stand, if any: what is under one can be saved, and each released. */
+export function Holds() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [holds, setHolds] = useState<readonly Hold[]>([]);
+  const [ending, setEnding] = useState<Hold>();
+  const saving = useAction();
+  const load = useCallback(
+    () => api.admin.holds().then(setHolds, () => undefined), // beside the settings, which say what failed
+    [api],
+  );
+  useEffect(() => {
+    void load();
+  }, [load]);
+  if (holds.length === 0) {
+    return null;
+  }
+  const name = (hold: Hold) => hold.name || t("room.unnamed");
+  return (
+    <SettingGroup title={t("hold.title")}>
+      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      {holds.map((hold) => (
+        <Setting key={hold.holdId} label={name(hold)} hint={hold.reason}>
+          <Button
+            busy={saving.busy}
+            onClick={() =>
+              void saving.run(async () =>
+                saveFile(
+                  `kodama-hold-${hold.holdId}.zip`,
+                  await api.admin.archiveOfHold(hold.holdId),
+                ),
+              )
+            }
+          >
+            {t("hold.save")}
+          </Button>
+          <Button kind="quietDanger" onClick={() => setEnding(hold)}>
+            {t("hold.release")}
+          </Button>
+        </Setting>
+      ))}
+      {ending !== undefined && (
+        <ConfirmDialog
+          title={t("hold.release.title", { name: name(ending) })}
+          hint={t("hold.release.hint")}
+          action={t("hold.release")}
+          onClose={() => setEnding(undefined)}
+          onConfirm={() => api.admin.releaseHold(ending.holdId).then(load)}
+        />
+      )}
+    </SettingGroup>
+  );
+}

@@ -1,0 +1,31 @@
+import type { Room } from "@kodama/client";
+import { saveFile } from "../../browser/download";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+
+/** All messages and files of the room, as pages to read without a server. */
+export function SaveRoom({ room }: { readonly room: Room }) {
+  const t = useT();
+  const { api } = useChat().client;
+  const saving = useAction();
+  return (
+    <div className="px-2.5 pt-3">
+      <Button
+        kind="quiet"
+        size="small"
+        busy={saving.busy}
+        onClick={() =>
+          void saving.run(async () =>
+            saveFile("kodama-pages.zip", await api.exportRoom(room.roomId, "html")),
+          )
+        }
+      >
+        {t("manage.save")}
+      </Button>
+      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+    </div>
+  );
+}

@@ -1,0 +1,322 @@
+import type { Attachment, OutboxEntry, SendOptions } from "@kodama/client";
+import { OutboxFullError, ProblemError } from "@kodama/client";
+import { act, createEvent, fireEvent, render, screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { entry, OTHER, room, SELF } from "../../../test/values";
+import { prefer } from "../../browser/preferences";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { createChatStore } from "../../chat/store/store";
+import { useLanguage } from "../../i18n/i18n";
+import { type Desk, Uploads } from "../attachments/uploads";
+import { Drafts } from "../drafts/drafts";
+import { Composer } from "./Composer";
+import { codePoints } from "./content";
+
+const self = { userId: SELF, username: "self", displayName: "Self" };
+
+function setUp(roomId = "r1") {
+  const files = {
+    send: vi.fn(async (_: string, { name }: File) => file(name)),
+    remove: vi.fn(async () => undefined),
+  };
+  const client = {
+    send: vi.fn<(roomId: string, content: string, options?: SendOptions) => OutboxEntry>(() =>
+      entry(),
+    ),
+    typing: vi.fn(),
+    api: { files },
+  };
+  const store = createChatStore(self);
+  const desk = { client, store, drafts: new Drafts(SELF), notify: vi.fn() } as unknown as Desk;
+  const chat = { ...desk, uploads: new Uploads(desk) } as unknown as Chat;
+  const view = render(
+    <ChatProvider value={chat}>
+      <Composer room={room({ roomId })} />
+    </ChatProvider>,
+  );
+  const box = screen.getByRole("textbox", { name: "Message to #general" });
+  return { chat, client, files, store, box, view };
+}
+
+beforeEach(() => {
+  useLanguage.getState().choose("en");
+});
+
+describe("Composer", () => {
+  it("shouldSendOnEnterAndBeEmptyAfterwards", async () => {
+    const { client, box } = setUp();
+    await userEvent.type(box, "  hello  {Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "hello");
+    expect(box).toHaveValue("");
+  });
+
+  it.each([
+    ["half a sente", "Message to #general"],
+    ["sent{Enter}", "Reply"],
+  ])("gives a thread that loads after typing %j the focus only if idle", async (keys, focused) => {
+    const { chat, box } = setUp();
+    await userEvent.type(box, keys);
+    render(
+      <ChatProvider value={chat}>
+        <Composer room={room({ roomId: "r1" })} rootSeq={1} />
+      </ChatProvider>,
+    );
+    expect(screen.getByRole("textbox", { name: focused })).toHaveFocus();
+  });
+
+  it("shouldBreakTheLineOnShiftEnter", async () => {
+    const { client, box } = setUp();
+    await userEvent.type(box, "one{Shift>}{Enter}{/Shift}two");
+    expect(client.send).not.toHaveBeenCalled();
+    expect(box).toHaveValue("one\ntwo");
+  });
+
+  it("shouldNotSendOnTheEnterThatCommitsAComposition", () => {
+    const { client, box } = setUp();
+    fireEvent.compositionStart(box);
+    fireEvent.change(box, { target: { value: "日本" } });
+    fireEvent.keyDown(box, { key: "Enter", keyCode: 229, isComposing: true });
+    fireEvent.compositionEnd(box);
+    expect(client.send).not.toHaveBeenCalled();
+    expect(box).toHaveValue("日本");
+  });
+
+  it("shouldNotSendWhenTheCompositionEndsBeforeTheKeyIsTold", () => {
+    const { client, box } = setUp();
+    fireEvent.compositionStart(box);
+    fireEvent.change(box, { target: { value: "日本" } });
+    const end = createEvent.compositionEnd(box);
+    Object.defineProperty(end, "timeStamp", { value: 5000 });
+    fireEvent(box, end);
+    const press = (timeStamp: number, keyCode = 13) => {
+      const event = createEvent.keyDown(box, { key: "Enter", keyCode });
+      Object.defineProperty(event, "timeStamp", { value: timeStamp });
+      fireEvent(box, event);
+    };
+    press(5001, 229);
+    press(5002);
+    expect(client.send).not.toHaveBeenCalled();
+    press(5400);
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "日本");
+  });
+
+  it("shouldSendNothingThatIsBlank", async () => {
+    const { client, box } = setUp();
+    await userEvent.type(box, "   {Enter}");
+    expect(client.send).not.toHaveBeenCalled();
+    expect(screen.getByRole("button", { name: "Send" })).toBeDisabled();
+  });
+
+  it("shouldKeepADraftPerRoom", async () => {
+    const first = setUp("r1");
+    await userEvent.type(first.box, "not yet");
+    first.view.unmount();
+    const second = setUp("r2");
+    expect(second.box).toHaveValue("");
+    second.view.unmount();
+    const again = setUp("r1");
+    expect(again.box).toHaveValue("not yet");
+    await userEvent.type(again.box, "{Enter}");
+    again.view.unmount();
+    expect(setUp("r1").box).toHaveValue("");
+  });
+
+  it("shouldCountCodePointsAndRefuseWhatIsTooLong", () => {
+    const { client, store, box } = setUp();
+    act(() => store.setState({ maxContent: 5 }));
+    fireEvent.change(box, { target: { value: "👍👍👍👍👍" } });
+    expect(screen.getByText("0 characters left")).toBeInTheDocument();
+    fireEvent.change(box, { target: { value: "👍👍👍👍👍👍👍" } });
+    expect(screen.getByRole("alert")).toHaveTextContent("2 characters too many");
+    fireEvent.keyDown(box, { key: "Enter", keyCode: 13 });
+    expect(client.send).not.toHaveBeenCalled();
+    expect(codePoints("a👍\n")).toBe(3);
+  });
+
+  it("shouldKeepWhatIsWrittenWhenTheOutboxIsFull", async () => {
+    const { client, box } = setUp();
+    client.send.mockImplementation(() => {
+      throw new OutboxFullError("full");
+    });
+    await userEvent.type(box, "hello{Enter}");
+    expect(box).toHaveValue("hello");
+    expect(screen.getByRole("alert")).toBeInTheDocument();
+  });
+
+  it("shouldRepairPastedText", async () => {
+    const { client, box } = setUp();
+    await userEvent.click(box);
+    await userEvent.paste("a\vb\fc\x85d\u2028e\u2029f\0g\ud83d");
+    expect(box).toHaveValue("a\nb\nc\nd\ne\nfg\ufffd");
+    fireEvent.change(box, { target: { value: "dropped\0 \udc00" } });
+    await userEvent.keyboard("{Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "dropped \ufffd");
+  });
+
+  it("shouldRepairAStoredDraftAndRemoveItOnceSent", async () => {
+    new Drafts(SELF).put("r1", "old\0\vdraft");
+    const { client, box } = setUp();
+    expect(box).toHaveValue("old\ndraft");
+    await userEvent.type(box, "{Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "old\ndraft");
+    expect(new Drafts(SELF).places()).toEqual([]);
+  });
+
+  it("shouldExplainAnEmptyCodeBlockAndKeepTheText", () => {
+    const { client, box } = setUp();
+    fireEvent.change(box, { target: { value: "```\n```" } });
+    fireEvent.submit(box);
+    expect(screen.getByRole("alert")).toHaveTextContent("A code block is empty.");
+    expect(box).toHaveValue("```\n```");
+    expect(client.send).not.toHaveBeenCalled();
+  });
+
+  it("shouldTellThatSomebodyTypes", async () => {
+    const { client, box } = setUp();
+    await userEvent.type(box, "ab");
+    expect(client.typing).toHaveBeenLastCalledWith("r1", true);
+    await userEvent.clear(box);
+    expect(client.typing).toHaveBeenLastCalledWith("r1", false);
+    await userEvent.type(box, "c{Enter}");
+    expect(client.typing).toHaveBeenLastCalledWith("r1", false);
+  });
+
+  it("shouldBreakTheLineOnEnterWhereThatIsWanted", async () => {
+    prefer({ enterSends: false });
+    const { client, box } = setUp();
+    await userEvent.type(box, "one{Enter}two");
+    expect(box).toHaveValue("one\ntwo");
+    expect(client.send).not.toHaveBeenCalled();
+    await userEvent.type(box, "{Control>}{Enter}{/Control}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "one\ntwo");
+    prefer({ enterSends: true });
+  });
+
+  it("shouldNameAMemberByPartOfTheirName", async () => {
+    const { client, store, box } = setUp();
+    const member = { role: "member", readSeq: 0 } as const;
+    const people = [
+      { userId: SELF, username: "self", displayName: "Self" },
+      { userId: OTHER, username: "haru", displayName: "佐藤 はる" },
+      { userId: "u3", username: "ben", displayName: "Ben Carter" },
+    ];
+    const byId = new Map(people.map((one) => [one.userId, { ...one, ...member }]));
+    act(() =>
+      store.setState({ members: new Map([["r1", { status: "ready", byId, complete: true }]]) }),
+    );
+    await userEvent.type(box, "はい@");
+    expect(await screen.findAllByRole("option")).toHaveLength(3);
+    await userEvent.type(box, "har");
+    expect(screen.getByRole("option", { selected: true })).toHaveTextContent("佐藤 はる");
+    expect(box).toHaveAttribute("aria-activedescendant", screen.getByRole("option").id);
+    await userEvent.keyboard("{Enter}");
+    expect(box).toHaveValue("はい@haru ");
+    expect(client.send).not.toHaveBeenCalled();
+    await userEvent.type(box, "@be{Escape}{Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "はい@haru @be");
+  });
+
+  it("shouldPutAnEmojiInThePlaceOfItsName", async () => {
+    const { box } = setUp();
+    await userEvent.type(box, "ありがとう:tada:");
+    await waitFor(() => expect(box).toHaveValue("ありがとう🎉"));
+    await userEvent.type(box, " :さくら");
+    await screen.findAllByRole("option");
+    await userEvent.keyboard("{Tab}");
+    expect(box).toHaveValue("ありがとう🎉 🌸");
+  });
+
+  it("shouldKeepPastedCellsAsATableWithAWayBack", async () => {
+    const { client, box } = setUp();
+    const clipboardData = {
+      files: [],
+      getData: (type: string) => (type === "text/html" ? "<table>" : "a\tb\n1\t2\n"),
+    };
+    fireEvent.paste(box, { clipboardData });
+    expect(await screen.findByText("Table, 2 × 2")).toBeInTheDocument();
+    await userEvent.click(screen.getByRole("button", { name: "Paste as text instead" }));
+    expect(box).toHaveValue("a\tb\n1\t2\n");
+    await userEvent.clear(box);
+    fireEvent.paste(box, { clipboardData });
+    expect(screen.getByText("Table, 2 × 2")).toBeInTheDocument();
+    await userEvent.type(box, "see{Enter}");
+    const sent = "see\n| a | b |\n| --: | --: |\n| 1 | 2 |";
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", sent);
+    expect(screen.queryByText("Table, 2 × 2")).toBeNull();
+  });
+
+  it("shouldSendFilesWithWhatIsWrittenOnceTheyAreThere", async () => {
+    const { client, files, box } = setUp();
+    let arrive: (file: Attachment) => void = () => undefined;
+    files.send.mockReturnValueOnce(
+      new Promise((resolve) => {
+        arrive = resolve;
+      }),
+    );
+    const picture = new File(["x"], "花見.txt");
+    fireEvent.paste(box, { clipboardData: { files: [picture], getData: () => "" } });
+    expect(await screen.findByText("花見.txt")).toBeInTheDocument();
+    await userEvent.type(box, "look{Enter}");
+    expect(screen.getByText("Goes as soon as the files have arrived")).toBeInTheDocument();
+    expect(client.send).not.toHaveBeenCalled();
+    await act(async () => arrive(file("7")));
+    expect(client.send).toHaveBeenCalledExactlyOnceWith(
+      "r1",
+      "look",
+      expect.objectContaining({ files: [file("7")] }),
+    );
+    expect(screen.queryByText("花見.txt")).toBeNull();
+  });
+
+  it("shouldNotSendByItselfWhatIsStillBeingWritten", async () => {
+    const { client, files, box } = setUp();
+    let arrive: (file: Attachment) => void = () => undefined;
+    files.send.mockReturnValueOnce(
+      new Promise((resolve) => {
+        arrive = resolve;
+      }),
+    );
+    const picture = new File(["x"], "7.txt");
+    fireEvent.paste(box, { clipboardData: { files: [picture], getData: () => "" } });
+    await userEvent.type(box, "look{Enter} here");
+    await act(async () => arrive(file("7")));
+    expect(client.send).not.toHaveBeenCalled();
+    expect(box).toHaveValue("look here");
+  });
+
+  it("shouldTakeWhatIsDroppedAnywhereAndNoMoreThanAMessageHas", async () => {
+    const { client, files, box } = setUp();
+    const many = Array.from({ length: 11 }, (_, index) => new File(["x"], `${index}.txt`));
+    const dropped = { dataTransfer: { types: ["Files"], files: many } };
+    fireEvent.dragOver(document.body, dropped);
+    expect(screen.getByText("Add to #general")).toBeVisible();
+    fireEvent.dragLeave(document.body, dropped);
+    expect(screen.queryByText("Add to #general")).toBeNull();
+    fireEvent.dragOver(document.body, dropped);
+    expect(fireEvent.drop(document.body, dropped)).toBe(false);
+    expect(screen.queryByText("Add to #general")).toBeNull();
+    expect(screen.getByRole("alert")).toHaveTextContent("at most 10 files");
+    await userEvent.click(await screen.findByRole("button", { name: "Remove 3.txt" }));
+    expect(box).toHaveFocus();
+    expect(files.remove).toHaveBeenCalledExactlyOnceWith("3.txt");
+    fireEvent.submit(box);
+    const [, content, options] = client.send.mock.lastCall ?? [];
+    expect(content).toBe("");
+    expect(options?.files).toHaveLength(9);
+  });
+
+  it("shouldSayWhatIsTooLarge", async () => {
+    const { files, box } = setUp();
+    files.send.mockRejectedValueOnce(new ProblemError(413, "too_large", "too large", undefined));
+    const dropped = { files: [new File(["x"], "film.mp4")], getData: () => "" };
+    fireEvent.paste(box, { clipboardData: dropped });
+    expect(await screen.findByText("Larger than this server takes")).toBeInTheDocument();
+    expect(screen.getByRole("button", { name: "Send" })).toBeDisabled();
+  });
+});
+
+function file(fileId: string): Attachment {
+  return { fileId, name: `${fileId}.txt`, contentType: "text/plain", size: 1 };
+}

@@ -1,0 +1,266 @@
+import { OutboxFullError, type Room } from "@kodama/client";
+import { ArrowUp, Paperclip } from "lucide-react";
+import {
+  type KeyboardEvent,
+  Suspense,
+  useCallback,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useRoomTitle } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { IconButton } from "../../ui/Button";
+import { isDesk } from "../../ui/focus";
+import { later } from "../../ui/lazy";
+import { DropHint } from "../attachments/DropOverlay";
+import { useDroppedFiles } from "../attachments/useDroppedFiles";
+import { useUploads } from "../attachments/useUploads";
+import { placeOf, quote } from "../drafts/quoting";
+import { useCommands } from "../integrations/bots/useSlashCommands";
+import { toMessages } from "../messages/messageFocus";
+import { ComposerNote } from "./ComposerNote";
+import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "./content";
+import { MessageInput } from "./MessageInput";
+import { trimmed } from "./paste";
+import { useDraft } from "./useDraft";
+
+const ComposerFiles = later(() => import("./ComposerFiles"));
+const ComposerQuote = later(() => import("./ComposerQuote"));
+
+/** The input in which the user last typed. */
+let lastTyped: HTMLTextAreaElement | null = null;
+
+/** Sends new messages and slash commands. Keeps one draft for each room and thread. */
+export function Composer({
+  room,
+  rootSeq,
+}: {
+  readonly room: Room;
+  /** The message that begins the thread in which this is written. */
+  readonly rootSeq?: number;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const { roomId } = room;
+  const title = useRoomTitle(room);
+  const maxContent = useChatState((state) => state.maxContent);
+  const isReply = rootSeq !== undefined;
+  const place = placeOf(roomId, rootSeq);
+  const { draft, write: keep, sent } = useDraft(place);
+  const [inRoom, setInRoom] = useState(false);
+  const [trouble, setTrouble] = useState<string | null>(null);
+  const area = useRef<HTMLTextAreaElement>(null);
+  const noteId = useId();
+  const mayBeCommand = !isReply && /^[/／]/.test(draft.text);
+  const commands = useCommands(roomId, mayBeCommand);
+  const quoted = useChatState((state) => state.quoted.get(place));
+  const endQuote = () => {
+    quote(chat.store, place, null);
+    area.current?.focus();
+  };
+
+  useEffect(() => {
+    if (quoted) {
+      area.current?.focus();
+    }
+  }, [quoted]);
+  const { uploads, isWaiting, all: allUploads } = useUploads(place);
+  const attach = (added: readonly File[]) => {
+    setTrouble(allUploads.add(place, roomId, added) ? null : t("composer.files"));
+    area.current?.focus();
+  };
+  const chooser = useRef<HTMLInputElement>(null);
+  const form = useRef<HTMLFormElement>(null);
+  const dropped = useRef(attach);
+  dropped.current = attach;
+  const over = useDroppedFiles(
+    form,
+    useCallback((added) => dropped.current(added), []),
+  );
+  useEffect(() => {
+    // Where there is a keyboard on the desk, writing can begin at once; on a phone one would pop up.
+    // A thread that loads late must not take the rest of a sentence from the room's input.
+    const isTyping = lastTyped === document.activeElement && lastTyped?.value;
+    if (isDesk() && !isTyping) {
+      area.current?.focus();
+    }
+  }, []);
+
+  const write = (next: Draft) => {
+    lastTyped = area.current;
+    keep(next);
+    setTrouble(null);
+    allUploads.post(place, undefined);
+    type(next.text !== "");
+  };
+  const content = contentOf(draft);
+  const length = codePoints(content);
+  const sendable =
+    (content.trim() !== "" || uploads.length > 0) &&
+    uploads.every(({ trouble }) => trouble === undefined) &&
+    length <= maxContent;
+
+  /** Sends it, or has a program do what it says. */
+  const submit = async () => {
+    if (!sendable || commands.isRunning) {
+      return;
+    }
+    const outcome =
+      mayBeCommand && uploads.length === 0 ? await commands.run(content) : ("message" as const);
+    if (outcome === "message") {
+      send();
+    } else if (outcome === "done") {
+      sent();
+    } else {
+      setTrouble(outcome.failure); // What was written stays here.
+    }
+  };
+
+  const send = () => {
+    if (hasEmptyCodeBlock(content)) {
+      setTrouble(t("composer.emptyCode"));
+      return;
+    }
+    const placement = { quoteSeq: quoted?.seq, threadSeq: rootSeq, inRoom };
+    if (uploads.length > 0) {
+      allUploads.post(place, { content: trimmed(content), options: placement });
+      return;
+    }
+    try {
+      const isPlain = !quoted && !isReply;
+      chat.client.send(roomId, trimmed(content), ...(isPlain ? [] : [placement]));
+    } catch (error) {
+      if (error instanceof OutboxFullError) {
+        setTrouble(t("composer.full"));
+        return; // What was written stays here.
+      }
+      throw error;
+    }
+    type(false);
+    setInRoom(false);
+    quote(chat.store, place, null);
+    sent();
+  };
+
+  const isEmpty = content === "" && uploads.length === 0;
+  useEffect(() => {
+    if (isEmpty && !isWaiting) {
+      setInRoom(false); // It went by itself.
+    }
+  }, [isEmpty, isWaiting]);
+
+  /** In a thread nobody is told: it would look as if it were for the room. */
+  const type = (isTyping: boolean) => {
+    if (rootSeq === undefined) {
+      chat.client.typing(roomId, isTyping);
+    }
+  };
+
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    if (event.key === "Tab" && event.shiftKey && toMessages(event.currentTarget)) {
+      event.preventDefault(); // What lies between is reached from there, forwards.
+    } else if (quoted && event.key === "Escape") {
+      event.preventDefault();
+      endQuote();
+    }
+  };
+
+  return (
+    <form
+      ref={form}
+      data-composer
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit();
+        area.current?.focus();
+      }}
+      className="mx-auto w-full max-w-column px-3 pb-[max(0.5rem,env(safe-area-inset-bottom))] md:px-4"
+    >
+      <MessageInput
+        room={room}
+        area={area}
+        draft={draft}
+        commands={commands.known}
+        readOnly={commands.isRunning}
+        aria-label={isReply ? t("thread.reply") : t("composer.label", { name: title })}
+        aria-describedby={noteId}
+        aria-invalid={length > maxContent}
+        placeholder={isReply ? t("thread.write") : t("composer.placeholder", { name: title })}
+        onChange={write}
+        onSubmit={submit}
+        onPasteFiles={attach}
+        onKeyDown={onKeyDown}
+        onBlur={() => type(false)}
+        aboveSlot={
+          <>
+            <Suspense>{quoted && <ComposerQuote message={quoted} onRemove={endQuote} />}</Suspense>
+            <Suspense>
+              {uploads.length > 0 && (
+                <ComposerFiles
+                  uploads={uploads}
+                  onRemove={(upload) => {
+                    allUploads.remove(place, upload);
+                    area.current?.focus();
+                  }}
+                />
+              )}
+            </Suspense>
+          </>
+        }
+        beforeSlot={
+          <>
+            <input
+              ref={chooser}
+              type="file"
+              multiple
+              hidden
+              onChange={({ target }) => {
+                attach([...(target.files ?? [])]);
+                target.value = ""; // so that the same can be chosen again
+              }}
+            />
+            <IconButton
+              label={t("composer.attach")}
+              onClick={() => chooser.current?.click()}
+              className="size-10 rounded-xl md:size-10"
+            >
+              <Paperclip size={19} aria-hidden="true" />
+            </IconButton>
+          </>
+        }
+        afterSlot={
+          <button
+            type="submit"
+            aria-label={t("composer.send")}
+            title={t("composer.send")}
+            disabled={!sendable}
+            className="flex size-10 shrink-0 items-center justify-center rounded-xl bg-accent text-accent-ink transition-colors hover:bg-accent-hover disabled:bg-wash disabled:text-ink-faint"
+          >
+            <ArrowUp size={19} aria-hidden="true" />
+          </button>
+        }
+      />
+      {isReply && (
+        <label className="flex min-h-6 items-center gap-2 px-1 pt-1 text-fine text-ink-soft max-md:min-h-11">
+          <input
+            type="checkbox"
+            checked={inRoom}
+            onChange={({ target }) => setInRoom(target.checked)}
+            className="size-4 accent-(--ink)"
+          />
+          <span>{t(room.roomType === "channel" ? "thread.inChannel" : "thread.inRoom")}</span>
+        </label>
+      )}
+      <ComposerNote
+        id={noteId}
+        trouble={trouble}
+        progress={isWaiting ? t("composer.waiting") : commands.told(content)}
+        left={maxContent - length}
+      />
+      {over && <DropHint over={over} title={isReply ? t("thread.title") : title} />}
+    </form>
+  );
+}

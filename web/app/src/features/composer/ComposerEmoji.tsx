@@ -1,0 +1,37 @@
+import { Smile } from "lucide-react";
+import { Suspense } from "react";
+import { useT } from "../../i18n/i18n";
+import { IconButton } from "../../ui/Button";
+import { Loading } from "../../ui/Loading";
+import { later } from "../../ui/lazy";
+import { Popover } from "../../ui/Popover";
+
+const EmojiPanel = later(() => import("../emoji/EmojiPicker"));
+
+/** The emoji and short answers behind the face in the composer. */
+export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) => void }) {
+  const t = useT();
+  return (
+    <Popover
+      trigger={
+        <IconButton label={t("composer.emoji")} className="md:size-10">
+          <Smile size={20} aria-hidden="true" />
+        </IconButton>
+      }
+      label={t("composer.emoji")}
+      side="above"
+      className="w-84 rounded-2xl p-2.5"
+    >
+      {(close) => (
+        <Suspense fallback={<Loading />}>
+          <EmojiPanel
+            onChoose={(text) => {
+              close();
+              onChoose(text); // The field takes the focus.
+            }}
+          />
+        </Suspense>
+      )}
+    </Popover>
+  );
+}

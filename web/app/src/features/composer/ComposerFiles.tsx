@@ -1,0 +1,92 @@
+import { FileText, X } from "lucide-react";
+import { useEffect, useState } from "react";
+import { useT } from "../../i18n/i18n";
+import { useSize } from "../../i18n/size";
+import { IconButton } from "../../ui/Button";
+import { FileName, plainName } from "../../ui/FileName";
+import type { Upload } from "../attachments/uploadBatch";
+
+/** The files that go out with what is written, each with how far it is. */
+export default function ComposerFiles({
+  uploads,
+  onRemove,
+}: {
+  readonly uploads: readonly Upload[];
+  readonly onRemove: (upload: Upload) => void;
+}) {
+  return (
+    <ul className="flex flex-wrap gap-2 p-2 pb-0">
+      {uploads.map((upload) => (
+        <File key={upload.id} upload={upload} onRemove={() => onRemove(upload)} />
+      ))}
+    </ul>
+  );
+}
+
+function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove: () => void }) {
+  const t = useT();
+  const size = useSize();
+  const { file, sentBytes, attachment, trouble, quota, isFleeting } = upload;
+  const part = file.size === 0 ? 1 : sentBytes / file.size;
+  return (
+    <li className="relative flex max-w-full items-center gap-2.5 overflow-hidden rounded-lg bg-wash p-1.5">
+      <span
+        aria-hidden="true"
+        className="flex size-10 shrink-0 items-center justify-center overflow-hidden rounded-md bg-raise text-ink-soft"
+      >
+        <Look file={file} />
+      </span>
+      <span className="flex min-w-0 max-w-44 flex-col text-fine leading-snug">
+        <FileName name={file.name} className="font-semibold" />
+        <span role="status" className={trouble ? "phrases text-danger" : "truncate text-ink-soft"}>
+          {quota
+            ? t(`composer.file.full.${quota.of}`, { left: size(quota.left) })
+            : trouble && trouble !== "full"
+              ? t(`composer.file.${trouble}`)
+              : attachment
+                ? size(file.size)
+                : t("composer.file.sending", { percent: Math.floor(part * 100) })}
+        </span>
+        {isFleeting && !attachment && !trouble && (
+          <span className="text-ink-soft">{t("composer.file.fleeting")}</span>
+        )}
+      </span>
+      <IconButton
+        label={t("composer.file.remove", { name: plainName(file.name) })}
+        onClick={onRemove}
+      >
+        <X size={16} aria-hidden="true" />
+      </IconButton>
+      {!attachment && !trouble && (
+        <span
+          aria-hidden="true"
+          className="absolute bottom-0 left-0 h-0.5 bg-accent transition-[width]"
+          style={{ width: `${part * 100}%` }}
+        />
+      )}
+    </li>
+  );
+}
+
+/** A picture as it is, before it has gone anywhere. */
+function Look({ file }: { readonly file: Upload["file"] }) {
+  const [url, setUrl] = useState<string | null>(null);
+  useEffect(() => {
+    if (!/^image\/(png|jpeg|gif|webp|avif)$/.test(file.type)) {
+      return undefined;
+    }
+    const made = URL.createObjectURL(file);
+    setUrl(made);
+    return () => URL.revokeObjectURL(made);
+  }, [file]);
+  return url ? (
+    <img
+      src={url}
+      alt=""
+      onError={() => setUrl(null)}
+      className="checkerboard size-full object-cover"
+    />
+  ) : (
+    <FileText size={18} />
+  );
+}

@@ -1,0 +1,62 @@
+import { prefer } from "../../browser/preferences";
+import { useT } from "../../i18n/i18n";
+import { cx } from "../../ui/classes";
+import { useEnterSends } from "./enterKey";
+
+/** From here on it is told how many characters are left. */
+const WARN_BELOW = 200;
+
+/** The line below the field: what went wrong, how much room is left, or else what Enter does. */
+export function ComposerNote({
+  id,
+  trouble,
+  progress,
+  left,
+}: {
+  readonly id: string;
+  /** Why something was not taken. */
+  readonly trouble: string | null;
+  /** What it waits for, or will do instead of going as a message. */
+  readonly progress?: string | undefined;
+  /** How many characters there is room for. */
+  readonly left: number;
+}) {
+  const t = useT();
+  const enterSends = useEnterSends();
+  const isWrong = trouble !== null || left < 0;
+  const isTold = isWrong || progress !== undefined || left <= WARN_BELOW;
+  return (
+    <p
+      id={id}
+      role={isWrong ? "alert" : progress !== undefined ? "status" : undefined}
+      className={cx(
+        "px-4 text-end text-xs leading-5",
+        isWrong ? "text-danger" : "text-ink-faint",
+        !isTold && "hidden md:block",
+      )}
+    >
+      {trouble !== null ? (
+        trouble
+      ) : left < 0 ? (
+        t("composer.tooLong", { count: -left })
+      ) : progress !== undefined ? (
+        progress
+      ) : isTold ? (
+        t("composer.left", { count: left })
+      ) : (
+        <button
+          type="button"
+          title={t("composer.enter")}
+          onClick={() => prefer({ enterSends: !enterSends })}
+          className="max-w-full truncate underline decoration-dotted underline-offset-3 hover:text-ink"
+        >
+          {enterSends ? t("composer.hint") : t("composer.hint.breaks", { key: modifier() })}
+        </button>
+      )}
+    </p>
+  );
+}
+
+function modifier(): string {
+  return /Mac|iPhone|iPad/.test(navigator.platform) ? "⌘" : "Ctrl";
+}

@@ -1,0 +1,169 @@
+import type { RoomCommand } from "@kodama/client";
+import { useLayoutEffect, useRef } from "react";
+import { type Translate, useLanguage, useT } from "../../i18n/i18n";
+import { Avatar } from "../../ui/Avatar";
+import { cx } from "../../ui/classes";
+import { EmojiSign } from "../emoji/EmojiGlyph";
+import { BotMark } from "../users/UserBadges";
+import { optionId, type Suggestion, type Suggestions } from "./useSuggestions";
+
+/** What is suggested, above the field. The focus stays in the field, which has the keys. */
+export default function ComposerSuggestions({
+  id,
+  suggestions: { items, active, choose },
+  othersCount,
+}: {
+  readonly id: string;
+  readonly suggestions: Suggestions;
+  /** How many people hear of `@all`. */
+  readonly othersCount: number;
+}) {
+  const t = useT();
+  const list = useRef<HTMLUListElement>(null);
+  useLayoutEffect(() => fitIntoLog(list.current));
+  return (
+    <ul
+      ref={list}
+      id={id}
+      // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a list of choices
+      role="listbox"
+      aria-label={t(LABELS[items[0]?.kind ?? "person"])}
+      className="rise quiet-scroll absolute bottom-full left-0 z-20 mb-2 max-h-[min(22rem,50dvh)] w-max min-w-[min(22rem,100%)] max-w-full overflow-y-auto rounded-xl bg-raise p-1.5 shadow-lift"
+    >
+      {items.map((item, index) => (
+        // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys
+        // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus
+        <li
+          key={keyOf(item)}
+          id={optionId(id, index)}
+          // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: one of the choices
+          role="option"
+          aria-selected={index === active}
+          onPointerDown={(event) => event.preventDefault()}
+          onClick={() => choose(index)}
+          className={cx(
+            "flex min-h-11 cursor-pointer items-center gap-3 rounded-lg px-2 text-sm hover:bg-wash md:min-h-9",
+            index === active && "bg-press hover:bg-press",
+          )}
+        >
+          <Option item={item} othersCount={othersCount} t={t} />
+          {index === active && (
+            <kbd className="ml-auto hidden font-sans text-xs text-ink-faint md:block">Enter</kbd>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/**
+ * The message list clips an editor's suggestions, so they open on the side with more space. Their row is
+ * raised above the following rows until the returned function is called.
+ */
+function fitIntoLog(list: HTMLElement | null): (() => void) | undefined {
+  const log = list?.closest("[role=log]")?.getBoundingClientRect();
+  const input = log && list?.parentElement?.getBoundingClientRect();
+  if (!list || !log || !input) {
+    return undefined;
+  }
+  const above = input.top - log.top;
+  const below = log.bottom - input.bottom;
+  list.style.top = below > above ? "calc(100% + 0.5rem)" : "";
+  list.style.bottom = below > above ? "auto" : "";
+  list.style.maxHeight = `clamp(3.5rem, ${Math.max(above, below)}px - 1rem, 22rem)`;
+  const row = list.closest<HTMLElement>("[data-index]");
+  row?.style.setProperty("z-index", "1");
+  return () => row?.style.removeProperty("z-index");
+}
+
+const LABELS = {
+  emoji: "composer.emoji",
+  person: "composer.people",
+  command: "commands.title",
+} as const;
+
+function keyOf(item: Suggestion): string {
+  switch (item.kind) {
+    case "emoji":
+      return item.emoji.sign;
+    case "command":
+      return item.command.name;
+    case "person":
+      return item.who === "all" ? "all" : item.who.userId;
+  }
+}
+
+function Option({
+  item,
+  othersCount,
+  t,
+}: {
+  readonly item: Suggestion;
+  readonly othersCount: number;
+  readonly t: Translate;
+}) {
+  const language = useLanguage((state) => state.language);
+  if (item.kind === "emoji") {
+    return (
+      <>
+        <span className="w-7 text-center text-xl">
+          <EmojiSign sign={item.emoji.sign} />
+        </span>
+        <span translate="no" className="truncate">
+          {language === "ja" ? item.emoji.japanese : item.emoji.name}
+        </span>
+      </>
+    );
+  }
+  if (item.kind === "command") {
+    return <CommandOption command={item.command} />;
+  }
+  if (item.who === "all") {
+    return (
+      <>
+        <span
+          aria-hidden="true"
+          className="flex size-7 shrink-0 items-center justify-center rounded-full bg-press font-semibold"
+        >
+          @
+        </span>
+        <span className="font-semibold">{t("composer.all")}</span>
+        <span className="truncate text-ink-faint">
+          {t("composer.all.hint", { count: othersCount })}
+        </span>
+      </>
+    );
+  }
+  const { userId, displayName, username, bot } = item.who;
+  return (
+    <>
+      <Avatar id={userId} name={displayName} size="small" />
+      <bdi translate="no" className="truncate font-semibold">
+        {displayName}
+      </bdi>
+      {bot && <BotMark />}
+      <span translate="no" className="max-w-1/2 shrink-0 truncate text-ink-faint">
+        {username}
+      </span>
+    </>
+  );
+}
+
+/** A command among what is suggested. */
+function CommandOption({
+  command: { name, hint, description },
+}: {
+  readonly command: RoomCommand;
+}) {
+  return (
+    <span className="min-w-0 py-1">
+      <span translate="no" className="flex gap-1.5">
+        <span className="font-semibold">{`/${name}`}</span>
+        {hint !== undefined && <span className="truncate text-ink-faint">{hint}</span>}
+      </span>
+      {description !== undefined && (
+        <span className="block truncate text-fine text-ink-faint">{description}</span>
+      )}
+    </span>
+  );
+}

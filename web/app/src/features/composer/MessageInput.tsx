@@ -1,0 +1,174 @@
+import type { Room } from "@kodama/client";
+import {
+  type ClipboardEvent,
+  type ComponentProps,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  Suspense,
+  useId,
+  useRef,
+  useState,
+} from "react";
+import { cx } from "../../ui/classes";
+import { later } from "../../ui/lazy";
+import { repair } from "../drafts/sanitize";
+import type { RoomCommands } from "../integrations/bots/slashCommands";
+import { ComposerEmoji } from "./ComposerEmoji";
+import type { Draft } from "./content";
+import { isOwnPress, sends, useEnterSends } from "./enterKey";
+import { insert } from "./insertText";
+import { type Tile, tileOf } from "./paste";
+import { useGrowing } from "./useAutoGrow";
+import { optionId, useSuggestions } from "./useSuggestions";
+
+const ComposerSuggestions = later(() => import("./ComposerSuggestions"));
+const ComposerTray = later(() => import("./PastedBlocks"));
+
+interface MessageInputProps
+  extends Omit<ComponentProps<"textarea">, "ref" | "onChange" | "onSubmit"> {
+  readonly room: Room;
+  readonly area: RefObject<HTMLTextAreaElement | null>;
+  readonly draft: Draft;
+  /** The slash commands to suggest. */
+  readonly commands?: RoomCommands | undefined;
+  readonly onChange: (draft: Draft) => void;
+  readonly onSubmit: () => void;
+  readonly onPasteFiles: (files: readonly File[]) => void;
+  /** Receives the keys that the IME, the suggestion list and the Enter preference do not use. */
+  readonly onKeyDown: (event: KeyboardEvent<HTMLTextAreaElement>) => void;
+  readonly aboveSlot?: ReactNode;
+  readonly beforeSlot?: ReactNode;
+  readonly afterSlot?: ReactNode;
+}
+
+/**
+ * The input for writing and for editing a message, with suggestions, the emoji picker, and paste and
+ * IME handling. Other properties are passed to the text area.
+ */
+export function MessageInput({
+  room,
+  area,
+  draft: { text, tiles },
+  commands,
+  onChange,
+  onSubmit,
+  onPasteFiles,
+  onKeyDown,
+  aboveSlot,
+  beforeSlot,
+  afterSlot,
+  ...rest
+}: MessageInputProps) {
+  const enterSends = useEnterSends();
+  // Zero until the user types, so that opening a draft or an edit suggests and replaces nothing.
+  const [caret, setCaret] = useState(0);
+  const compositionEndedAt = useRef(Number.NEGATIVE_INFINITY);
+  const listId = useId();
+  const suggestions = useSuggestions(room, area, text, caret, commands);
+  const isOpen = suggestions.items.length > 0;
+  useGrowing(area, text);
+
+  const handleKey = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    if (!isOwnPress(event.nativeEvent, compositionEndedAt.current)) {
+      return;
+    }
+    if (suggestions.press(event)) {
+      event.preventDefault();
+      event.stopPropagation();
+    } else if (sends(event.nativeEvent, compositionEndedAt.current, enterSends)) {
+      event.preventDefault();
+      onSubmit();
+    } else {
+      onKeyDown(event);
+    }
+  };
+
+  const insertHere = (added: string) => {
+    if (area.current) {
+      insert(area.current, added, area.current.selectionStart, area.current.selectionEnd);
+    }
+  };
+
+  const onPaste = (event: ClipboardEvent) => {
+    const { clipboardData } = event;
+    const pasted = clipboardData.getData("text/plain");
+    const plain = repair(pasted);
+    const tile = tileOf(plain, clipboardData.getData("text/html"));
+    if (tile) {
+      onChange({ text, tiles: [...tiles, tile] });
+    } else if (plain === "" && clipboardData.files.length > 0) {
+      onPasteFiles([...clipboardData.files]);
+    } else if (plain !== pasted) {
+      insertHere(plain);
+    } else {
+      return;
+    }
+    event.preventDefault();
+  };
+
+  const removeTile = (tile: Tile) => {
+    onChange({ text: area.current?.value ?? text, tiles: tiles.filter((one) => one !== tile) });
+    area.current?.focus();
+  };
+
+  return (
+    <div
+      className={cx(
+        "relative rounded-2xl border bg-raise transition-colors focus-within:border-ink",
+        rest["aria-invalid"] ? "border-danger" : "border-edge",
+      )}
+    >
+      <Suspense>
+        {isOpen && (
+          <ComposerSuggestions
+            id={listId}
+            suggestions={suggestions}
+            othersCount={room.membersCount - 1}
+          />
+        )}
+      </Suspense>
+      {aboveSlot}
+      <Suspense>
+        {tiles.length > 0 && (
+          <ComposerTray
+            tiles={tiles}
+            onRemove={removeTile}
+            onTakeOut={(tile) => {
+              insertHere(tile.text);
+              removeTile(tile);
+            }}
+          />
+        )}
+      </Suspense>
+      <div className="flex items-end gap-1 p-1">
+        {beforeSlot}
+        <textarea
+          {...rest}
+          ref={area}
+          rows={1}
+          dir="auto"
+          value={text}
+          aria-autocomplete="list"
+          aria-controls={isOpen ? listId : undefined}
+          aria-activedescendant={isOpen ? optionId(listId, suggestions.active) : undefined}
+          enterKeyHint={enterSends ? "send" : "enter"}
+          autoCapitalize="sentences"
+          onChange={({ target }) => {
+            onChange({ text: target.value, tiles });
+            setCaret(target.selectionStart);
+          }}
+          onSelect={({ currentTarget }) => setCaret(caret && currentTarget.selectionStart)}
+          onCompositionEnd={(event) => {
+            compositionEndedAt.current = event.timeStamp;
+          }}
+          onKeyDown={handleKey}
+          onPaste={onPaste}
+          className="quiet-scroll field-sizing-content max-h-55 min-h-10 min-w-0 flex-1 resize-none bg-transparent py-2 text-base leading-6 outline-none placeholder:truncate placeholder:text-ink-faint first:pl-2 md:text-body"
+        />
+        <ComposerEmoji onChoose={insertHere} />
+        {afterSlot}
+      </div>
+    </div>
+  );
+}

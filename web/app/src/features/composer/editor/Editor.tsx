@@ -1,0 +1,122 @@
+import { type Message, RefusedError, type Room } from "@kodama/client";
+import { useEffect, useId, useRef, useState } from "react";
+import { useChat, useChatState } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { describe } from "../../../requests/errors";
+import { Button } from "../../../ui/Button";
+import { focusTalk } from "../../../ui/focus";
+import { type Editing, endEdit } from "../../drafts/editing";
+import { repair } from "../../drafts/sanitize";
+import { ComposerNote } from "../ComposerNote";
+import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "../content";
+import { MessageInput } from "../MessageInput";
+import { trimmed } from "../paste";
+import { baseOf, useEditDraft } from "./editDraft";
+
+/** Edits a message in place. Escape closes the editor and keeps the draft; Cancel discards it. */
+export function Editor({
+  room,
+  message,
+  editing,
+  rejectedText,
+}: {
+  readonly room: Room;
+  readonly message: Message;
+  readonly editing: Editing;
+  /** The text of a rejected edit, with which the editor starts. */
+  readonly rejectedText: string | undefined;
+}) {
+  const t = useT();
+  const { client } = useChat();
+  const maxContent = useChatState((state) => state.maxContent);
+  const area = useRef<HTMLTextAreaElement>(null);
+  const noteId = useId();
+  const [trouble, setTrouble] = useState<string | null>(null);
+  const stored = useEditDraft(message);
+  // The content of a message without text is the names of its files.
+  const original = message.messageType === "file" ? "" : repair(message.content);
+  const initial = rejectedText ?? original;
+  const content = stored.draft?.text ?? initial;
+  // The stored text does not keep pasted tables and long texts apart.
+  const [typed, setTyped] = useState<Draft>();
+  const draft = typed && contentOf(typed) === content ? typed : { text: content, tiles: [] };
+
+  useEffect(() => {
+    const { current } = area;
+    if (current && editing.wantsFocus) {
+      current.focus();
+      current.setSelectionRange(current.value.length, current.value.length);
+      // Deferred, because a thread and its room can both show the message.
+      queueMicrotask(() => {
+        editing.wantsFocus = false;
+      });
+    }
+  }, [editing]);
+
+  const write = (next: Draft) => {
+    setTyped(next);
+    setTrouble(null);
+    if (contentOf(next) === initial) {
+      stored.discard();
+    } else {
+      stored.write(contentOf(next));
+    }
+  };
+  const close = () => {
+    focusTalk(area.current);
+    endEdit();
+  };
+  const discard = () => {
+    stored.discard();
+    close();
+  };
+  const left = maxContent - codePoints(content);
+  const isEmpty = content.trim() === "" && message.files === undefined;
+  const save = () => {
+    if (content === original || trimmed(content) === original) {
+      discard();
+    } else if (left < 0) {
+      return; // The counter says why.
+    } else if (isEmpty || hasEmptyCodeBlock(content)) {
+      setTrouble(t(isEmpty ? "edit.empty" : "composer.emptyCode"));
+    } else {
+      try {
+        client.changes.edit(baseOf(message, stored.draft), trimmed(content));
+        discard();
+      } catch (error) {
+        setTrouble(error instanceof RefusedError ? t("error.invalid") : describe(error, t));
+      }
+    }
+  };
+
+  return (
+    <div className="w-[min(34rem,70vw)] max-w-full py-1 select-text">
+      <MessageInput
+        room={room}
+        area={area}
+        draft={draft}
+        aria-label={t("message.edit.label")}
+        aria-describedby={noteId}
+        aria-invalid={left < 0}
+        onChange={write}
+        onSubmit={save}
+        onPasteFiles={() => setTrouble(t("edit.noFiles"))}
+        onKeyDown={(event) => {
+          if (event.key === "Escape") {
+            event.preventDefault();
+            close();
+          }
+        }}
+      />
+      <ComposerNote id={noteId} trouble={trouble} left={left} />
+      <div className="mt-1 flex justify-end gap-2">
+        <Button kind="quiet" size="small" onClick={discard}>
+          {t("app.cancel")}
+        </Button>
+        <Button kind="primary" size="small" disabled={isEmpty || left < 0} onClick={save}>
+          {t("message.edit.save")}
+        </Button>
+      </div>
+    </div>
+  );
+}

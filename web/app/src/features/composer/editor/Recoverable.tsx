@@ -1,0 +1,62 @@
+import type { Message } from "@kodama/client";
+import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
+import { useChat } from "../../../chat/context";
+import { later, withTexts } from "../../../ui/lazy";
+import { editPlaceOf, useEditing } from "../../drafts/editing";
+
+/** Loads the editor and the components that recover unsent text. They are one script. */
+export const loadRecovery = withTexts(() => import("./recovery"));
+
+const MessageEdit = later(async () => ({ default: (await loadRecovery()).MessageEdit }));
+// The user did not ask for the banner, so a failure to load it must not reload the page.
+const UnsentBanner = lazy(async () => ({
+  default: (await loadRecovery().catch(() => undefined))?.UnsentBanner ?? (() => null),
+}));
+
+const isRefused = ({ state }: { readonly state: string }) => state === "refused";
+
+/** Wraps the text of a message. Adds the editor, or an unsaved or rejected edit, if there is one. */
+export function Editable({
+  message,
+  children,
+}: {
+  readonly message: Message;
+  readonly children: ReactNode;
+}) {
+  const { client, drafts } = useChat();
+  const { pending } = client.changes;
+  const isOwn = message.userId === client.userId;
+  const editing = useEditing(message.messageId);
+  const hasDraft = useSyncExternalStore(
+    drafts.subscribe,
+    () => isOwn && drafts.peek(editPlaceOf(message)) !== "",
+  );
+  const refused = useSyncExternalStore(pending.subscribe, () =>
+    pending
+      .get()
+      .findLast(
+        (one) => isRefused(one) && one.seq === message.seq && one.roomId === message.roomId,
+      ),
+  );
+  return isOwn && (editing || hasDraft || refused) ? (
+    <Suspense fallback={children}>
+      <MessageEdit message={message} editing={editing} refused={refused}>
+        {children}
+      </MessageEdit>
+    </Suspense>
+  ) : (
+    children
+  );
+}
+
+/** Loads the banner for unsent text as soon as there is a draft or a rejection. */
+export function Unsent() {
+  const { client, drafts } = useChat();
+  const { outbox, changes } = client;
+  const sources = [
+    useSyncExternalStore(drafts.subscribe, () => drafts.places().length > 0),
+    useSyncExternalStore(outbox.subscribe, () => outbox.get().some(isRefused)),
+    useSyncExternalStore(changes.pending.subscribe, () => changes.pending.get().some(isRefused)),
+  ];
+  return <Suspense>{sources.includes(true) && <UnsentBanner />}</Suspense>;
+}

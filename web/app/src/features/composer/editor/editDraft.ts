@@ -1,0 +1,47 @@
+import type { Message } from "@kodama/client";
+import { useSyncExternalStore } from "react";
+import { useChat } from "../../../chat/context";
+import { editPlaceOf } from "../../drafts/editing";
+
+/** An unsaved edit, with the version of the message on which it is based. Stored as JSON in `Drafts`. */
+export interface EditDraft {
+  readonly text: string;
+  readonly base: Pick<Message, "content" | "rev" | "editedAt">;
+}
+
+/** Returns undefined if nothing valid is stored. */
+export function parseEditDraft(stored: string): EditDraft | undefined {
+  try {
+    const draft = JSON.parse(stored);
+    return typeof draft.text === "string" && draft.base ? draft : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The unsaved edit of a message. */
+export function useEditDraft(message: Message) {
+  const { drafts } = useChat();
+  const place = editPlaceOf(message);
+  const stored = useSyncExternalStore(drafts.subscribe, () => drafts.peek(place));
+  const draft = stored === "" ? undefined : parseEditDraft(stored);
+  const { content, rev, editedAt } = message;
+  return {
+    draft,
+    write: (text: string) =>
+      drafts.put(place, JSON.stringify({ text, base: draft?.base ?? { content, rev, editedAt } })),
+    discard: () => drafts.sent(place, stored),
+  };
+}
+
+/**
+ * The message to pass to the client's `edit`. If its text has changed since the draft began, this is the
+ * earlier version, so that the server reports the conflict.
+ */
+export function baseOf(message: Message, draft: EditDraft | undefined): Message {
+  if (!draft || draft.base.content === message.content) {
+    return message;
+  }
+  const { rev: _, editedAt: __, ...rest } = message;
+  return { ...rest, ...draft.base };
+}

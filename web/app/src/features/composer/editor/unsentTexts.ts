@@ -1,0 +1,93 @@
+import type { OutboxEntry } from "@kodama/client";
+import { useSyncExternalStore } from "react";
+import { navigate, parseRoute } from "../../../browser/router";
+import type { Chat } from "../../../chat/chat";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { describeRefusal, refusalKey } from "../../../requests/errors";
+import { placeOf } from "../../drafts/quoting";
+import { parseEditDraft } from "./editDraft";
+import { useStrandedDrafts } from "./useOrphanedDrafts";
+
+/** Text that the server has rejected, or that the user can no longer send from where it was written. */
+export interface Unsent {
+  readonly key: string;
+  readonly roomId: string;
+  /** The thread for which it was written. */
+  readonly rootSeq?: number | undefined;
+  readonly text: string;
+  readonly reason: string;
+  /** Whether it has attachments, which cannot be moved to the composer. */
+  readonly hasFiles?: boolean;
+  readonly discard: () => void;
+}
+
+/** All unsent text of the user in this browser. */
+export function useUnsentTexts(): readonly Unsent[] {
+  const t = useT();
+  const chat = useChat();
+  const { outbox, changes } = chat.client;
+  const messages = useSyncExternalStore(outbox.subscribe, outbox.get)
+    .filter(({ state }) => state === "refused")
+    .map((entry) => ({ ...unsentOf(chat, entry), reason: t(refusalKey(entry.refusal)) }));
+  const edits = useSyncExternalStore(changes.pending.subscribe, changes.pending.get).flatMap(
+    (change) =>
+      change.state === "refused" && change.deed.kind === "edit"
+        ? {
+            key: change.clientId,
+            roomId: change.roomId,
+            text: change.deed.content,
+            reason: describeRefusal(change, t),
+            discard: () => changes.discard(change.clientId),
+          }
+        : [],
+  );
+  const drafts = useStrandedDrafts().map(({ place, roomId, isEdit, stored, reason }) => ({
+    key: place,
+    roomId,
+    text: isEdit ? (parseEditDraft(stored)?.text ?? stored) : stored,
+    reason: t(reason),
+    discard: () => chat.drafts.gone(place, stored),
+  }));
+  return [...messages, ...edits, ...drafts];
+}
+
+function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> {
+  return {
+    key: entry.clientId,
+    roomId: entry.roomId,
+    rootSeq: entry.threadSeq,
+    text: entry.content,
+    hasFiles: entry.files !== undefined,
+    discard: () => client.discard(entry.clientId),
+  };
+}
+
+/** Moves the text of a rejected message to the composer. */
+export function recoverEntry(chat: Chat, entry: OutboxEntry): void {
+  // The user may have clicked twice while this script was loading.
+  if (chat.client.outbox.get().includes(entry)) {
+    moveToComposer(chat, unsentOf(chat, entry));
+  }
+}
+
+/** Appends the text to the draft of its room or thread, and opens that. A message with files is kept. */
+export function moveToComposer(chat: Chat, unsent: Omit<Unsent, "reason">): void {
+  const { roomId, rootSeq, text } = unsent;
+  const place = placeOf(roomId, rootSeq);
+  // A message that waits for its uploads would clear the draft when it is sent.
+  chat.uploads.post(place, undefined);
+  chat.drafts.append(place, text);
+  if (!unsent.hasFiles) {
+    unsent.discard();
+  }
+  const route = parseRoute(location.pathname);
+  const isOpen = route.page === "room" && route.roomId === roomId;
+  if (rootSeq !== undefined) {
+    navigate({ page: "room", roomId, panel: "thread", root: rootSeq });
+  } else if (!isOpen) {
+    navigate({ page: "room", roomId });
+  }
+  const part = rootSeq === undefined ? "#main" : "[data-part=panel]";
+  document.querySelector<HTMLElement>(`${part} [data-composer] textarea`)?.focus();
+}

@@ -1,0 +1,46 @@
+import { describe, expect, it } from "vitest";
+import { composed, tileOf, trimmed } from "./paste";
+
+const HTML = "<html><table><tr><td>";
+
+describe("what is pasted", () => {
+  it("shouldBecomeATableWhereItIsCells", () => {
+    const tile = tileOf('部材\t数量\t\r\n杉 | 柱\t48\tx\r\n"二行\nです"\t1,200\t\r\n', HTML);
+    expect(tile?.rows).toEqual([
+      ["部材", "数量", ""],
+      ["杉 | 柱", "48", "x"],
+      ["二行\nです", "1,200", ""],
+    ]);
+    expect(composed({ text: "見積です", tiles: tile ? [tile] : [] })).toBe(
+      "見積です\n| 部材 | 数量 |  |\n| --- | --: | --- |\n| 杉 \\| 柱 | 48 | x |\n| 二行 です | 1,200 |  |",
+    );
+  });
+
+  it.each([
+    ["a\tb", HTML],
+    ["one\ntwo", HTML],
+    ["if x:\n\treturn 1\n\n\t\tpass", ""],
+    ["hello", "<p>hello</p>"],
+    ["", ""],
+  ])("shouldStayInTheField: %j", (text, html) => {
+    expect(tileOf(text, html)).toBeNull();
+  });
+
+  it("shouldStandApartWhereItIsLong", () => {
+    const log = "line\n".repeat(100);
+    expect(tileOf(log, "")).toEqual({ text: log, rows: null });
+    expect(composed({ text: "", tiles: [{ text: log, rows: null }] })).toBe(log);
+  });
+});
+
+describe("what is sent", () => {
+  it.each([
+    ["  hello  ", "hello"],
+    ["\n \n  if x:\n    y\n\n", "  if x:\n    y"],
+    ["\t2\n1\t", "\t2\n1"],
+    ["\ta", "\ta"],
+    ["　字下げ", "字下げ"],
+  ])("shouldHaveNoBlanksAround %j", (written, expected) => {
+    expect(trimmed(written)).toBe(expected);
+  });
+});

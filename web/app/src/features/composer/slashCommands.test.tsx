@@ -1,0 +1,79 @@
+import { type BotAnswer, ProblemError, type RoomCommand } from "@kodama/client";
+import { render, screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { beforeEach, expect, test, vi } from "vitest";
+import { room, SELF } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { createChatStore } from "../../chat/store/store";
+import { useLanguage } from "../../i18n/i18n";
+import { type Desk, Uploads } from "../attachments/uploads";
+import { Drafts } from "../drafts/drafts";
+import { Composer } from "./Composer";
+
+const DEPLOY: RoomCommand = {
+  name: "deploy",
+  hint: "[where]",
+  description: "Brings the newest version",
+  userId: "u-bot",
+};
+
+function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DEPLOY]) {
+  const run = vi.fn<(roomId: string, name: string, text: string) => Promise<BotAnswer>>();
+  const send = vi.fn();
+  const client = { send, typing: vi.fn(), api: { bots: { commands, run }, files: {} } };
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
+  store.setState({ rooms: new Map([["r1", room({ lastSeq: 7 })]]) });
+  const desk = { client, store, drafts: new Drafts(SELF), notify: vi.fn() } as unknown as Desk;
+  const chat = { ...desk, uploads: new Uploads(desk) } as unknown as Chat;
+  render(
+    <ChatProvider value={chat}>
+      <Composer room={room()} />
+    </ChatProvider>,
+  );
+  return { run, send, store, box: screen.getByRole("textbox", { name: "Message to #general" }) };
+}
+
+beforeEach(() => useLanguage.getState().choose("en"));
+
+test("a command is offered, runs, and its answer stands in the room for who ran it", async () => {
+  const { run, send, store, box } = setUp();
+  run.mockResolvedValueOnce({ text: "Under way" });
+  await userEvent.type(box, "/d");
+  const option = await screen.findByRole("option", { name: /deploy/ });
+  await waitFor(() => expect(option).toHaveTextContent("/deploy[where]Brings the newest version"));
+  await userEvent.keyboard("{Enter}");
+  expect(box).toHaveValue("/deploy ");
+  expect(screen.getByText("Runs /deploy [where]")).toBeVisible();
+
+  await userEvent.type(box, "staging{Enter}");
+  expect(run).toHaveBeenCalledExactlyOnceWith("r1", "deploy", "staging");
+  await waitFor(() => expect(box).toHaveValue(""));
+  expect(send).not.toHaveBeenCalled();
+  expect(store.getState().told.get("r1")).toMatchObject([
+    { userId: "u-bot", afterSeq: 7, command: "/deploy staging", text: "Under way" },
+  ]);
+});
+
+test("what a program does not answer can be written on", async () => {
+  const { run, store, box } = setUp();
+  run.mockRejectedValueOnce(new ProblemError(502, "bot_failed", "timed out", undefined));
+  await userEvent.type(box, "/deploy staging{Enter}");
+  expect(await screen.findByRole("alert")).toHaveTextContent("The program did not answer.");
+  expect(box).toHaveValue("/deploy staging");
+  expect(store.getState().told.size).toBe(0);
+});
+
+test.each(["/etc/hosts is wrong", "/shrug"])("%s is a message", async (text) => {
+  const { run, send, box } = setUp();
+  await userEvent.type(box, `${text}{Enter}`);
+  await waitFor(() => expect(send).toHaveBeenCalledExactlyOnceWith("r1", text));
+  expect(run).not.toHaveBeenCalled();
+  expect(box).toHaveValue("");
+});
+
+test("a server that knows no commands is sent messages", async () => {
+  const { send, box } = setUp(() => Promise.reject(new Error("404")));
+  await userEvent.type(box, "/deploy{Enter}");
+  await waitFor(() => expect(send).toHaveBeenCalledExactlyOnceWith("r1", "/deploy"));
+});

@@ -1,0 +1,204 @@
+import type { Room, RoomCommand, User } from "@kodama/client";
+import {
+  type KeyboardEvent,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { NO_MEMBERS } from "../../chat/store/members";
+import { useT } from "../../i18n/i18n";
+import { loadReader, useReader } from "../../markdown/parse";
+import { useSearch } from "../../requests/useSearch";
+import { asEmoji, useOwnEmoji } from "../emoji/customEmoji";
+import type { Emoji } from "../emoji/emoji";
+import type { RoomCommands } from "../integrations/bots/slashCommands";
+import { insert } from "./insertText";
+import { type Mentioned, mentionedBy } from "./mentionCandidates";
+import { namedEmoji, type Token, tokenAt } from "./token";
+
+export type Suggestion =
+  | { readonly kind: "person"; readonly who: Mentioned }
+  | { readonly kind: "emoji"; readonly emoji: Emoji }
+  | { readonly kind: "command"; readonly command: RoomCommand };
+
+export interface Suggestions {
+  readonly items: readonly Suggestion[];
+  readonly active: number;
+  readonly choose: (index: number) => void;
+  /** Says whether the press was for the list. */
+  readonly press: (event: KeyboardEvent) => boolean;
+}
+
+/** Where the mark is, for `aria-activedescendant`. */
+export function optionId(listId: string, index: number): string {
+  return `${listId}-${index}`;
+}
+
+const MOST = 8;
+const NOBODY: readonly User[] = [];
+
+/**
+ * What somebody may be about to name where the cursor stands: people behind `@`, emoji behind `:`, and behind a
+ * `/` at the beginning what programs can do here.
+ */
+export function useSuggestions(
+  room: Room,
+  area: RefObject<HTMLTextAreaElement | null>,
+  text: string,
+  caret: number,
+  commands: RoomCommands | undefined,
+): Suggestions {
+  useReader(); // `tokenAt` needs the parser for text with code or addresses.
+  const token = tokenAt(text, caret);
+  const key = token && `${token.from}${token.kind}${token.wanted}`;
+  const people = usePeople(room, token?.kind === "person" ? token.wanted : null);
+  const emoji = useEmoji(token?.kind === "emoji" ? token.wanted : null);
+  useNamedEmoji(area, text);
+  /** The one that is marked, and for what; the mark begins at the first one again with each letter. */
+  const [marked, setMarked] = useState({ key, index: 0 });
+  const [closed, setClosed] = useState<number | null>(null);
+
+  const found =
+    token?.kind === "command"
+      ? (commands?.beginning(token.wanted) ?? []).map((command) => ({
+          kind: "command" as const,
+          command,
+        }))
+      : token?.kind === "person"
+        ? people
+        : emoji;
+  const items = token === null || token.from === closed || isWritten(found, token) ? [] : found;
+  const active = marked.key === key ? Math.min(marked.index, items.length - 1) : 0;
+
+  const choose = (index: number) => {
+    const item = items[index];
+    if (item && token && area.current) {
+      insert(area.current, textOf(item), token.from, token.to);
+    }
+  };
+  const press = (event: KeyboardEvent) => {
+    const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
+    if (items.length === 0 || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) {
+      return false;
+    }
+    if (step !== 0) {
+      setMarked({ key, index: (active + step + items.length) % items.length });
+    } else if (event.key === "Enter" || event.key === "Tab") {
+      choose(active);
+    } else if (event.key === "Escape") {
+      setClosed(token?.from ?? null);
+    } else {
+      return false;
+    }
+    return true;
+  };
+  return { items, active, choose, press };
+}
+
+function textOf(item: Suggestion): string {
+  switch (item.kind) {
+    case "emoji":
+      return item.emoji.sign;
+    case "command":
+      return `/${item.command.name} `;
+    case "person":
+      return `@${item.who === "all" ? "all" : item.who.username} `;
+  }
+}
+
+/** A name that stands there whole needs no suggestion, and Enter sends. */
+function isWritten(items: readonly Suggestion[], { wanted }: Token): boolean {
+  const [first] = items;
+  return (
+    first !== undefined &&
+    items.length === 1 &&
+    first.kind !== "emoji" &&
+    textOf(first).slice(1) === `${wanted} `
+  );
+}
+
+/** People of the room first, then others; nobody where nobody is asked for. */
+function usePeople(room: Room, wanted: string | null): readonly Suggestion[] {
+  const t = useT();
+  const chat = useChat();
+  const selfId = useChatState((state) => state.self.userId);
+  const members = useChatState((state) => state.members.get(room.roomId)) ?? NO_MEMBERS;
+  const find = useCallback(
+    async (name: string, signal: AbortSignal) =>
+      name === "" ? NOBODY : chat.client.api.findUsers(name, { signal, limit: MOST }),
+    [chat],
+  );
+  const others = useSearch<User>(wanted ?? "", find).items;
+  return useMemo(() => {
+    if (wanted === null) {
+      return [];
+    }
+    const here = [...members.byId.values()].filter(({ userId }) => userId !== selfId);
+    const names = room.roomType === "direct" ? null : ["all", t("composer.all")];
+    const found = mentionedBy(wanted, here, names);
+    const elsewhere = others.filter(({ userId }) => userId !== selfId && !members.byId.has(userId));
+    return [...found, ...mentionedBy(wanted, elsewhere, null)]
+      .slice(0, MOST)
+      .map((who) => ({ kind: "person", who }));
+  }, [wanted, members, others, room.roomType, selfId, t]);
+}
+
+/** Loads the emoji, the code that searches them, and the tokenizer. */
+async function loadEmojiSearch() {
+  const [search] = await Promise.all([import("../emoji/emoji"), loadReader()]);
+  // Without a network only custom emoji are suggested.
+  return { ...search, all: await search.loadEmoji().catch(() => []) };
+}
+
+function useEmoji(wanted: string | null): readonly Suggestion[] {
+  const [search, setSearch] = useState<Awaited<ReturnType<typeof loadEmojiSearch>>>();
+  const isWanted = wanted !== null;
+  const { byName } = useOwnEmoji(isWanted);
+  useEffect(() => {
+    if (isWanted) {
+      loadEmojiSearch().then(setSearch, () => undefined);
+    }
+  }, [isWanted]);
+  return useMemo(
+    () =>
+      wanted === null || !search
+        ? []
+        : search
+            .findEmoji([...[...byName.values()].map(asEmoji), ...search.all], wanted, MOST)
+            .map((emoji) => ({ kind: "emoji", emoji })),
+    [search, byName, wanted],
+  );
+}
+
+/**
+ * Replaces a shortcode with its emoji when the user types the closing colon. Moving the caret, deleting
+ * and opening a draft or an edit never change the text.
+ */
+function useNamedEmoji(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
+  const previous = useRef(text);
+  useEffect(() => {
+    const before = previous.current;
+    previous.current = text;
+    const field = area.current;
+    const caret = field?.selectionStart ?? 0;
+    const typed = text.slice(0, caret);
+    if (field && !before.startsWith(typed) && /[:：][^\s:：]+[:：]$/.test(typed)) {
+      loadEmojiSearch().then(
+        ({ all, emojiNamed }) => {
+          const named = namedEmoji(text, caret);
+          const emoji = named && emojiNamed(all, named.name);
+          // A room and a thread can show the same editor. Only the one with the focus inserts.
+          const isTyping = document.activeElement === field && field.selectionStart === caret;
+          if (emoji && isTyping && field.value === text) {
+            insert(field, emoji.sign, named.from, caret);
+          }
+        },
+        () => undefined,
+      );
+    }
+  }, [area, text]);
+}

@@ -1,0 +1,233 @@
+import { type CustomEmoji, ProblemError } from "@kodama/client";
+import { ImagePlus, Trash2 } from "lucide-react";
+import { type DragEvent, type FormEvent, useEffect, useRef, useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button, IconButton } from "../../ui/Button";
+import { cx } from "../../ui/classes";
+import { Dialog, DialogBody } from "../../ui/Dialog";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { askAgain, useOwnEmoji } from "./customEmoji";
+import { type Emoji, emojiNamed, loadEmoji } from "./emoji";
+
+const MOST_BYTES = 256 * 1024;
+const FORM = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;
+
+/** The server's own emoji: adds some, and removes those that this person may. */
+export default function EmojiDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const { byName } = useOwnEmoji();
+  return (
+    <Dialog open onClose={onClose} title={t("emoji.title")} hint={t("emoji.hint")}>
+      <DialogBody>
+        <NewEmoji taken={byName} />
+        <ul className="my-3 divide-y divide-line border-t border-line">
+          {[...byName.values()].map((emoji) => (
+            <Row key={emoji.name} emoji={emoji} />
+          ))}
+        </ul>
+      </DialogBody>
+    </Dialog>
+  );
+}
+
+function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> }) {
+  const t = useT();
+  const chat = useChat();
+  const [all, setAll] = useState<readonly Emoji[]>([]);
+  const [picture, setPicture] = useState<File | null>(null);
+  const [typed, setTyped] = useState("");
+  const [trouble, setTrouble] = useState<"emoji.large" | "emoji.unreadable" | null>(null);
+  const adding = useAction();
+  useEffect(() => {
+    loadEmoji().then(setAll, () => undefined);
+  }, []);
+  const name = typed
+    .normalize("NFKC")
+    .trim()
+    .toLowerCase()
+    .replace(/^:(.*):$/u, "$1");
+  const other = FORM.test(name) ? emojiNamed(all, name) : undefined;
+  const wrong =
+    name !== "" && !FORM.test(name)
+      ? t("emoji.name.form")
+      : other
+        ? t("emoji.name.other", { sign: other.sign })
+        : taken.has(name)
+          ? t("emoji.name.taken")
+          : undefined;
+  const choose = (file: File | undefined) => {
+    if (file) {
+      adding.clear();
+      setTrouble(file.size > MOST_BYTES ? "emoji.large" : null);
+      setPicture(file.size > MOST_BYTES ? null : file);
+      setTyped((before) => before || nameOf(file));
+    }
+  };
+  const add = async (event: FormEvent) => {
+    event.preventDefault();
+    if (picture === null || name === "" || wrong !== undefined) {
+      return;
+    }
+    const done = await adding.run(async () => {
+      try {
+        await chat.client.api.emoji.put(name, picture);
+        await askAgain(chat);
+      } catch (error) {
+        const isPicture = error instanceof ProblemError && error.code === "invalid";
+        const isLarge = error instanceof ProblemError && error.status === 413;
+        if (!isPicture && !isLarge) {
+          throw error;
+        }
+        setPicture(null);
+        setTrouble(isPicture ? "emoji.unreadable" : "emoji.large");
+      }
+    });
+    if (done && trouble === null) {
+      setPicture(null);
+      setTyped("");
+    }
+  };
+  return (
+    <form onSubmit={(event) => void add(event)} noValidate className="space-y-3">
+      <div className="flex items-start gap-3">
+        <PictureWell picture={picture} onChoose={choose} />
+        <Field
+          label={t("emoji.name")}
+          hint={t("emoji.name.hint")}
+          error={wrong}
+          value={typed}
+          autoCapitalize="none"
+          autoComplete="off"
+          spellCheck={false}
+          onChange={(event) => setTyped(event.target.value)}
+          className="min-w-0 flex-1"
+        />
+      </div>
+      {trouble !== null && <ErrorNotice>{t(trouble)}</ErrorNotice>}
+      {adding.error !== null && <ErrorNotice>{adding.error}</ErrorNotice>}
+      <Button
+        kind="primary"
+        type="submit"
+        busy={adding.busy}
+        disabled={picture === null || name === "" || wrong !== undefined}
+        className="w-full"
+      >
+        {t("emoji.add")}
+      </Button>
+    </form>
+  );
+}
+
+/** What a picture's file is called, as far as an emoji can be. */
+function nameOf({ name }: File): string {
+  return name
+    .replace(/\.[^.]*$/, "")
+    .normalize("NFKC")
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{M}\p{N}_+-]+/gu, "_")
+    .slice(0, 30);
+}
+
+/** Where a picture is chosen, or dropped. */
+function PictureWell({
+  picture,
+  onChoose,
+}: {
+  readonly picture: File | null;
+  readonly onChoose: (file: File | undefined) => void;
+}) {
+  const t = useT();
+  const input = useRef<HTMLInputElement>(null);
+  const [url, setUrl] = useState<string | null>(null);
+  const [isOver, setOver] = useState(false);
+  useEffect(() => {
+    const made = picture && URL.createObjectURL(picture);
+    setUrl(made);
+    return () => {
+      if (made) {
+        URL.revokeObjectURL(made);
+      }
+    };
+  }, [picture]);
+  const over = (event: DragEvent, isHere: boolean) => {
+    event.preventDefault();
+    setOver(isHere);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        aria-label={t("emoji.choose")}
+        title={t("emoji.choose")}
+        onClick={() => input.current?.click()}
+        onDragOver={(event) => over(event, true)}
+        onDragLeave={(event) => over(event, false)}
+        onDrop={(event) => {
+          over(event, false);
+          onChoose(event.dataTransfer.files[0]);
+        }}
+        className={cx(
+          "mt-6.5 flex size-16 shrink-0 items-center justify-center rounded-xl border border-dashed text-ink-soft hover:bg-hover",
+          isOver ? "border-ink bg-press" : "border-edge",
+        )}
+      >
+        {url ? (
+          <img src={url} alt="" className="size-10 object-contain" />
+        ) : (
+          <ImagePlus size={22} aria-hidden="true" />
+        )}
+      </button>
+      <input
+        ref={input}
+        type="file"
+        accept="image/png,image/gif,image/webp,image/jpeg"
+        hidden
+        aria-label={t("emoji.choose")}
+        onChange={({ target }) => {
+          onChoose(target.files?.[0]);
+          target.value = ""; // The same one can be chosen again.
+        }}
+      />
+    </>
+  );
+}
+
+function Row({ emoji }: { readonly emoji: CustomEmoji }) {
+  const t = useT();
+  const chat = useChat();
+  const removing = useAction();
+  const self = useChatState((state) => state.self);
+  const { mayAdd } = useOwnEmoji(false);
+  const { name, url, userId } = emoji;
+  const remove = () =>
+    removing.run(async () => {
+      await chat.client.api.emoji.remove(name);
+      await askAgain(chat);
+    });
+  return (
+    <li>
+      <div className="flex min-h-12 items-center gap-3">
+        <img
+          src={`${chat.client.api.baseUrl}${url}`}
+          alt=""
+          loading="lazy"
+          className="size-8 object-contain"
+        />
+        <span translate="no" className="min-w-0 flex-1 truncate">{`:${name}:`}</span>
+        {(self.admin === true || (mayAdd && userId === self.userId)) && (
+          <IconButton
+            label={t("emoji.remove", { name })}
+            disabled={removing.busy}
+            onClick={() => void remove()}
+          >
+            <Trash2 size={17} aria-hidden="true" />
+          </IconButton>
+        )}
+      </div>
+      {removing.error !== null && <ErrorNotice>{removing.error}</ErrorNotice>}
+    </li>
+  );
+}

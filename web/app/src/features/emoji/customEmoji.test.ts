@@ -1,0 +1,46 @@
+import type { CustomEmoji } from "@kodama/client";
+import { describe, expect, it } from "vitest";
+import { asEmoji, ownIn, partsOf } from "./customEmoji";
+
+const KNOWN = new Map(
+  ["shipit", "party_parrot", "了解です"].map((name): [string, CustomEmoji] => [
+    name,
+    { name, url: `/${name}`, userId: "1" },
+  ]),
+);
+
+/** What is shown as pictures, in its order. */
+function shown(text: string): readonly string[] {
+  const parts = partsOf(text, KNOWN);
+  expect(parts.map((part) => part.text).join("")).toBe(text);
+  return parts.flatMap(({ emoji }) => emoji?.name ?? []);
+}
+
+describe("emoji of the server in a text", () => {
+  it.each([
+    ["done :shipit:", ["shipit"]],
+    [":ShipIt:", ["shipit"]],
+    ["承知しました:了解です:。", ["了解です"]],
+    [":shipit::party_parrot:", ["shipit", "party_parrot"]],
+    [":shipit: and :gone: and :party_parrot:", ["shipit", "party_parrot"]],
+  ])("should be found: %s", (text, names) => {
+    expect(shown(text)).toEqual(names);
+  });
+
+  it.each(["at 10:30:45", "http://shipit:80:shipit:", "a:shipit:b", ":gone:", ": shipit :", "::"])(
+    "should leave what is none: %s",
+    (text) => {
+      expect(shown(text)).toEqual([]);
+    },
+  );
+
+  it("should be reactions with and without colons", () => {
+    expect(ownIn(":shipit:", KNOWN)?.name).toBe("shipit");
+    expect(ownIn("shipit", KNOWN)?.name).toBe("shipit");
+    expect(ownIn("👍", KNOWN)).toBeUndefined();
+  });
+
+  it("should be chosen by what stands in a text", () => {
+    expect(asEmoji({ name: "shipit", url: "", userId: "1" }).sign).toBe(":shipit:");
+  });
+});

@@ -1,0 +1,80 @@
+import { fold } from "../../text/fold";
+import { romaji } from "../../text/romaji";
+
+export interface Emoji {
+  readonly sign: string;
+  /** What stands between colons: `pray`. */
+  readonly name: string;
+  readonly names: readonly string[];
+  /** What it is called in Japanese. */
+  readonly japanese: string;
+  /** Other words for it in English and Japanese, folded; the last is how it is said, as `romaji` writes that. */
+  readonly words: readonly string[];
+}
+
+let loading: Promise<readonly Emoji[]> | undefined;
+
+/** All emoji in their usual order. Their names are loaded when somebody first needs them. */
+export function loadEmoji(): Promise<readonly Emoji[]> {
+  loading ??= import("virtual:emoji").then(
+    ({ default: lines }) => lines.split("\n").map(parse),
+    (failure: unknown) => {
+      loading = undefined; // The next who asks tries again.
+      throw failure;
+    },
+  );
+  return loading;
+}
+
+function parse(line: string): Emoji {
+  const [sign = "", names = "", words = ""] = line.split("\t");
+  const all = names.split(" ");
+  const [japanese = ""] = words.split(",", 1);
+  return { sign, name: all[0] ?? "", names: all, japanese, words: words.split(",").map(fold) };
+}
+
+/** Emoji by a name or word, or its beginning, in English, Japanese or rōmaji; the nearest first. */
+export function findEmoji(all: readonly Emoji[], wanted: string, most: number): readonly Emoji[] {
+  const text = fold(wanted).replaceAll(" ", "_");
+  const sound = romaji(text);
+  const found = ranked(all, text, sound).slice(0, most);
+  // Japanese words end in other ways than the dictionary's: わらい, 笑う.
+  const stem = /^[ぁ-ゖー]{2,}$/.test(text) ? sound.replace(/[aiueo]$/, "") : "";
+  return found.length === 0 && stem.length > 2 ? ranked(all, text, stem).slice(0, most) : found;
+}
+
+function ranked(all: readonly Emoji[], text: string, sound: string): readonly Emoji[] {
+  const ranks: Emoji[][] = [[], [], [], [], [], []];
+  for (const emoji of all) {
+    const rank = rankOf(emoji, text, sound);
+    if (rank >= 0) {
+      ranks[rank]?.push(emoji);
+    }
+  }
+  return ranks.flat();
+}
+
+/** The smaller the nearer; -1 where it is something else. */
+function rankOf({ names, words }: Emoji, text: string, sound: string): number {
+  const said = text.replaceAll("_", " ");
+  const begins = (word: string) =>
+    word.startsWith(said) || (sound !== "" && ` ${word}`.includes(` ${sound}`));
+  return [
+    names.includes(text) || words[0] === said,
+    sound !== "" && words.at(-1) === sound,
+    words.includes(said),
+    names.some((name) => name.startsWith(text)),
+    words.some(begins),
+    text.length > 1 &&
+      (names.some((name) => name.includes(text)) || words.some((word) => word.includes(said))),
+  ].indexOf(true);
+}
+
+/** The emoji of exactly that name or word. */
+export function emojiNamed(all: readonly Emoji[], name: string): Emoji | undefined {
+  const text = fold(name);
+  return (
+    all.find(({ names, words }) => names.includes(text) || words[0] === text) ??
+    all.find(({ words }) => words.includes(text))
+  );
+}

@@ -1,0 +1,67 @@
+import type { Export } from "@kodama/client";
+import { useState } from "react";
+import { saveFrom } from "../../browser/download";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { Choice } from "../../ui/SegmentedControl";
+import { SettingGroup } from "../../ui/Setting";
+
+const PAUSE_MS = 1000;
+const FORMATS = ["kodama", "mattermost", "html"] as const;
+
+/** The browser asks for what it saves at once, or never. */
+const MOST_WAITS = 30;
+
+/** Takes along what everybody wrote; the browser saves it while the server writes it. */
+export function ExportChat() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [format, setFormat] = useState<(typeof FORMATS)[number]>("kodama");
+  const [run, setRun] = useState<Export>();
+  const taking = useAction();
+  const take = () =>
+    void taking.run(async () => {
+      const begun = await api.admin.beginExport(format);
+      saveFrom(`${api.baseUrl}${begun.url}`);
+      let now: Export = begun;
+      for (let waits = 0; now.state === "running"; waits++) {
+        setRun(now);
+        if (now.allRooms === 0 && waits > MOST_WAITS) {
+          now = { ...now, state: "failed" };
+          break;
+        }
+        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        now = await api.admin.export(begun.exportId);
+      }
+      setRun(now);
+    });
+  return (
+    <SettingGroup title={t("export.title")}>
+      <div className="py-3">
+        <p className="phrases text-fine text-ink-faint">{t("export.hint")}</p>
+        <Choice
+          label={t("export.format")}
+          value={format}
+          options={FORMATS.map((value) => ({ value, label: t(`export.format.${value}`) }))}
+          onChange={setFormat}
+        />
+        <Button busy={taking.busy} onClick={take}>
+          {t("export.now")}
+        </Button>
+        {taking.error !== null && <ErrorNotice>{taking.error}</ErrorNotice>}
+        {run !== undefined && (
+          <p role="status" className="mt-3 text-sm">
+            {t(`export.${run.state}`, {
+              rooms: run.rooms.toLocaleString(),
+              all: run.allRooms.toLocaleString(),
+              messages: run.messages.toLocaleString(),
+            })}
+          </p>
+        )}
+      </div>
+    </SettingGroup>
+  );
+}

@@ -1,0 +1,133 @@
+import type { Counted, Import } from "@kodama/client";
+import { useRef, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { SettingGroup } from "../../ui/Setting";
+
+const PAUSE_MS = 1000;
+const KINDS = ["people", "rooms", "messages", "files", "emoji"] as const;
+const ENDS = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
+
+/** Brings what people wrote in another chat: first it says what would come. */
+export function ImportChat() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [file, setFile] = useState<File>();
+  const [trial, setTrial] = useState(true);
+  const [run, setRun] = useState<Import>();
+  const field = useRef<HTMLInputElement>(null);
+  const bringing = useAction();
+  const bring = (chosen: File, dryRun: boolean) =>
+    void bringing.run(async () => {
+      setFile(chosen);
+      setTrial(dryRun);
+      let now = await api.admin.beginImport(chosen, { dryRun });
+      while (now.state === "running") {
+        setRun(now);
+        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        now = await api.admin.import(now.importId);
+      }
+      setRun(now);
+    });
+  return (
+    <SettingGroup title={t("import.title")}>
+      <div className="py-3">
+        <p className="phrases text-fine text-ink-faint">{t("import.hint")}</p>
+        <input
+          ref={field}
+          type="file"
+          hidden
+          onChange={(event) => {
+            const [chosen] = event.target.files ?? [];
+            if (chosen !== undefined) {
+              bring(chosen, true);
+            }
+            event.target.value = "";
+          }}
+        />
+        <div className="mt-3 flex flex-wrap gap-2">
+          <Button busy={bringing.busy} onClick={() => field.current?.click()}>
+            {t("import.choose")}
+          </Button>
+          {file !== undefined && trial && run?.state === "done" && (
+            <Button kind="primary" busy={bringing.busy} onClick={() => bring(file, false)}>
+              {t("import.now")}
+            </Button>
+          )}
+        </div>
+        {bringing.error !== null && <ErrorNotice>{bringing.error}</ErrorNotice>}
+        {run !== undefined && <Report run={run} trial={trial} />}
+      </div>
+    </SettingGroup>
+  );
+}
+
+function Report({ run, trial }: { readonly run: Import; readonly trial: boolean }) {
+  const t = useT();
+  const { counted, named = [] } = run.report;
+  if (run.state !== "done" || counted === undefined) {
+    return (
+      <p role="status" className="mt-3 text-sm wrap-anywhere">
+        {run.state === "failed" ? run.told : `${t("import.running")} ${run.told}`}
+      </p>
+    );
+  }
+  return (
+    <div role="status" className="mt-4">
+      <p className="text-sm font-semibold">{t(trial ? "import.trial" : "import.done")}</p>
+      <div className="quiet-scroll mt-2 overflow-x-auto">
+        <table className="tabular text-sm">
+          <thead>
+            <tr>
+              <td />
+              {ENDS.map((end) => (
+                <th key={end} scope="col" className="px-2 py-1 text-end font-normal text-ink-faint">
+                  {t(`import.${end}`)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {KINDS.map((kind) => (
+              <Row key={kind} label={t(`import.${kind}`)} counted={counted[kind]} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {named.length > 0 && (
+        <details className="mt-3 text-fine">
+          <summary>{t("import.named")}</summary>
+          <ul translate="no" className="mt-1 wrap-anywhere text-ink-faint">
+            {named.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Row({
+  label,
+  counted,
+}: {
+  readonly label: string;
+  readonly counted?: Counted | undefined;
+}) {
+  return (
+    <tr>
+      <th scope="row" className="py-1 pr-3 text-start font-normal">
+        {label}
+      </th>
+      {ENDS.map((end) => (
+        <td key={end} className="px-2 py-1 text-end">
+          {(counted?.[end] ?? 0).toLocaleString()}
+        </td>
+      ))}
+    </tr>
+  );
+}

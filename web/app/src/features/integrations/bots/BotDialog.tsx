@@ -1,0 +1,175 @@
+import type { Bot, BotCommand, BotKeys, BotRight } from "@kodama/client";
+import { X } from "lucide-react";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { Button, IconButton } from "../../../ui/Button";
+import { Field } from "../../../ui/Field";
+import {
+  AddressField,
+  isProgramName,
+  NameField,
+  ProgramDialog,
+  type ToldOnce,
+} from "../IntegrationDialog";
+
+const RIGHTS: readonly BotRight[] = ["read", "write"];
+const NO_COMMAND: BotCommand = { name: "", hint: "", description: "" };
+
+/** Adds a bot, or changes the one that is given. */
+export function BotDialog({
+  bot,
+  onChanged,
+  onClose,
+}: {
+  readonly bot: Bot | undefined;
+  readonly onChanged: () => void;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const { bots: api } = useChat().client.api.admin;
+  const told = useTold();
+  const [username, setUsername] = useState("");
+  const [displayName, setDisplayName] = useState(bot?.displayName ?? "");
+  const [url, setUrl] = useState(bot?.url ?? "");
+  const [rights, setRights] = useState(bot?.rights ?? RIGHTS);
+  const [commands, setCommands] = useState(bot?.commands ?? []);
+  const save = async () => {
+    const wanted = {
+      displayName: displayName.trim(),
+      rights,
+      commands: commands.filter(({ name }) => name !== "").map(withoutBlanks),
+    };
+    const keys = await (bot
+      ? api.change(bot.userId, { ...wanted, url: url.trim() })
+      : api.add({ ...wanted, username: username.trim(), url: url.trim() || undefined }));
+    onChanged();
+    return told(keys);
+  };
+  return (
+    <ProgramDialog
+      title={bot?.displayName ?? t("bots.add")}
+      hint={t("bots.hint")}
+      add={t(bot ? "app.save" : "bots.add")}
+      isValid={
+        isProgramName(displayName) &&
+        rights.length > 0 &&
+        (bot !== undefined || username.trim() !== "")
+      }
+      onAdd={save}
+      onClose={onClose}
+    >
+      <NameField label={t("auth.displayName")} value={displayName} onChange={setDisplayName} />
+      {!bot && (
+        <Field
+          label={t("auth.username")}
+          hint={t("bots.username.hint")}
+          value={username}
+          autoComplete="off"
+          autoCapitalize="none"
+          spellCheck={false}
+          onChange={(event) => setUsername(event.target.value)}
+        />
+      )}
+      <AddressField label={t("bots.url")} hint={t("bots.url.hint")} value={url} onChange={setUrl} />
+      <fieldset>
+        <legend className="mb-1.5 text-sm font-semibold">{t("bots.rights")}</legend>
+        {RIGHTS.map((right) => (
+          <label key={right} className="flex min-h-8 items-center gap-2 text-sm max-md:min-h-11">
+            <input
+              type="checkbox"
+              checked={rights.includes(right)}
+              onChange={({ target }) =>
+                setRights(
+                  RIGHTS.filter((one) => (one === right ? target.checked : rights.includes(one))),
+                )
+              }
+              className="size-4 accent-(--ink)"
+            />
+            <span>{t(`bots.${right}`)}</span>
+          </label>
+        ))}
+      </fieldset>
+      <Commands commands={commands} onChange={setCommands} />
+    </ProgramDialog>
+  );
+}
+
+/** What a bot is told once, as it is shown. */
+export function useTold() {
+  const t = useT();
+  return ({ token, secret }: Partial<BotKeys>): readonly ToldOnce[] => [
+    ...(token === undefined
+      ? []
+      : [{ label: t("assistants.token"), hint: t("bots.token.hint"), value: token }]),
+    ...(secret === undefined
+      ? []
+      : [{ label: t("listeners.secret"), hint: t("bots.secret.hint"), value: secret }]),
+  ];
+}
+
+function withoutBlanks({ name, hint, description }: BotCommand): BotCommand {
+  return { name, hint: hint?.trim() || undefined, description: description?.trim() || undefined };
+}
+
+/** What people can have it do, each with its name and what they read of it. */
+function Commands({
+  commands,
+  onChange,
+}: {
+  readonly commands: readonly BotCommand[];
+  readonly onChange: (commands: readonly BotCommand[]) => void;
+}) {
+  const t = useT();
+  const put = (index: number, change: Partial<BotCommand>) =>
+    onChange(commands.map((one, at) => (at === index ? { ...one, ...change } : one)));
+  return (
+    <fieldset>
+      <legend className="mb-1.5 text-sm font-semibold">{t("commands.title")}</legend>
+      {commands.map((command, index) => (
+        <div
+          // biome-ignore lint/suspicious/noArrayIndexKey: a command that is being written has no other name
+          key={index}
+          className="mb-3 grid grid-cols-2 gap-x-2 gap-y-3 rounded-lg border border-line p-3"
+        >
+          <Field
+            label={t("commands.name")}
+            placeholder="deploy"
+            maxLength={32}
+            value={command.name}
+            autoCapitalize="none"
+            autoComplete="off"
+            onChange={({ target }) => put(index, { name: target.value.replace(/^\/|\s/g, "") })}
+          />
+          <Field
+            label={t("commands.hint")}
+            placeholder={t("commands.hint.example")}
+            value={command.hint ?? ""}
+            maxLength={100}
+            autoComplete="off"
+            onChange={({ target }) => put(index, { hint: target.value })}
+          />
+          <Field
+            className="col-span-2"
+            label={t("commands.description")}
+            value={command.description ?? ""}
+            maxLength={200}
+            autoComplete="off"
+            onChange={({ target }) => put(index, { description: target.value })}
+            trailing={
+              <IconButton
+                label={t("commands.remove", { name: command.name })}
+                onClick={() => onChange(commands.filter((_, at) => at !== index))}
+              >
+                <X size={16} aria-hidden="true" />
+              </IconButton>
+            }
+          />
+        </div>
+      ))}
+      <Button size="small" onClick={() => onChange([...commands, NO_COMMAND])}>
+        {t("commands.add")}
+      </Button>
+    </fieldset>
+  );
+}

@@ -1,0 +1,103 @@
+import type { Bot, BotKeys } from "@kodama/client";
+import { render, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { beforeEach, expect, test, vi } from "vitest";
+import type { Chat } from "../../../chat/chat";
+import { ChatProvider } from "../../../chat/context";
+import { useLanguage } from "../../../i18n/i18n";
+import { Bots } from "./Bots";
+
+const BUILDS: Bot = {
+  userId: "u-bot",
+  username: "builds",
+  displayName: "Builds",
+  url: "https://ci.example/",
+  rights: ["read", "write"],
+  commands: [{ name: "deploy", hint: "[where]" }],
+  createdAt: "2026-01-01T00:00:00.000Z",
+};
+
+function show(bots: readonly Bot[]) {
+  const api = {
+    list: vi.fn(async () => bots),
+    add: vi.fn(async () => ({ ...BUILDS, token: "kb_1", secret: "whsec_1" })),
+    change: vi.fn(async (): Promise<Bot & Partial<BotKeys>> => BUILDS),
+    renew: vi.fn(async () => ({ token: "kb_2" })),
+    remove: vi.fn(async () => undefined),
+  };
+  const chat = { client: { api: { admin: { bots: api } } } } as unknown as Chat;
+  render(
+    <ChatProvider value={chat}>
+      <Bots />
+    </ChatProvider>,
+  );
+  return api;
+}
+
+const dialog = () => within(screen.getByRole("dialog"));
+const press = (name: string) => userEvent.click(dialog().getByRole("button", { name }));
+
+/** All at once, which is faster than by letters. */
+async function write(field: HTMLElement, text: string) {
+  await userEvent.click(field);
+  await userEvent.paste(text);
+}
+
+async function choose(item: string) {
+  await userEvent.click(await screen.findByRole("button", { name: "Actions for Builds" }));
+  await userEvent.click(screen.getByRole("menuitem", { name: item }));
+}
+
+beforeEach(() => useLanguage.getState().choose("en"));
+
+test("a bot is added with its commands, and told its token and secret once", async () => {
+  const api = show([]);
+  await userEvent.click(await screen.findByRole("button", { name: "Add a bot" }));
+  await write(dialog().getByLabelText("Display name"), "Builds");
+  await write(dialog().getByLabelText("Username"), "builds");
+  await write(dialog().getByLabelText("Address of the program"), "https://ci.example/");
+  await userEvent.click(dialog().getByLabelText("Read messages"));
+  await press("Add a command");
+  await write(dialog().getByLabelText("Name"), "/deploy");
+  await press("Add a bot");
+  expect(api.add).toHaveBeenCalledExactlyOnceWith({
+    username: "builds",
+    displayName: "Builds",
+    url: "https://ci.example/",
+    rights: ["write"],
+    commands: [{ name: "deploy" }],
+  });
+  expect(await dialog().findByLabelText("Token")).toHaveValue("kb_1");
+  expect(dialog().getByLabelText("Secret")).toHaveValue("whsec_1");
+});
+
+test("a bot is changed, and its address taken away", async () => {
+  const api = show([BUILDS]);
+  await choose("Change");
+  await userEvent.clear(dialog().getByLabelText("Address of the program"));
+  await press("Remove the command deploy");
+  await press("Save");
+  expect(api.change).toHaveBeenCalledExactlyOnceWith("u-bot", {
+    displayName: "Builds",
+    url: "",
+    rights: ["read", "write"],
+    commands: [],
+  });
+  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+});
+
+test("a bot gets a new token, and goes after a question", async () => {
+  const api = show([BUILDS]);
+  await choose("Make a new token");
+  expect(api.renew).not.toHaveBeenCalled();
+  await press("Make a new token");
+  expect(await dialog().findByLabelText("Token")).toHaveValue("kb_2");
+  await userEvent.click(dialog().getAllByRole("button", { name: "Close" })[0] as HTMLElement);
+
+  await choose("Remove");
+  expect(api.remove).not.toHaveBeenCalled();
+  api.list.mockResolvedValue([]);
+  await press("Remove");
+  await waitFor(() => expect(screen.queryByText("Builds")).toBeNull());
+  expect(api.remove).toHaveBeenCalledExactlyOnceWith("u-bot");
+});

@@ -1,0 +1,131 @@
+import type { Bot } from "@kodama/client";
+import { Ellipsis, KeyRound, Pencil, Trash2 } from "lucide-react";
+import { useCallback, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { Button, IconButton } from "../../../ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
+import { ErrorNotice } from "../../../ui/Notice";
+import { SettingGroup } from "../../../ui/Setting";
+import { ProgramDialog } from "../IntegrationDialog";
+import { LastUse, Program, usePrograms } from "../IntegrationList";
+import { BotDialog, useTold } from "./BotDialog";
+
+/** The accounts of programs. */
+export function Bots() {
+  const t = useT();
+  const { bots: api } = useChat().client.api.admin;
+  const bots = usePrograms<Bot>(useCallback(() => api.list(), [api]));
+  const [asks, setAsks] = useState<{ readonly bot?: Bot; readonly to: Deed }>();
+  const close = () => setAsks(undefined);
+  // A server of the version before has none.
+  return (
+    bots.items && (
+      <SettingGroup title={t("bots.title")}>
+        <div className="py-2">
+          {bots.error !== null && <ErrorNotice>{bots.error}</ErrorNotice>}
+          <ul>
+            {bots.items.map((bot) => (
+              <Program
+                key={bot.userId}
+                name={bot.displayName}
+                actionsSlot={<Actions bot={bot} onChoose={(to) => setAsks({ bot, to })} />}
+              >
+                <p translate="no" className="text-fine wrap-anywhere text-ink-faint">
+                  {[`@${bot.username}`, ...bot.commands.map(({ name }) => `/${name}`)].join(" ")}
+                </p>
+                <LastUse at={bot.usedAt} />
+              </Program>
+            ))}
+          </ul>
+          <Button onClick={() => setAsks({ to: "change" })} className="mt-1">
+            {t("bots.add")}
+          </Button>
+        </div>
+        {asks?.to === "change" && (
+          <BotDialog bot={asks.bot} onChanged={bots.refresh} onClose={close} />
+        )}
+        {asks?.to === "renew" && asks.bot && <RenewDialog bot={asks.bot} onClose={close} />}
+        {asks?.to === "remove" && asks.bot && (
+          <RemoveDialog bot={asks.bot} onRemoved={bots.refresh} onClose={close} />
+        )}
+      </SettingGroup>
+    )
+  );
+}
+
+type Deed = "change" | "renew" | "remove";
+
+function Actions({
+  bot,
+  onChoose,
+}: {
+  readonly bot: Bot;
+  readonly onChoose: (deed: Deed) => void;
+}) {
+  const t = useT();
+  return (
+    <Menu
+      trigger={
+        <IconButton label={t("members.actions", { name: bot.displayName })}>
+          <Ellipsis size={18} aria-hidden="true" />
+        </IconButton>
+      }
+    >
+      <MenuItem icon={<Pencil size={16} aria-hidden="true" />} onSelect={() => onChoose("change")}>
+        {t("bots.change")}
+      </MenuItem>
+      <MenuItem icon={<KeyRound size={16} aria-hidden="true" />} onSelect={() => onChoose("renew")}>
+        {t("bots.renew")}
+      </MenuItem>
+      <MenuSeparator />
+      <MenuItem
+        danger
+        icon={<Trash2 size={16} aria-hidden="true" />}
+        onSelect={() => onChoose("remove")}
+      >
+        {t("assistants.remove")}
+      </MenuItem>
+    </Menu>
+  );
+}
+
+interface AboutProps {
+  readonly bot: Bot;
+  readonly onClose: () => void;
+}
+
+function RenewDialog({ bot, onClose }: AboutProps) {
+  const t = useT();
+  const { api } = useChat().client;
+  const told = useTold();
+  return (
+    <ProgramDialog
+      title={bot.displayName}
+      hint={t("bots.renew.hint")}
+      add={t("bots.renew")}
+      isValid
+      onAdd={async () => told(await api.admin.bots.renew(bot.userId))}
+      onClose={onClose}
+    />
+  );
+}
+
+function RemoveDialog({
+  bot,
+  onRemoved,
+  onClose,
+}: AboutProps & { readonly onRemoved: () => void }) {
+  const t = useT();
+  const { api } = useChat().client;
+  return (
+    <ConfirmDialog
+      title={t("manage.erase.title", { name: bot.displayName })}
+      hint={t("bots.remove.hint")}
+      action={t("assistants.remove")}
+      onClose={onClose}
+      onConfirm={() => api.admin.bots.remove(bot.userId).then(onRemoved)}
+    />
+  );
+}

@@ -1,0 +1,28 @@
+import { X } from "lucide-react";
+import { useT } from "../../../i18n/i18n";
+import { Markdown } from "../../../markdown/Markdown";
+import { IconButton } from "../../../ui/Button";
+
+/** What a program told this person alone, until they put it away or leave the page. */
+export function OnlyYou({
+  text,
+  onClose,
+}: {
+  readonly text: string;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  return (
+    <div className="my-1 flex w-fit max-w-full items-start gap-2 rounded-xl border border-dashed border-edge py-1.5 pr-1 pl-3">
+      <div className="min-w-0 flex-1 pb-0.5">
+        <p className="text-xs leading-5 text-ink-faint">{t("bots.onlyYou")}</p>
+        <div data-prose className="text-body wrap-anywhere text-ink">
+          <Markdown source={text} />
+        </div>
+      </div>
+      <IconButton label={t("bots.putAway")} onClick={onClose} className="md:size-7">
+        <X size={16} aria-hidden="true" />
+      </IconButton>
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+import { type BotAnswer, ProblemError } from "@kodama/client";
+import { act, render, screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { beforeEach, expect, test, vi } from "vitest";
+import { message } from "../../../../test/values";
+import type { Chat } from "../../../chat/chat";
+import { ChatProvider } from "../../../chat/context";
+import { useLanguage } from "../../../i18n/i18n";
+import Buttons from "./MessageButtons";
+
+const asked = message(1, {
+  buttons: [
+    { id: "yes", label: "Deploy", style: "primary" },
+    { id: "no", label: "Wait" },
+  ],
+});
+const press = vi.fn<(roomId: string, seq: number, id: string) => Promise<BotAnswer>>();
+
+/** The message as it is, and what shows it otherwise. */
+function show() {
+  const chat = { client: { api: { bots: { press } } } } as unknown as Chat;
+  const page = (shown = asked) => (
+    <ChatProvider value={chat}>
+      <article tabIndex={-1}>
+        <Buttons message={shown} />
+      </article>
+    </ChatProvider>
+  );
+  const { rerender } = render(page());
+  return (shown: typeof asked) => rerender(page(shown));
+}
+
+const button = (name: string) => screen.getByRole("button", { name });
+
+beforeEach(() => {
+  press.mockReset();
+  useLanguage.getState().choose("en");
+});
+
+test("a button is pressed once, and its program's answer can be put away", async () => {
+  let answer: (answer: BotAnswer) => void = () => undefined;
+  press.mockReturnValueOnce(
+    new Promise((resolve) => {
+      answer = resolve;
+    }),
+  );
+  show();
+  await userEvent.tab();
+  await userEvent.keyboard("{Enter}{Enter}");
+  await userEvent.click(button("Wait"));
+  expect(press).toHaveBeenCalledExactlyOnceWith("r1", 1, "yes");
+  expect(button("Deploy")).toHaveAttribute("aria-busy", "true");
+
+  await act(async () => answer({ text: "It is **under way**" }));
+  expect(screen.getByRole("status")).toHaveTextContent("Only you can see thisIt is under way");
+  expect(button("Deploy")).toHaveAttribute("aria-busy", "false");
+  await userEvent.click(button("Put away"));
+  expect(screen.getByRole("status")).toBeEmptyDOMElement();
+});
+
+test("a program that does not answer is told of in plain words, and can be asked again", async () => {
+  press.mockRejectedValueOnce(new ProblemError(502, "bot_failed", "status 500", undefined));
+  press.mockResolvedValueOnce({});
+  show();
+  await userEvent.click(button("Deploy"));
+  expect(screen.getByRole("status")).toHaveTextContent("The program did not answer.");
+  await userEvent.click(button("Deploy"));
+  expect(press).toHaveBeenCalledTimes(2);
+  expect(screen.getByRole("status")).toBeEmptyDOMElement();
+});
+
+test("where the pressed button goes away, its message has the focus, and the answer stays", async () => {
+  press.mockResolvedValueOnce({ text: "Thank you" });
+  const change = show();
+  await userEvent.click(button("Deploy"));
+  change(message(1, { content: "Deployed" }));
+  expect(screen.queryByRole("button", { name: "Deploy" })).toBeNull();
+  expect(screen.getByRole("article")).toHaveFocus();
+  expect(screen.getByText("Thank you")).toBeVisible();
+});

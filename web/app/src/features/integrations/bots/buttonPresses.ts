@@ -1,0 +1,56 @@
+import { type Message, ProblemError } from "@kodama/client";
+import { createStore, type StoreApi } from "zustand";
+import type { Chat } from "../../../chat/chat";
+import { translatorNow } from "../../../i18n/i18n";
+import { describe } from "../../../requests/errors";
+import { pressed } from "./pressedMessages";
+
+/** What becomes of pressing a button of a message. */
+export interface Press {
+  /** The button that is being pressed. */
+  readonly underway?: string;
+  /** What the program told this person alone. */
+  readonly text?: string | undefined;
+  readonly failure?: string;
+}
+
+type Presses = ReadonlyMap<string, Press>;
+
+/** By message; whoever signs in next does not see them. */
+const known = new WeakMap<Chat, StoreApi<Presses>>();
+
+export function pressesOf(chat: Chat): StoreApi<Presses> {
+  const store = known.get(chat) ?? createStore<Presses>(() => new Map());
+  known.set(chat, store);
+  return store;
+}
+
+/** Presses a button, unless one of the same message is being pressed. */
+export async function press(
+  chat: Chat,
+  { roomId, seq, messageId }: Message,
+  id: string,
+): Promise<void> {
+  if (pressesOf(chat).getState().get(messageId)?.underway !== undefined) {
+    return;
+  }
+  pressed.add(messageId);
+  put(chat, messageId, { underway: id });
+  try {
+    const { text } = await chat.client.api.bots.press(roomId, seq, id);
+    put(chat, messageId, { text });
+  } catch (cause) {
+    const t = translatorNow();
+    const isGone = cause instanceof ProblemError && cause.code === "not_found";
+    put(chat, messageId, { failure: isGone ? t("bots.buttonGone") : describe(cause, t) });
+  }
+}
+
+/** Puts the answer away. */
+export function putAway(chat: Chat, { messageId }: Message): void {
+  put(chat, messageId, {});
+}
+
+function put(chat: Chat, messageId: string, press: Press): void {
+  pressesOf(chat).setState((presses) => new Map(presses).set(messageId, press), true);
+}

@@ -1,0 +1,78 @@
+import type { RoomCommand } from "@kodama/client";
+import type { Chat } from "../../../chat/chat";
+import { translatorNow } from "../../../i18n/i18n";
+import { describe } from "../../../requests/errors";
+import { toggleTold } from "./commandResponses";
+
+/** What became of what somebody wrote: it was a command, or is none and can be sent. */
+export type Outcome = "done" | "message" | { readonly failure: string };
+
+let count = 0;
+
+/** What the programs in a room can be told to do. */
+export class RoomCommands {
+  readonly #chat: Chat;
+  readonly #roomId: string;
+  readonly #all: readonly RoomCommand[];
+
+  constructor(chat: Chat, roomId: string, all: readonly RoomCommand[]) {
+    this.#chat = chat;
+    this.#roomId = roomId;
+    this.#all = all;
+  }
+
+  /** Those whose names begin so. */
+  beginning(wanted: string): readonly RoomCommand[] {
+    return this.#all.filter(({ name }) => name.toLowerCase().startsWith(wanted.toLowerCase()));
+  }
+
+  /** What becomes of what is written, where that is a command. */
+  told(content: string, isRunning: boolean): string | undefined {
+    const t = translatorNow();
+    const { name, hint = "" } = this.#read(content).command ?? {};
+    return (
+      name &&
+      (isRunning ? t("bots.asking") : t("commands.runs", { usage: `/${name} ${hint}`.trim() }))
+    );
+  }
+
+  /** Has the program do what is written. What it tells this person alone stands in the conversation. */
+  async run(content: string): Promise<Outcome> {
+    const { command, text } = this.#read(content);
+    if (!command) {
+      return "message";
+    }
+    const { client, store } = this.#chat;
+    try {
+      const answer = await client.api.bots.run(this.#roomId, command.name, text);
+      if (answer.text) {
+        toggleTold(store, this.#roomId, {
+          kind: "told",
+          number: --count,
+          afterSeq: store.getState().rooms.get(this.#roomId)?.lastSeq ?? 0,
+          userId: command.userId,
+          timestamp: new Date().toISOString(),
+          command: `/${command.name} ${text}`.trim(),
+          text: answer.text,
+        });
+      }
+      return "done";
+    } catch (cause) {
+      return { failure: describe(cause, translatorNow()) };
+    }
+  }
+
+  /** `/etc/hosts` is a text like any other. */
+  #read(content: string): { readonly command: RoomCommand | undefined; readonly text: string } {
+    const [, wanted = "", text = ""] = /^[/／](\S+)([\s\S]*)$/.exec(content) ?? [];
+    const command = this.#all.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
+    return { command, text: text.trim() };
+  }
+}
+
+export async function readCommands(chat: Chat, roomId: string): Promise<RoomCommands> {
+  const commands = await chat.client.api.bots.commands(roomId);
+  // Of two programs that know the same one, the server asks the first.
+  const byName = new Map(commands.toReversed().map((command) => [command.name, command]));
+  return new RoomCommands(chat, roomId, [...byName.values()].reverse());
+}

@@ -1,0 +1,108 @@
+import type { Listener, Webhook } from "@kodama/client";
+import { render, screen, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { beforeEach, expect, test, vi } from "vitest";
+import { room } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { useLanguage } from "../../i18n/i18n";
+import { Webhooks } from "./incoming/IncomingWebhooks";
+import { Listeners, ListenersNotice } from "./outgoing/OutgoingWebhooks";
+
+const CREATED = { userId: "u1", createdAt: "2026-01-01T00:00:00.000Z" };
+const CI: Webhook = { webhookId: "7", name: "CI", ...CREATED };
+const ARCHIVE: Listener = {
+  listenerId: "8",
+  url: "https://archive.example/in",
+  untold: 2,
+  ...CREATED,
+};
+
+function show(api: object, Part: typeof ListenersNotice) {
+  const chat = { client: { api } } as unknown as Chat;
+  render(
+    <ChatProvider value={chat}>
+      <Part room={room()} />
+    </ChatProvider>,
+  );
+}
+
+beforeEach(() => useLanguage.getState().choose("en"));
+
+test("a program that is let in is told its address once", async () => {
+  const webhooks = vi.fn(async () => [CI]);
+  const makeWebhook = vi.fn(async (_: string, name: string) => ({
+    ...CI,
+    webhookId: "9",
+    name,
+    url: "https://chat.example/hook",
+    secret: "whsec_1",
+  }));
+  const endWebhook = vi.fn(async () => undefined);
+  show({ webhooks, makeWebhook, endWebhook }, Webhooks);
+  await screen.findByText("CI");
+
+  await userEvent.click(screen.getByRole("button", { name: "Add an incoming webhook" }));
+  const dialog = within(screen.getByRole("dialog"));
+  await userEvent.type(dialog.getByLabelText("Name of the program"), "Alarms");
+  await userEvent.type(
+    dialog.getByLabelText("Where button presses go"),
+    "https://ci.example/{Enter}",
+  );
+  expect(await dialog.findByLabelText("Address")).toHaveValue("https://chat.example/hook");
+  expect(dialog.getByLabelText("Secret")).toHaveValue("whsec_1");
+  expect(makeWebhook).toHaveBeenCalledWith("r1", "Alarms", { url: "https://ci.example/" });
+  await userEvent.click(dialog.getAllByRole("button", { name: "Close" }).at(-1) as HTMLElement);
+  expect(screen.getByText("Alarms")).toBeVisible();
+
+  webhooks.mockResolvedValue([]);
+  await userEvent.click(screen.getAllByRole("button", { name: "Delete" })[0] as HTMLElement);
+  expect(endWebhook).toHaveBeenCalledExactlyOnceWith("r1", "7");
+  expect(screen.queryByText("CI")).toBeNull();
+});
+
+test("a program hears again what it did not take", async () => {
+  const listeners = vi.fn(async () => [ARCHIVE]);
+  const tellAgain = vi.fn(async () => undefined);
+  show({ listeners, tellAgain }, Listeners);
+  await screen.findByText("archive.example");
+  expect(screen.getByText("2 messages could not be delivered.")).toBeVisible();
+
+  listeners.mockResolvedValue([{ ...ARCHIVE, untold: 0 }]);
+  await userEvent.click(screen.getByRole("button", { name: "Send again" }));
+  expect(tellAgain).toHaveBeenCalledExactlyOnceWith("r1", "8");
+  expect(screen.queryByText(/could not be delivered/)).toBeNull();
+});
+
+test.each([
+  ["owner_lost_access", "Paused because its owner lost access."],
+  ["gone", "Paused because the receiver answered 410 Gone."],
+])("an admin confirms an outgoing webhook that is paused as %s", async (paused, reason) => {
+  const listeners = vi.fn(async (): Promise<Listener[]> => [{ ...ARCHIVE, paused }]);
+  const confirmListener = vi.fn(async () => undefined);
+  show({ listeners, confirmListener }, Listeners);
+  await screen.findByText(reason);
+  expect(screen.getByText(ARCHIVE.url)).toBeVisible();
+
+  listeners.mockResolvedValue([ARCHIVE]);
+  await userEvent.click(screen.getByRole("button", { name: "Confirm and resume" }));
+  expect(confirmListener).toHaveBeenCalledExactlyOnceWith("r1", "8");
+  expect(screen.queryByText(reason)).toBeNull();
+});
+
+test("a member sees that the room has outgoing webhooks", async () => {
+  const one = { listenerId: "8", ...CREATED };
+  const integrations = async () => ({ outgoingWebhooks: [one, one, { ...one, paused: "gone" }] });
+  show({ integrations }, ListenersNotice);
+
+  expect(await screen.findByText(/^2 outgoing webhooks send/)).toBeVisible();
+  expect(screen.getByText(/^1 outgoing webhook is paused/)).toBeVisible();
+  expect(screen.queryByRole("button")).toBeNull();
+});
+
+test("a server of the version before has no such part", async () => {
+  const webhooks = vi.fn(() => Promise.reject(new Error("404")));
+  show({ webhooks }, Webhooks);
+  await expect(webhooks.mock.results[0]?.value).rejects.toThrow();
+  expect(screen.queryByRole("region")).toBeNull();
+});

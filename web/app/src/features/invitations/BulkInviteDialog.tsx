@@ -1,0 +1,156 @@
+import type { ListEncoding, ListedPerson, PeoplePreview } from "@kodama/client";
+import { useState } from "react";
+import { saveCsv } from "../../browser/csv";
+import { useChat } from "../../chat/context";
+import { useLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { cx } from "../../ui/classes";
+import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { ErrorNotice } from "../../ui/Notice";
+import { type Handed, inviteAll } from "./inviteAll";
+import { Rooms } from "./RoomPicker";
+
+const MONTH_S = 30 * 86_400;
+/** Names, the same in every language. */
+const ENCODINGS: Readonly<Record<ListEncoding, string>> = {
+  utf_8: "UTF-8",
+  utf_16le: "UTF-16 LE",
+  utf_16be: "UTF-16 BE",
+  cp932: "Shift_JIS (CP932)",
+  cp1252: "Windows-1252",
+};
+
+/** Invites everybody in a list, after showing what will happen to each row. */
+export default function ListDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const { api } = useChat().client;
+  const { language } = useLanguage();
+  const [file, setFile] = useState<File>();
+  const [preview, setPreview] = useState<PeoplePreview>();
+  const [roomIds, setRoomIds] = useState<readonly string[]>([]);
+  const [done, setDone] = useState<ReadonlySet<ListedPerson>>(new Set());
+  const [handed, setHanded] = useState<readonly Handed[]>([]);
+  const working = useAction();
+  const read = (list: File, encoding?: ListEncoding) => {
+    setFile(list);
+    setPreview(undefined);
+    void working.run(async () => setPreview(await api.admin.previewPeople(list, { encoding })));
+  };
+  const people = preview?.people ?? [];
+  const wanted = people.filter((one) => one.leftOut === undefined);
+  const left = wanted.filter((one) => !done.has(one));
+  const finished = wanted.length > 0 && left.length === 0;
+  const go = () =>
+    void working.run(() =>
+      inviteAll(api, left, { language, roomIds, expiresIn: MONTH_S }, (some, links) => {
+        setDone((before) => new Set([...before, ...some]));
+        setHanded((before) => [...before, ...links]);
+      }),
+    );
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t(finished ? "list.done" : "list.title")}
+      hint={finished ? undefined : t("list.hint")}
+    >
+      <DialogBody>
+        {done.size === 0 && (
+          <input
+            type="file"
+            accept=".csv,.txt,.tsv,text/csv,text/plain"
+            aria-label={t("list.file")}
+            onChange={(event) => {
+              const [chosen] = event.target.files ?? [];
+              if (chosen) {
+                read(chosen);
+              }
+            }}
+            className="block w-full py-2 text-sm"
+          />
+        )}
+        {working.error !== null && <ErrorNotice>{working.error}</ErrorNotice>}
+        {preview && file && done.size === 0 && (
+          <label className="flex items-center gap-3 py-2 text-sm">
+            <span className="phrases flex-1">{t("list.encoding")}</span>
+            <select
+              value={preview.encoding}
+              onChange={(event) => read(file, event.target.value as ListEncoding)}
+              className="h-10 rounded-lg border border-edge bg-raise px-2 md:h-9"
+            >
+              {Object.entries(ENCODINGS).map(([value, name]) => (
+                <option key={value} value={value}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        {preview && <People people={people} done={done} />}
+        {preview && done.size === 0 && <Rooms chosen={roomIds} onChange={setRoomIds} />}
+        {handed.length > 0 && (
+          <div className="mt-3 space-y-2">
+            <p className="phrases">{t("list.handed", { count: handed.length })}</p>
+            <Button
+              onClick={() =>
+                saveCsv("kodama-invitations.csv", [
+                  [t("list.name"), t("list.email"), t("invite.link")],
+                  ...handed.map((one) => [one.name, one.email, one.url]),
+                ])
+              }
+            >
+              {t("list.save")}
+            </Button>
+          </div>
+        )}
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t(done.size > 0 ? "app.close" : "app.cancel")}</Button>
+        {left.length > 0 && (
+          <Button kind="primary" busy={working.busy} onClick={go}>
+            {t("list.invite", { count: left.length })}
+          </Button>
+        )}
+      </DialogActions>
+    </Dialog>
+  );
+}
+
+/** Each row, with what will happen or has happened. */
+function People({
+  people,
+  done,
+}: {
+  readonly people: readonly ListedPerson[];
+  readonly done: ReadonlySet<ListedPerson>;
+}) {
+  const t = useT();
+  return (
+    <ul className="quiet-scroll my-2 max-h-72 divide-y divide-line overflow-y-auto border-y border-line text-sm">
+      {people.map((one) => (
+        <li key={one.line} className="flex items-baseline gap-3 py-2">
+          <span className="w-8 shrink-0 text-right text-fine text-ink-faint">{one.line}</span>
+          <span translate="no" className="min-w-0 flex-1 wrap-anywhere">
+            <bdi className="block font-semibold">{one.name}</bdi>
+            {one.email !== undefined && <bdi className="text-ink-soft">{one.email}</bdi>}
+          </span>
+          <span
+            className={cx(
+              "shrink-0 text-fine",
+              one.leftOut === undefined ? "text-ink" : "text-ink-faint",
+            )}
+          >
+            {t(
+              one.leftOut === undefined
+                ? done.has(one)
+                  ? "list.invited"
+                  : "list.will"
+                : `list.out.${one.leftOut}`,
+            )}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,71 @@
+import type { KodamaApi } from "@kodama/client";
+import { useCallback, useEffect, useRef, useState } from "react";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { Spinner } from "../../ui/Spinner";
+import { InvitationToSend } from "./InvitationLink";
+import { invite, type Sendable } from "./invitations";
+
+/** Makes a room for everybody, and an invitation into it to send. */
+export default function FirstInvitation({
+  api,
+  heading,
+  onDone,
+}: {
+  readonly api: KodamaApi;
+  /** Where the page around it has none. */
+  readonly heading?: boolean;
+  readonly onDone: (roomId: string) => void;
+}) {
+  const t = useT();
+  const [made, setMade] = useState<{ readonly invitation: Sendable; readonly roomId: string }>();
+  const { run, error } = useAction();
+  const begun = useRef(false);
+  const make = useCallback(
+    () =>
+      void run(async () => {
+        const name = t("start.room");
+        // There is one already where an earlier try got that far.
+        const { rooms } = await api.rooms();
+        const { roomId } =
+          rooms.find((room) => room.name === name) ??
+          (await api.createRoom({ roomType: "channel", name }));
+        setMade({ invitation: await invite(api, { roomIds: [roomId] }), roomId });
+      }),
+    [api, run, t],
+  );
+  useEffect(() => {
+    if (!begun.current) {
+      begun.current = true;
+      make();
+    }
+  }, [make]);
+  if (made === undefined) {
+    return error === null ? (
+      <div className="flex justify-center p-6">
+        <Spinner label={t("app.loading")} />
+      </div>
+    ) : (
+      <>
+        <ErrorNotice>{error}</ErrorNotice>
+        <Button onClick={make} className="mt-4 w-full">
+          {t("app.retry")}
+        </Button>
+      </>
+    );
+  }
+  return (
+    <div className="space-y-6">
+      <div>
+        {heading && <h1 className="text-lg font-bold">{t("invite.send")}</h1>}
+        <p className="phrases text-ink-soft">{t("invite.send.hint")}</p>
+      </div>
+      <InvitationToSend invitation={made.invitation} />
+      <Button kind="primary" onClick={() => onDone(made.roomId)} className="w-full md:min-h-11">
+        {t("start.toRoom")}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+import { useState } from "react";
+import { useDates } from "../../i18n/dates";
+import { type Language, learn, useLanguage, useT } from "../../i18n/i18n";
+import { CopyField } from "../../ui/CopyField";
+import { QrCode } from "../../ui/QrCode";
+import { Choice } from "../../ui/SegmentedControl";
+import { letter, type Sendable } from "./invitations";
+
+/** The link of an invitation: to show, to copy, or to send with a few words. */
+export function InvitationToSend({ invitation }: { readonly invitation: Sendable }) {
+  const t = useT();
+  const dates = useDates();
+  const [language, setLanguage] = useState<Language>(useLanguage.getState().language);
+  return (
+    <div className="space-y-5">
+      <div className="flex flex-wrap items-center justify-center gap-4">
+        <QrCode text={invitation.url} label={t("invite.qr")} />
+        <div className="min-w-52 flex-1">
+          <CopyField
+            label={t("invite.link")}
+            hint={t("invite.until", { day: dates.date(new Date(invitation.expiresAt)) })}
+            value={invitation.url}
+          />
+        </div>
+      </div>
+      <div>
+        <CopyField
+          label={t("invite.text")}
+          value={letter(invitation, language)}
+          lines={6}
+          lang={language}
+        />
+        <div className="mt-2">
+          <Choice<Language>
+            compact
+            label={t("profile.language")}
+            value={language}
+            options={[
+              { value: "ja", label: "日本語", lang: "ja" },
+              { value: "en", label: "English", lang: "en" },
+            ]}
+            onChange={(next) => void learn(next).then(() => setLanguage(next))}
+          />
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+import { UserPlus } from "lucide-react";
+import { Suspense, useState } from "react";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { later } from "../../ui/lazy";
+
+const InviteDialog = later(() => import("./InviteDialog"));
+
+/** Leads to an invitation; what makes one is loaded then. */
+export function InviteButton() {
+  const t = useT();
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <Button kind="primary" onClick={() => setOpen(true)}>
+        <UserPlus size={16} aria-hidden="true" />
+        <span>{t("invite.open")}</span>
+      </Button>
+      <Suspense>{open && <InviteDialog onClose={() => setOpen(false)} />}</Suspense>
+    </>
+  );
+}

@@ -1,0 +1,138 @@
+import { useEffect, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { ErrorNotice } from "../../ui/Notice";
+import { Choice } from "../../ui/SegmentedControl";
+import { addressesIn, isAddress, MOST } from "./emailAddresses";
+import { InvitationToSend } from "./InvitationLink";
+import { invite, type Sendable } from "./invitations";
+import { OpenInvites } from "./PendingInvitations";
+import { Rooms } from "./RoomPicker";
+
+const DAY_S = 86_400;
+const DAYS = { "1": 1, "7": 7, "30": 30 } as const;
+const USES = { "1": 1, "10": 10, any: undefined } as const;
+
+/** Makes an invitation: for how long, for how many, into which conversations; then shows its link. */
+export default function InviteDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const { api } = useChat().client;
+  const [days, setDays] = useState<keyof typeof DAYS>("7");
+  const [uses, setUses] = useState<keyof typeof USES>("any");
+  const [roomIds, setRoomIds] = useState<readonly string[]>([]);
+  const [made, setMade] = useState<Sendable>();
+  const [sendsMail, setSendsMail] = useState(false);
+  const [typed, setTyped] = useState("");
+  const [sent, setSent] = useState(0);
+  const { language } = useLanguage();
+  const making = useAction();
+  useEffect(() => {
+    api.server().then(
+      (server) => setSendsMail(server.email === true),
+      () => undefined, // A link to hand on is always there.
+    );
+  }, [api]);
+  const emails = addressesIn(typed);
+  const wrong = emails.find((one) => !isAddress(one));
+  const expiresIn = DAYS[days] * DAY_S;
+  const make = () =>
+    void making.run(async () => {
+      if (emails.length === 0) {
+        setMade(await invite(api, { expiresIn, uses: USES[uses], roomIds }));
+      } else {
+        setSent((await api.sendInvites({ emails, language, roomIds, expiresIn })).length);
+      }
+    });
+  if (sent > 0) {
+    return (
+      <Dialog open onClose={onClose} title={t("invite.sent")}>
+        <DialogBody>
+          <p className="phrases">{t("invite.sent.hint", { count: sent })}</p>
+        </DialogBody>
+        <DialogActions>
+          <Button kind="primary" onClick={onClose}>
+            {t("app.close")}
+          </Button>
+        </DialogActions>
+      </Dialog>
+    );
+  }
+  if (made) {
+    return (
+      <Dialog open onClose={onClose} title={t("invite.send")} hint={t("invite.send.hint")}>
+        <DialogBody>
+          <InvitationToSend invitation={made} />
+        </DialogBody>
+        <DialogActions>
+          <Button kind="primary" onClick={onClose}>
+            {t("app.close")}
+          </Button>
+        </DialogActions>
+      </Dialog>
+    );
+  }
+  return (
+    <Dialog open onClose={onClose} title={t("invite.people")} hint={t("invite.people.hint")}>
+      <DialogBody>
+        <Choice<keyof typeof DAYS>
+          label={t("invite.days")}
+          value={days}
+          options={(["1", "7", "30"] as const).map((value) => ({
+            value,
+            label: t("invite.days.count", { count: DAYS[value] }),
+          }))}
+          onChange={setDays}
+        />
+        {emails.length === 0 && (
+          <Choice<keyof typeof USES>
+            label={t("invite.uses")}
+            value={uses}
+            options={[
+              { value: "1", label: t("invite.uses.count", { count: 1 }) },
+              { value: "10", label: t("invite.uses.count", { count: 10 }) },
+              { value: "any", label: t("invite.uses.any") },
+            ]}
+            onChange={setUses}
+          />
+        )}
+        {sendsMail && (
+          <label className="block py-2">
+            <span className="mb-1.5 block">{t("invite.emails")}</span>
+            <textarea
+              value={typed}
+              rows={2}
+              inputMode="email"
+              autoCapitalize="none"
+              spellCheck={false}
+              onChange={(event) => setTyped(event.target.value)}
+              placeholder={t("invite.emails.example")}
+              className="w-full rounded-lg border border-edge bg-raise px-3 py-2 text-base"
+            />
+            {wrong !== undefined && (
+              <span className="text-fine text-danger">
+                {t("invite.emails.wrong", { text: wrong })}
+              </span>
+            )}
+          </label>
+        )}
+        <Rooms chosen={roomIds} onChange={setRoomIds} />
+        {making.error !== null && <ErrorNotice>{making.error}</ErrorNotice>}
+        <OpenInvites />
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.cancel")}</Button>
+        <Button
+          kind="primary"
+          busy={making.busy}
+          disabled={wrong !== undefined || emails.length > MOST}
+          onClick={make}
+        >
+          {emails.length === 0 ? t("invite.make") : t("invite.sendTo", { count: emails.length })}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

@@ -1,0 +1,117 @@
+import type { ServerSettings } from "@kodama/client";
+import { type FormEvent, useEffect, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useTeamName } from "../../browser/teamName";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { describe } from "../../requests/errors";
+import { useAction } from "../../requests/useAction";
+import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
+import { Button } from "../../ui/Button";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { Page } from "../../ui/Page";
+import FirstInvitation from "./FirstInvitation";
+
+type Registration = "invite" | "open";
+
+/** What a server is called until somebody says otherwise. */
+const DEFAULT_NAME = "Kodama";
+
+/** The same for who has an account on a new server already, made by a command for example. */
+export default function StartPage() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [settings, setSettings] = useState<ServerSettings>();
+  const [failure, setFailure] = useState<unknown>();
+  const [answered, setAnswered] = useState(false);
+  useEffect(() => {
+    api.admin.settings().then(setSettings, setFailure);
+  }, [api]);
+  return (
+    <Page title={t(answered ? "invite.send" : "start.title")}>
+      {failure !== undefined && <ErrorNotice>{describe(failure, t)}</ErrorNotice>}
+      {answered ? (
+        <FirstInvitation
+          api={api}
+          onDone={(roomId) => navigate({ page: "room", roomId }, "replace")}
+        />
+      ) : (
+        settings && <Questions settings={settings} onDone={() => setAnswered(true)} />
+      )}
+    </Page>
+  );
+}
+
+function Questions({
+  settings,
+  onDone,
+}: {
+  readonly settings: ServerSettings;
+  readonly onDone: () => void;
+}) {
+  const t = useT();
+  const { api } = useChat().client;
+  const { fixed = [] } = settings;
+  const [name, setName] = useState(settings.name === DEFAULT_NAME ? "" : settings.name);
+  const [registration, setRegistration] = useState<Registration>("invite");
+  const [tried, setTried] = useState(false);
+  const saving = useAction();
+  // What the server's own files say is not asked.
+  const asksName = !fixed.includes("name");
+  const asksRegistration = !fixed.includes("registration");
+  const problem =
+    !asksName || isRoomName(name) ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME });
+  const save = async () => {
+    await api.admin.changeSettings({
+      ...(asksName && { name: name.trim() }),
+      ...(asksRegistration && { registration }),
+    });
+    if (asksName) {
+      useTeamName.setState({ name: name.trim() });
+    }
+    onDone();
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setTried(true);
+    if (problem === undefined) {
+      void saving.run(save);
+    }
+  };
+  return (
+    <form onSubmit={submit} noValidate className="max-w-md space-y-6 pt-2">
+      {asksName && (
+        <Field
+          label={t("start.name")}
+          value={name}
+          onChange={(event) => setName(event.target.value)}
+          autoComplete="organization"
+          hint={t("start.name.hint")}
+          error={tried ? problem : undefined}
+        />
+      )}
+      {asksRegistration && (
+        <fieldset>
+          <legend className="mb-1.5 font-semibold">{t("start.who")}</legend>
+          {(["invite", "open"] as const).map((value) => (
+            <label key={value} className="flex min-h-11 items-center gap-3">
+              <input
+                type="radio"
+                name="registration"
+                checked={registration === value}
+                onChange={() => setRegistration(value)}
+                className="size-4.5 shrink-0 accent-ink"
+              />
+              <span>{t(`start.who.${value}`)}</span>
+            </label>
+          ))}
+        </fieldset>
+      )}
+      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      <Button kind="primary" type="submit" busy={saving.busy}>
+        {t("start.invite")}
+      </Button>
+    </form>
+  );
+}

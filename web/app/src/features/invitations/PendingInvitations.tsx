@@ -1,0 +1,75 @@
+import type { Invite } from "@kodama/client";
+import { useEffect, useId, useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useName } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { named, Sentence } from "../../i18n/Sentence";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+
+/** The links that still let people in, to withdraw one that went astray; administrators see everybody's. */
+export function OpenInvites() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [invites, setInvites] = useState<readonly Invite[]>([]);
+  const ending = useAction();
+  useEffect(() => {
+    // Who makes an invitation can do without the others.
+    api.invites().then(setInvites, () => undefined);
+  }, [api]);
+  const end = (inviteId: string) =>
+    void ending.run(async () => {
+      await api.endInvite(inviteId);
+      setInvites((before) => before.filter((one) => one.inviteId !== inviteId));
+    });
+  if (invites.length === 0) {
+    return null;
+  }
+  return (
+    <section className="mt-3 border-t border-line pt-3">
+      <h3 className="font-semibold">{t("invite.open.links")}</h3>
+      {ending.error !== null && <ErrorNotice>{ending.error}</ErrorNotice>}
+      <ul>
+        {invites.map((invite) => (
+          <li key={invite.inviteId} className="flex min-h-11 items-center gap-2">
+            <OpenInvite invite={invite} onEnd={() => end(invite.inviteId)} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function OpenInvite({ invite, onEnd }: { readonly invite: Invite; readonly onEnd: () => void }) {
+  const t = useT();
+  const dates = useDates();
+  const id = useId();
+  const isOwn = useChatState((state) => state.self.userId === invite.userId);
+  const name = useName(invite.userId);
+  return (
+    <>
+      <p id={id} className="flex min-w-0 flex-1 flex-wrap gap-x-3 text-fine text-ink-soft">
+        {!isOwn && <Sentence text={named(name)} />}
+        {invite.sentTo !== undefined && (
+          <bdi translate="no" className="min-w-0 wrap-anywhere text-ink">
+            {invite.sentTo}
+          </bdi>
+        )}
+        {invite.undeliverable !== undefined && (
+          <span title={invite.undeliverable} className="text-danger">
+            {t("invite.undeliverable")}
+          </span>
+        )}
+        <span>{t("invite.until", { day: dates.date(new Date(invite.expiresAt)) })}</span>
+        {invite.usesLeft !== undefined && invite.sentTo === undefined && (
+          <span>{t("invite.left", { count: invite.usesLeft })}</span>
+        )}
+      </p>
+      <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onEnd}>
+        {t("invite.end")}
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+import type { Room } from "@kodama/client";
+import { useChatState } from "../../chat/context";
+import { useRoomName } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { mayInviteTo } from "./invitations";
+
+/** The conversations that the invited will be in, out of those to which the person may invite. */
+export function Rooms({
+  chosen,
+  onChange,
+}: {
+  readonly chosen: readonly string[];
+  readonly onChange: (roomIds: readonly string[]) => void;
+}) {
+  const t = useT();
+  const all = useChatState((state) => state.rooms);
+  const rooms = [...all.values()].filter(mayInviteTo);
+  if (rooms.length === 0) {
+    return null;
+  }
+  return (
+    <fieldset className="py-2">
+      <legend className="float-left mb-1 w-full">{t("invite.rooms")}</legend>
+      <ul className="quiet-scroll clear-both max-h-48 overflow-y-auto">
+        {rooms.map((room) => (
+          <li key={room.roomId}>
+            <label className="flex min-h-11 items-center gap-3 rounded-lg px-2 hover:bg-wash md:min-h-9">
+              <input
+                type="checkbox"
+                checked={chosen.includes(room.roomId)}
+                onChange={(event) =>
+                  onChange(
+                    event.target.checked
+                      ? [...chosen, room.roomId]
+                      : chosen.filter((roomId) => roomId !== room.roomId),
+                  )
+                }
+                className="size-4.5 shrink-0 accent-ink"
+              />
+              <RoomName room={room} />
+            </label>
+          </li>
+        ))}
+      </ul>
+    </fieldset>
+  );
+}
+
+function RoomName({ room }: { readonly room: Room }) {
+  const name = useRoomName(room);
+  return (
+    <span translate="no" className="min-w-0 truncate">
+      <bdi>{name}</bdi>
+    </span>
+  );
+}

@@ -1,0 +1,194 @@
+import { render, screen, waitFor } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { room, SELF } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { createChatStore } from "../../chat/store/store";
+import { useLanguage } from "../../i18n/i18n";
+import ListDialog from "./BulkInviteDialog";
+import { addressesIn } from "./emailAddresses";
+import InviteDialog from "./InviteDialog";
+import { letter, mayInviteTo } from "./invitations";
+import StartPage from "./OnboardingPage";
+
+const URL = "https://chat.example/invite/abc";
+
+/** Somebody in these rooms, on a server whose settings are these. */
+function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[] = []) {
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
+  store.setState({ rooms: new Map(rooms.map((one) => [one.roomId, one])) });
+  const api = {
+    invite: vi.fn(async () => ({ code: "abc", url: URL, expiresAt: "2027-01-08T03:00:00.000Z" })),
+    invites: vi.fn(async () => [
+      { inviteId: "5", userId: SELF, expiresAt: "2027-01-08T03:00:00.000Z", usesLeft: 3 },
+    ]),
+    server: vi.fn(async () => ({ email: true })),
+    sendInvites: vi.fn(async ({ emails }: { emails: string[] }) => emails),
+    endInvite: vi.fn(async () => undefined),
+    rooms: vi.fn(async () => ({ rooms })),
+    createRoom: vi.fn(async () => room({ roomId: "new" })),
+    invitation: vi.fn(async () => ({ name: "Morino", invitedBy: "Self" })),
+    admin: {
+      settings: vi.fn(async () => ({ name: "Kodama", fixed })),
+      changeSettings: vi.fn(async () => undefined),
+    },
+  };
+  const people = { want: vi.fn() };
+  return { api, value: { client: { api }, store, people } as unknown as Chat };
+}
+
+beforeEach(() => useLanguage.getState().choose("en"));
+
+describe("an invitation", () => {
+  it("shouldBeMadeForAWhileForSomePeopleAndRooms", async () => {
+    const { api, value } = chat([
+      room({ roomId: "mine", name: "Tea", role: "owner" }),
+      room({ roomId: "other", name: "News", role: "member" }),
+    ]);
+    render(
+      <ChatProvider value={value}>
+        <InviteDialog onClose={() => undefined} />
+      </ChatProvider>,
+    );
+    expect(screen.queryByRole("checkbox", { name: "News" })).toBeNull();
+    await userEvent.click(screen.getByRole("checkbox", { name: "Tea" }));
+    await userEvent.click(screen.getByRole("radio", { name: "1 day" }));
+    await userEvent.click(screen.getByRole("radio", { name: "10 people" }));
+    await userEvent.click(screen.getByRole("button", { name: "Make the link" }));
+
+    expect(await screen.findByLabelText("Invite link")).toHaveValue(URL);
+    expect(screen.getByRole("img", { name: /QR/ })).toBeVisible();
+    expect(api.invite).toHaveBeenCalledWith({ expiresIn: 86_400, uses: 10, roomIds: ["mine"] });
+    await userEvent.click(screen.getByRole("radio", { name: "日本語" }));
+    expect(screen.getByLabelText("Text to send")).toHaveTextContent(
+      "SelfさんからMorinoへの招待です",
+    );
+  });
+
+  it("shouldGoByEMailWhereTheServerSendsIt", async () => {
+    const { api, value } = chat([]);
+    render(
+      <ChatProvider value={value}>
+        <InviteDialog onClose={() => undefined} />
+      </ChatProvider>,
+    );
+    const box = await screen.findByLabelText("Or send it by e-mail to");
+    await userEvent.type(box, "ann@example.com, ben");
+    expect(screen.getByText("This is no address: ben")).toBeVisible();
+    await userEvent.type(box, "@example.com");
+    await userEvent.click(screen.getByRole("button", { name: "Send 2 invitations" }));
+    expect(await screen.findByText(/2 people each get a link/)).toBeVisible();
+    expect(api.sendInvites).toHaveBeenCalledWith({
+      emails: ["ann@example.com", "ben@example.com"],
+      language: "en",
+      roomIds: [],
+      expiresIn: 604_800,
+    });
+  });
+
+  it("shouldFindAddressesAsPeoplePasteThem", () => {
+    expect(
+      addressesIn(
+        '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ann@a.example ',
+      ),
+    ).toEqual(["ann@a.example", "ben@a.example", "cai@a.example"]);
+  });
+
+  it("shouldBeWithdrawnWhenItsLinkWentAstray", async () => {
+    const { api, value } = chat([]);
+    render(
+      <ChatProvider value={value}>
+        <InviteDialog onClose={() => undefined} />
+      </ChatProvider>,
+    );
+    expect(await screen.findByText("for 3 more people")).toBeVisible();
+    await userEvent.click(screen.getByRole("button", { name: "Withdraw" }));
+    expect(api.endInvite).toHaveBeenCalledWith("5");
+    await waitFor(() => expect(screen.queryByText("Links that work now")).toBeNull());
+  });
+
+  it("shouldComeWithAFewWordsInBothLanguages", () => {
+    const sendable = {
+      url: URL,
+      expiresAt: "2027-01-08T03:00:00.000Z",
+      server: "森野",
+      invitedBy: "陽",
+    };
+    expect(letter(sendable, "en")).toMatch(/^陽 invites you to 森野\..*abc.*8 January 2027/s);
+    expect(letter(sendable, "ja")).toMatch(/^陽さんから森野への招待です。.*abc.*2027年1月8日/s);
+  });
+
+  it("shouldLeadOnlyToRoomsOfWhichOneIsInCharge", () => {
+    expect(mayInviteTo(room({ role: "admin" }))).toBe(true);
+    expect(mayInviteTo(room({ role: "member" }))).toBe(false);
+    expect(mayInviteTo(room({ role: "owner", roomType: "direct" }))).toBe(false);
+  });
+});
+
+describe("a list of people", () => {
+  const ANN = { line: 3, name: "Ann", email: "ann@a.example" };
+  const CAI = { line: 5, name: "Cai" };
+  const preview = {
+    encoding: "cp932" as const,
+    people: [ANN, { line: 4, name: "Ben", email: "ben@a.example", leftOut: "has_account" }, CAI],
+  };
+
+  it("shouldShowWhatWillHappenAndThenInviteEachPersonOnce", async () => {
+    const { api, value } = chat([]);
+    Object.assign(api.admin, { previewPeople: vi.fn(async () => preview) });
+    // A mail goes out before the server is busy for a moment.
+    api.invite.mockRejectedValueOnce(new Error("busy"));
+    render(
+      <ChatProvider value={value}>
+        <ListDialog onClose={() => undefined} />
+      </ChatProvider>,
+    );
+    await userEvent.upload(screen.getByLabelText("File with the list"), new File(["x"], "a.csv"));
+    expect(await screen.findByText("Has an account")).toBeVisible();
+    expect(api.sendInvites).not.toHaveBeenCalled();
+
+    await userEvent.click(screen.getByRole("button", { name: "Invite 2 people" }));
+    await userEvent.click(await screen.findByRole("button", { name: "Invite 1 person" }));
+
+    expect(await screen.findByText("Everybody is invited")).toBeVisible();
+    expect(api.sendInvites).toHaveBeenCalledTimes(1);
+    expect(api.sendInvites.mock.calls[0]?.[0].emails).toEqual(["ann@a.example"]);
+    expect(screen.getByRole("button", { name: "Save the links as CSV" })).toBeVisible();
+  });
+});
+
+describe("the first questions", () => {
+  const show = (value: Chat) =>
+    render(
+      <ChatProvider value={value}>
+        <StartPage />
+      </ChatProvider>,
+    );
+
+  it("shouldEndWithAnInvitationToTheFirstRoom", async () => {
+    const { api, value } = chat([]);
+    show(value);
+    await userEvent.click(await screen.findByRole("button", { name: /invitation/ }));
+    expect(api.admin.changeSettings).not.toHaveBeenCalled(); // The team has no name yet.
+    await userEvent.type(screen.getByLabelText(/team called/), "Morino");
+    await userEvent.click(screen.getByRole("button", { name: /invitation/ }));
+
+    expect(await screen.findByLabelText("Invite link")).toHaveValue(URL);
+    expect(api.admin.changeSettings).toHaveBeenCalledWith({
+      name: "Morino",
+      registration: "invite",
+    });
+    expect(api.createRoom).toHaveBeenCalledWith({ roomType: "channel", name: "Everyone" });
+    expect(api.invite).toHaveBeenCalledWith({ roomIds: ["new"] });
+  });
+
+  it("shouldNotAskWhatTheServersFilesSay", async () => {
+    const { api, value } = chat([room({ name: "Everyone" })], ["name", "registration"]);
+    show(value);
+    await userEvent.click(await screen.findByRole("button", { name: /invitation/ }));
+    expect(await screen.findByLabelText("Invite link")).toBeVisible();
+    expect(api.admin.changeSettings).toHaveBeenCalledWith({});
+    expect(api.createRoom).not.toHaveBeenCalled();
+  });
+});

@@ -1,0 +1,31 @@
+import type { Message } from "@kodama/client";
+import { useName } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { person } from "../../ui/userColor";
+import { usePreview } from "./preview";
+
+/** Who wrote what, in one line, with the colour of who did. */
+export function Excerpt({ message }: { readonly message: Message | null }) {
+  const t = useT();
+  const text = usePreview(message);
+  if (message === null) {
+    return <span className="truncate text-ink-faint">{t("message.gone")}</span>;
+  }
+  const isDeleted = message.messageType === "deleted";
+  return (
+    <span {...person(message.userId)} className="flex min-w-0 items-baseline gap-2">
+      <Name userId={message.userId} />
+      <span dir="auto" className={isDeleted ? "truncate text-ink-faint" : "truncate text-ink-soft"}>
+        {isDeleted ? t("message.deleted") : text}
+      </span>
+    </span>
+  );
+}
+
+function Name({ userId }: { readonly userId: string }) {
+  return (
+    <bdi translate="no" className="max-w-1/2 shrink-0 truncate font-semibold text-name">
+      {useName(userId)}
+    </bdi>
+  );
+}

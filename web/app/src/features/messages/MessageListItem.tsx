@@ -1,0 +1,86 @@
+import type { Message } from "@kodama/client";
+import type { ReactNode } from "react";
+import type { Route } from "../../browser/router";
+import { useChatState } from "../../chat/context";
+import { roomTitle, useName } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { useToday } from "../../i18n/today";
+import { Avatar } from "../../ui/Avatar";
+import { cx } from "../../ui/classes";
+import { Link } from "../../ui/Link";
+import { routeOf } from "./navigation";
+import { usePreview } from "./preview";
+
+/** A message in a list of several rooms: who wrote what, where and when. A tap leads to its place. */
+export function FoundMessage({
+  message,
+  to,
+  isNew = false,
+  note,
+  actionsSlot,
+}: {
+  readonly message: Message;
+  /** Where it leads; by default to the place of the message. */
+  readonly to?: Route;
+  /** Since somebody looked here last. */
+  readonly isNew?: boolean;
+  /** A line below it. */
+  readonly note?: string;
+  readonly actionsSlot?: ReactNode;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const { roomId, userId, timestamp } = message;
+  const name = useName(userId);
+  const room = useChatState((state) => state.rooms.get(roomId));
+  const text = usePreview(message);
+  const isDeleted = message.messageType === "deleted";
+  const at = new Date(timestamp);
+  return (
+    <article className="relative flex items-start gap-3 rounded-xl px-2 py-2.5 hover:bg-wash">
+      <Avatar id={userId} name={name} className="mt-0.5" />
+      <div className="min-w-0 flex-1">
+        <p className="flex items-baseline gap-2 text-sm">
+          <bdi translate="no" className="truncate font-semibold">
+            {name}
+          </bdi>
+          <span className="truncate text-fine text-ink-faint">
+            {room === undefined ? "" : roomTitle(room, t)}
+          </span>
+          <time
+            dateTime={timestamp}
+            title={dates.full(at)}
+            className="tabular ml-auto shrink-0 text-xs text-ink-faint"
+          >
+            {dates.brief(at, today)}
+          </time>
+          {isNew && (
+            <span className="size-2 shrink-0 self-center rounded-full bg-moss">
+              <span className="sr-only">{t("list.new")}</span>
+            </span>
+          )}
+        </p>
+        <Link
+          to={to ?? routeOf(message)}
+          dir="auto"
+          className={cx(
+            "line-clamp-3 text-body wrap-anywhere after:absolute after:inset-0 after:rounded-xl",
+            isDeleted && "text-ink-faint",
+          )}
+        >
+          {isDeleted ? t("message.deleted") : text}
+        </Link>
+        {note !== undefined && (
+          <p
+            className={cx("text-fine", isNew ? "font-semibold text-accent-text" : "text-ink-faint")}
+          >
+            {note}
+          </p>
+        )}
+      </div>
+      {actionsSlot && <div className="relative z-1 flex shrink-0 self-center">{actionsSlot}</div>}
+    </article>
+  );
+}

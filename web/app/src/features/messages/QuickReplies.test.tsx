@@ -1,0 +1,39 @@
+import { render, screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { beforeEach, expect, test, vi } from "vitest";
+import { message } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { useLanguage } from "../../i18n/i18n";
+import { Answers } from "./QuickReplies";
+
+const react = vi.fn();
+const toggle = vi.fn();
+const asked = message(1);
+
+beforeEach(() => {
+  vi.clearAllMocks();
+  useLanguage.getState().choose("en");
+  const chat = {
+    client: { changes: { react } },
+    saved: { has: () => false, toggle },
+    attempt: (call: () => unknown) => call(),
+  } as unknown as Chat;
+  render(
+    <ChatProvider value={chat}>
+      <Answers message={asked} />
+    </ChatProvider>,
+  );
+});
+
+test("one tap answers", async () => {
+  await userEvent.click(screen.getByRole("button", { name: "Thumbs up" }));
+  expect(react).toHaveBeenCalledExactlyOnceWith(asked, "👍");
+  expect(toggle).not.toHaveBeenCalled();
+});
+
+test("who will look later finds it again", async () => {
+  await userEvent.click(screen.getByRole("button", { name: "Will look later" }));
+  expect(react).toHaveBeenCalledExactlyOnceWith(asked, "あとで見ます");
+  expect(toggle).toHaveBeenCalledExactlyOnceWith(asked);
+});

@@ -1,0 +1,173 @@
+import { isInRoom, type Message, type Room } from "@kodama/client";
+import {
+  Bookmark,
+  BookmarkX,
+  Copy,
+  Link,
+  MailPlus,
+  MessagesSquare,
+  Pencil,
+  Pin,
+  PinOff,
+  Reply,
+  Trash2,
+  UsersRound,
+} from "lucide-react";
+import type { ReactNode } from "react";
+import { navigate, pathOf } from "../../browser/router";
+import type { Chat } from "../../chat/chat";
+import { translatorNow } from "../../i18n/i18n";
+import { copy } from "../../ui/clipboard";
+import { edit } from "../drafts/editing";
+import { placeOf, quote } from "../drafts/quoting";
+import { markUnread, pin, remove } from "./messageChanges";
+import { showReactors } from "./reactors";
+
+/** All emoji; calls back with the one that is chosen. */
+export type EmojiSlot = (onChoose: (sign: string) => void) => ReactNode;
+
+/** Something that can be done to a message. The menu, the sheet of phones and the keys read these. */
+export interface Deed {
+  readonly name:
+    | "quote"
+    | "thread"
+    | "save"
+    | "edit"
+    | "copy"
+    | "copyLink"
+    | "pin"
+    | "reactors"
+    | "markUnread"
+    | "delete";
+  readonly label:
+    | "message.quote"
+    | "message.thread"
+    | "message.save"
+    | "message.unsave"
+    | "message.markUnread"
+    | "message.edit"
+    | "message.copyText"
+    | "message.copyLink"
+    | "message.reactors"
+    | "message.pin"
+    | "message.unpin"
+    | "message.delete";
+  readonly icon: ReactNode;
+  readonly danger?: true;
+  /** Whether it has a button of its own beside the menu. */
+  readonly isNear?: true;
+  readonly run: () => unknown;
+}
+
+/** What changes a message, or answers it. */
+const WRITES: readonly Deed["name"][] = ["quote", "edit", "pin", "delete"];
+
+/** What this person may do to a message, apart from reacting. */
+export function deedsFor(
+  chat: Chat,
+  message: Message,
+  room: Room,
+  /** The message that begins the thread, where it is seen there. */
+  rootSeq: number | undefined,
+): readonly Deed[] {
+  const isOwn = message.userId === chat.client.userId;
+  const leads = room.role === "admin" || room.role === "owner";
+  const isPinned = message.pinnedAt !== undefined;
+  const isSaved = chat.saved.has(message.messageId);
+  const all: readonly (Deed | false)[] = [
+    {
+      name: "quote",
+      label: "message.quote",
+      icon: <Reply size={17} aria-hidden="true" />,
+      isNear: true,
+      run: () => quote(chat.store, placeOf(room.roomId, rootSeq), message),
+    },
+    rootSeq === undefined && {
+      name: "thread",
+      label: "message.thread",
+      icon: <MessagesSquare size={17} aria-hidden="true" />,
+      isNear: true,
+      run: () => {
+        const root = message.threadSeq ?? message.seq;
+        navigate({ page: "room", roomId: room.roomId, panel: "thread", root });
+      },
+    },
+    {
+      name: "save",
+      label: isSaved ? "message.unsave" : "message.save",
+      icon: isSaved ? (
+        <BookmarkX size={17} aria-hidden="true" />
+      ) : (
+        <Bookmark size={17} aria-hidden="true" />
+      ),
+      isNear: true,
+      run: () => chat.attempt(() => chat.saved.toggle(message)),
+    },
+    isOwn && {
+      name: "edit",
+      label: "message.edit",
+      icon: <Pencil size={17} aria-hidden="true" />,
+      run: () => edit(message),
+    },
+    {
+      name: "copy",
+      label: "message.copyText",
+      icon: <Copy size={17} aria-hidden="true" />,
+      run: () => say(chat, message.content, "message.copied"),
+    },
+    {
+      name: "copyLink",
+      label: "message.copyLink",
+      icon: <Link size={17} aria-hidden="true" />,
+      run: () => say(chat, addressOf(message), "message.linkCopied"),
+    },
+    (room.roomType !== "channel" || leads) && {
+      name: "pin",
+      label: isPinned ? "message.unpin" : "message.pin",
+      icon: isPinned ? (
+        <PinOff size={17} aria-hidden="true" />
+      ) : (
+        <Pin size={17} aria-hidden="true" />
+      ),
+      run: () => pin(chat, message),
+    },
+    message.reactions !== undefined &&
+      message.reactions.length > 0 && {
+        name: "reactors",
+        label: "message.reactors",
+        icon: <UsersRound size={17} aria-hidden="true" />,
+        run: () => showReactors(message),
+      },
+    // It moves the room's marker, which says nothing about a reply that only its thread shows.
+    isInRoom(message) && {
+      name: "markUnread",
+      label: "message.markUnread",
+      icon: <MailPlus size={17} aria-hidden="true" />,
+      run: () => markUnread(chat, message, room),
+    },
+    (isOwn || leads) && {
+      name: "delete",
+      label: "message.delete",
+      icon: <Trash2 size={17} aria-hidden="true" />,
+      danger: true,
+      run: () => remove(chat, message),
+    },
+  ];
+  return all
+    .filter((deed) => deed !== false)
+    .filter(({ name }) => !room.archived || !WRITES.includes(name));
+}
+
+/** Where a message opens in its conversation. */
+function addressOf({ roomId, seq }: Message): string {
+  return location.origin + pathOf({ page: "room", roomId, seq });
+}
+
+async function say(
+  chat: Chat,
+  text: string,
+  done: "message.copied" | "message.linkCopied",
+): Promise<void> {
+  const t = translatorNow();
+  chat.notify(t((await copy(text)) ? done : "message.copyFailed"));
+}

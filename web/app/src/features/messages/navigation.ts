@@ -1,0 +1,21 @@
+import { isInRoom, type Message } from "@kodama/client";
+import { createContext, use } from "react";
+import { navigate, type Route } from "../../browser/router";
+
+/** Shows a message in its place. */
+export type Go = (roomId: string, seq: number) => void;
+
+/** How that is done depends on what is on the page already. */
+export const GoContext = createContext<Go>((roomId, seq) =>
+  navigate({ page: "room", roomId, seq }),
+);
+
+export function useGo(): Go {
+  return use(GoContext);
+}
+
+/** Returns the route that shows a message: in its thread if the room does not show it. */
+export function routeOf(message: Message): Route {
+  const { roomId, seq, threadSeq: root = seq } = message;
+  return { page: "room", roomId, seq, ...(!isInRoom(message) && { panel: "thread", root }) };
+}

@@ -1,0 +1,34 @@
+import type { Mention, Message, User } from "@kodama/client";
+import { useEffect } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { usePlainText } from "../../markdown/parse";
+
+/** In UTF-16 code units. No preview shows more. */
+const MAX_LENGTH = 400;
+
+/** Returns the start of a message on one line, with mentions as the room shows them. */
+export function usePreview(
+  message: Pick<Message, "content" | "mentions"> | null | undefined,
+): string {
+  const mentions = message?.mentions;
+  return usePlainText(
+    message?.content.slice(0, MAX_LENGTH) ?? "",
+    mentions,
+    useMentioned(mentions),
+  );
+}
+
+/** Loads the mentioned users, and returns all known users by ID if there are mentions. */
+export function useMentioned(
+  mentions: readonly Mention[] | undefined,
+): ReadonlyMap<string, User> | undefined {
+  const chat = useChat();
+  useEffect(() => {
+    for (const { userId } of mentions ?? []) {
+      if (userId) {
+        chat.people.want(userId);
+      }
+    }
+  }, [chat, mentions]);
+  return useChatState((state) => mentions && state.people);
+}

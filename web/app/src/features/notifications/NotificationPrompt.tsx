@@ -1,0 +1,63 @@
+import { Bell, X } from "lucide-react";
+import { useEffect, useState } from "react";
+import { remember, remembered } from "../../browser/storage";
+import { useChat } from "../../chat/context";
+import { useLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button, IconButton } from "../../ui/Button";
+import { isDesk } from "../../ui/focus";
+import { pushState, turnOn } from "./push";
+
+const ANSWERED = "kodama.push-offered";
+
+/** Offers notifications, once on each device; the browser asks only those who want them. */
+export function NotificationOffer() {
+  const t = useT();
+  const { api, userId } = useChat().client;
+  const language = useLanguage((state) => state.language);
+  const [offered, setOffered] = useState(false);
+  const turning = useAction();
+  useEffect(() => {
+    let isShown = true;
+    if (remembered(ANSWERED) === null) {
+      void pushState(userId).then((state) => isShown && setOffered(state === "off"));
+    }
+    return () => {
+      isShown = false;
+    };
+  }, [userId]);
+  const answer = () => {
+    remember(ANSWERED, "yes");
+    setOffered(false);
+  };
+  if (!offered) {
+    return null;
+  }
+  const text = t(isDesk() ? "notify.offer" : "notify.offer.phone");
+  return (
+    <section
+      aria-label={text}
+      className="mt-1 grid grid-cols-[auto_minmax(0,1fr)_auto_auto] items-center gap-x-2 rounded-xl bg-wash py-1.5 pr-1 pl-2.5 leading-snug md:grid-cols-[auto_minmax(0,1fr)_auto] md:gap-y-1 md:pb-2.5"
+    >
+      <Bell size={17} strokeWidth={1.75} aria-hidden="true" className="text-ink-faint" />
+      <p className="phrases text-fine">{turning.error ?? text}</p>
+      <Button
+        kind="primary"
+        busy={turning.busy}
+        size="small"
+        className="md:order-last md:col-start-2 md:justify-self-start"
+        onClick={() =>
+          void turning.run(async () => {
+            await turnOn(api, userId, language);
+            answer();
+          })
+        }
+      >
+        {t("notify.turnOn")}
+      </Button>
+      <IconButton label={t("notify.later")} onClick={answer} className="md:size-7">
+        <X size={16} aria-hidden="true" />
+      </IconButton>
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+import type {
+  Message,
+  NotificationSettings,
+  Room,
+  RoomNotificationSettings,
+  Self,
+} from "@kodama/client";
+import { mentionsUser } from "../../chat/store/mentions";
+import { isMuted } from "../../chat/store/names";
+import { clockAt } from "../users/workingHours";
+
+/** Whether a message is worth a sound, by what the person has chosen in general and for its room. */
+export function isWorthASound({
+  message,
+  room,
+  self,
+  general,
+  own,
+  now,
+}: {
+  readonly message: Message;
+  readonly room: Room | undefined;
+  readonly self: Self;
+  readonly general: NotificationSettings;
+  /** For this room alone. */
+  readonly own: RoomNotificationSettings | undefined;
+  readonly now: Date;
+}): boolean {
+  if (message.userId === self.userId || isMuted(own, now.getTime()) || isQuiet(general, now)) {
+    return false;
+  }
+  switch (own?.level ?? general.level) {
+    case "all":
+      return true;
+    case "mentions":
+      return room?.roomType === "direct" || mentionsUser(message, self.userId);
+    case "none":
+      return false;
+  }
+}
+
+/** Whether it is one of the hours in which the person wants to hear nothing; they may span midnight. */
+export function isQuiet({ quietHours }: NotificationSettings, now: Date): boolean {
+  if (!quietHours) {
+    return false;
+  }
+  const { from, to, timeZone, days } = quietHours;
+  const clock = clockAt(timeZone, now);
+  if (clock === undefined || days?.includes(clock.day)) {
+    return clock !== undefined;
+  }
+  const { time } = clock;
+  return from < to ? from <= time && time < to : from <= time || time < to;
+}

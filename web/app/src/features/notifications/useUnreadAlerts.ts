@@ -1,0 +1,66 @@
+import type { Room } from "@kodama/client";
+import { useEffect } from "react";
+import { useTeamName } from "../../browser/teamName";
+import { useChat, useChatState } from "../../chat/context";
+import { isMuted } from "../../chat/store/names";
+
+const MAX_TIMER_MS = 2 ** 31;
+
+/**
+ * Tells of what is new while the page is open: by a sound where it is not looked at, by the tab's title
+ * and by the number on the app's icon.
+ */
+export function useNews(openRoomId: string | undefined): void {
+  const chat = useChat();
+  useEffect(
+    () =>
+      chat.client.on("message", (message) => {
+        if (message.roomId !== openRoomId || !document.hasFocus()) {
+          import("./messageSound").then(
+            ({ announce }) => announce(message, chat.store.getState()),
+            () => undefined, // The title and the sidebar still show the message.
+          );
+        }
+      }),
+    [chat, openRoomId],
+  );
+
+  const team = useTeamName((state) => state.name);
+  const unread = useChatState(({ rooms }) => [...rooms.values()].filter(hasNews).length);
+  useMuteExpiry();
+  useEffect(() => {
+    document.title = unread > 0 ? `(${unread}) ${team}` : team;
+    // Only what is installed has an icon with a number.
+    void navigator.setAppBadge?.(unread).catch(() => undefined);
+    return () => {
+      document.title = team;
+      void navigator.clearAppBadge?.().catch(() => undefined);
+    };
+  }, [unread, team]);
+}
+
+/** A mention counts even in a muted room. */
+function hasNews(room: Room): boolean {
+  return !!room.unreadMentions || (room.unread > 0 && !isMuted(room.notificationSettings));
+}
+
+/** Reloads the rooms when a timed mute ends, which the server does not announce. */
+function useMuteExpiry(): void {
+  const { rooms } = useChat();
+  const endsAt = useChatState((state) =>
+    Math.min(
+      ...[...state.rooms.values()]
+        .map((room) => Date.parse(room.notificationSettings?.mutedUntil ?? ""))
+        .filter((time) => time > Date.now()),
+    ),
+  );
+  useEffect(() => {
+    const waitMs = endsAt - Date.now();
+    const timer = waitMs < MAX_TIMER_MS ? setTimeout(() => rooms.loadSoon(), waitMs) : undefined;
+    return () => {
+      if (Date.now() < endsAt) {
+        clearTimeout(timer);
+      }
+    };
+  }, [rooms, endsAt]);
+}

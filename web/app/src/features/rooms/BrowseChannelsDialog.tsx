@@ -1,0 +1,108 @@
+import type { Channel } from "@kodama/client";
+import { Hash, Plus } from "lucide-react";
+import { useCallback, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { describe } from "../../requests/errors";
+import { useAction } from "../../requests/useAction";
+import { useSearch } from "../../requests/useSearch";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogBody } from "../../ui/Dialog";
+import { CHOICE, useChoices } from "../../ui/listNavigation";
+import { Empty, ErrorNotice } from "../../ui/Notice";
+import { Spinner } from "../../ui/Spinner";
+
+/** The channels of the server: those the person is in to open, the others to join. */
+export default function BrowseDialog({
+  onCreate,
+  onClose,
+}: {
+  /** For who does not find the one that they want. */
+  readonly onCreate: () => void;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const [query, setQuery] = useState("");
+  const { api } = chat.client;
+  const find = useCallback(
+    (text: string, signal: AbortSignal) => api.channels(text.replace(/^#/, ""), { signal }),
+    [api],
+  );
+  const found = useSearch<Channel>(query.trim(), find);
+  const opening = useAction();
+  const choices = useChoices<HTMLDivElement>();
+  const open = async (channel: Channel) => {
+    const done = await opening.run(async () => {
+      if (!channel.joined) {
+        await chat.rooms.join(channel.roomId);
+      }
+      navigate({ page: "room", roomId: channel.roomId });
+    });
+    if (done) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog open onClose={onClose} title={t("browse.title")}>
+      <DialogBody ref={choices}>
+        <input
+          type="search"
+          data-autofocus
+          value={query}
+          autoComplete="off"
+          aria-label={t("browse.search")}
+          placeholder={t("browse.search")}
+          onChange={(event) => setQuery(event.target.value)}
+          className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
+        />
+        {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
+        {found.failure != null && <ErrorNotice>{describe(found.failure, t)}</ErrorNotice>}
+        <div aria-busy={found.searching} className="mt-2 min-h-72 pb-4">
+          {found.searching && found.items.length === 0 ? (
+            <div className="flex h-72 items-center justify-center">
+              <Spinner label={t("search.searching")} />
+            </div>
+          ) : found.items.length === 0 ? (
+            <Empty icon={<Hash size={22} aria-hidden="true" />} title={t("browse.none")}>
+              <Button onClick={onCreate}>{t("sidebar.new.channel")}</Button>
+            </Empty>
+          ) : (
+            <>
+              <Button kind="quiet" onClick={onCreate} className="-ml-3.25">
+                <Plus size={18} aria-hidden="true" />
+                <span>{t("sidebar.new.channel")}</span>
+              </Button>
+              <ul className="divide-y divide-line">
+                {found.items.map((channel) => (
+                  <li key={channel.roomId} className="flex min-h-14 items-center gap-3 py-2">
+                    <Hash size={18} aria-hidden="true" className="shrink-0 text-ink-faint" />
+                    <span className="min-w-0 flex-1">
+                      <span translate="no" className="block truncate font-medium">
+                        {channel.name}
+                      </span>
+                      <span className="block text-xs text-ink-faint">
+                        {t("room.members", { count: channel.membersCount })}
+                      </span>
+                    </span>
+                    <Button
+                      {...CHOICE}
+                      kind={channel.joined ? "plain" : "primary"}
+                      disabled={opening.busy}
+                      aria-label={`${t(channel.joined ? "browse.open" : "browse.join")}: ${channel.name}`}
+                      onClick={() => void open(channel)}
+                      size="small"
+                    >
+                      {t(channel.joined ? "browse.open" : "browse.join")}
+                    </Button>
+                  </li>
+                ))}
+              </ul>
+            </>
+          )}
+        </div>
+      </DialogBody>
+    </Dialog>
+  );
+}

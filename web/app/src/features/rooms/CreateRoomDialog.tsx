@@ -1,0 +1,127 @@
+import type { NewRoom, User } from "@kodama/client";
+import { type FormEvent, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { PeoplePicker } from "../users/UserPicker";
+
+export type CreateKind = "channel" | "group" | "direct";
+
+/** Makes a channel, a group or a direct chat, and goes there. */
+export default function CreateDialog({
+  kind,
+  onClose,
+}: {
+  readonly kind: CreateKind;
+  readonly onClose: () => void;
+}) {
+  return kind === "direct" ? (
+    <DirectDialog onClose={onClose} />
+  ) : (
+    <RoomDialog kind={kind} onClose={onClose} />
+  );
+}
+
+function RoomDialog({
+  kind,
+  onClose,
+}: {
+  readonly kind: "channel" | "group";
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const [name, setName] = useState("");
+  const [people, setPeople] = useState<readonly User[]>([]);
+  const creating = useAction();
+  const named = name.trim() !== "";
+  const valid = named ? isRoomName(name) : kind === "group" && people.length > 0;
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (!valid) {
+      return;
+    }
+    const room: NewRoom = {
+      roomType: kind,
+      ...(named ? { name: name.trim() } : {}),
+      memberIds: people.map((user) => user.userId),
+    };
+    const done = await creating.run(async () => {
+      const { roomId } = await chat.rooms.create(room);
+      navigate({ page: "room", roomId });
+    });
+    if (done) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t(`create.${kind}.title`)}
+      hint={t(`create.${kind}.hint`)}
+    >
+      <form onSubmit={(event) => void submit(event)} className="flex min-h-0 flex-col">
+        <DialogBody>
+          <div className="space-y-4">
+            <Field
+              data-autofocus
+              label={t("create.name")}
+              value={name}
+              autoComplete="off"
+              placeholder={t(`create.name.${kind}`)}
+              onChange={(event) => setName(event.target.value)}
+              error={
+                named && !isRoomName(name)
+                  ? t("error.roomName.form", { max: MAX_ROOM_NAME })
+                  : undefined
+              }
+            />
+            <PeoplePicker chosen={people} onChange={setPeople} />
+            {creating.error !== null && <ErrorNotice>{creating.error}</ErrorNotice>}
+          </div>
+        </DialogBody>
+        <DialogActions>
+          <Button onClick={onClose}>{t("app.cancel")}</Button>
+          <Button kind="primary" type="submit" busy={creating.busy} disabled={!valid}>
+            {t("create.submit")}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}
+
+function DirectDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const chat = useChat();
+  const opening = useAction();
+  const open = async (user: User | undefined) => {
+    if (user === undefined) {
+      return;
+    }
+    const done = await opening.run(async () => {
+      const { roomId } = await chat.rooms.direct(user);
+      navigate({ page: "room", roomId });
+    });
+    if (done) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog open onClose={onClose} title={t("create.direct.title")}>
+      <DialogBody>
+        <div className="space-y-4 pb-4">
+          <PeoplePicker single chosen={[]} onChange={([user]) => void open(user)} />
+          {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
+        </div>
+      </DialogBody>
+    </Dialog>
+  );
+}

@@ -1,0 +1,163 @@
+import type { Member, Room, User } from "@kodama/client";
+import { type FormEvent, useMemo, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useChat, useChatState } from "../../chat/context";
+import { useRoomTitle } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { ConfirmDialog } from "../../requests/ConfirmDialog";
+import { useAction } from "../../requests/useAction";
+import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { PeoplePicker } from "../users/UserPicker";
+
+/** What is being changed about a room. */
+export type Change =
+  | { readonly kind: "rename" | "archive" | "leave" | "delete" | "invite" }
+  | { readonly kind: "remove" | "handOver"; readonly member: Member };
+
+/** The dialog for what was chosen. */
+export function Managing({
+  room,
+  change,
+  onClose,
+}: {
+  readonly room: Room;
+  readonly change: Change;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const name = useRoomTitle(room);
+  const goHome = () => navigate({ page: "home" }, "replace");
+  switch (change.kind) {
+    case "rename":
+      return <RenameDialog room={room} onClose={onClose} />;
+    case "invite":
+      return <InviteDialog room={room} onClose={onClose} />;
+    case "archive":
+      return (
+        <ConfirmDialog
+          title={t("manage.archive.title", { name })}
+          hint={t("manage.archive.hint")}
+          action={t("manage.archive")}
+          onClose={onClose}
+          onConfirm={() => chat.rooms.archive(room.roomId, true)}
+        />
+      );
+    case "handOver":
+      return (
+        <ConfirmDialog
+          title={t("members.handOver.confirm", { name: change.member.displayName })}
+          hint={t("members.handOver.hint")}
+          action={t("members.handOver")}
+          onClose={onClose}
+          onConfirm={() => chat.members.setRole(room.roomId, change.member.userId, "owner")}
+        />
+      );
+    case "leave":
+      return (
+        <ConfirmDialog
+          title={t("manage.leave.title", { name })}
+          hint={t(
+            room.roomType === "channel" ? "manage.leave.hint.channel" : "manage.leave.hint.group",
+          )}
+          action={t("manage.leave")}
+          onClose={onClose}
+          onConfirm={() => chat.rooms.leave(room.roomId).then(goHome)}
+        />
+      );
+    case "delete":
+      return (
+        <ConfirmDialog
+          title={t("manage.delete.title", { name })}
+          hint={t("manage.delete.hint")}
+          action={t("manage.delete")}
+          onClose={onClose}
+          onConfirm={() => chat.rooms.delete(room.roomId).then(goHome)}
+        />
+      );
+    case "remove":
+      return (
+        <ConfirmDialog
+          title={t("members.remove.confirm", { name: change.member.displayName })}
+          hint={t("manage.remove.hint")}
+          action={t("members.remove")}
+          onClose={onClose}
+          onConfirm={() => chat.members.remove(room.roomId, change.member.userId)}
+        />
+      );
+  }
+}
+
+function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose: () => void }) {
+  const t = useT();
+  const chat = useChat();
+  const [name, setName] = useState(room.name ?? "");
+  const saving = useAction();
+  const valid = isRoomName(name);
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (valid && (await saving.run(() => chat.rooms.rename(room.roomId, name.trim())))) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog open onClose={onClose} title={t("manage.rename.title", { name: useRoomTitle(room) })}>
+      <form onSubmit={(event) => void submit(event)}>
+        <DialogBody>
+          <Field
+            data-autofocus
+            label={t("create.name")}
+            value={name}
+            autoComplete="off"
+            onChange={(event) => setName(event.target.value)}
+            error={valid ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
+          />
+          {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+        </DialogBody>
+        <DialogActions>
+          <Button onClick={onClose}>{t("app.cancel")}</Button>
+          <Button kind="primary" type="submit" busy={saving.busy} disabled={!valid}>
+            {t("app.save")}
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}
+
+function InviteDialog({ room, onClose }: { readonly room: Room; readonly onClose: () => void }) {
+  const t = useT();
+  const chat = useChat();
+  const [people, setPeople] = useState<readonly User[]>([]);
+  const members = useChatState((state) => state.members.get(room.roomId));
+  const inviting = useAction();
+  const excluded = useMemo(() => new Set(members?.byId.keys()), [members]);
+  const invite = async () => {
+    if (await inviting.run(() => chat.members.invite(room.roomId, people))) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog open onClose={onClose} title={t("invite.title", { name: useRoomTitle(room) })}>
+      <DialogBody>
+        <PeoplePicker chosen={people} onChange={setPeople} excluded={excluded} />
+        {inviting.error !== null && <ErrorNotice>{inviting.error}</ErrorNotice>}
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.cancel")}</Button>
+        <Button
+          kind="primary"
+          busy={inviting.busy}
+          disabled={people.length === 0}
+          onClick={() => void invite()}
+        >
+          {people.length === 0 ? t("members.invite") : t("invite.submit", { count: people.length })}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

@@ -1,0 +1,157 @@
+import type { Room } from "@kodama/client";
+import { ArrowLeft, X } from "lucide-react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useWidth } from "../../browser/page";
+import { useChat } from "../../chat/context";
+import { useRoomName } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button, IconButton } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { RoomFiles } from "../attachments/RoomFiles";
+import { SaveRoom } from "../compliance/RoomArchiveButton";
+import { RoomKeeping } from "../compliance/RoomRetention";
+import { Webhooks } from "../integrations/incoming/IncomingWebhooks";
+import { Listeners, ListenersNotice } from "../integrations/outgoing/OutgoingWebhooks";
+import { PersonFacts } from "../users/UserProfile";
+import { Members } from "./Members";
+import { type Change, Managing } from "./RoomActionDialog";
+
+/** Who is in a conversation, and what may be changed. */
+export default function Details({
+  room,
+  notificationsSlot,
+  onClose,
+}: {
+  readonly room: Room;
+  /** What this person hears of the room. */
+  readonly notificationsSlot: ReactNode;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const name = useRoomName(room);
+  const [change, setChange] = useState<Change | null>(null);
+  // Who came or left since the room was opened is not told to everybody.
+  useEffect(() => {
+    void chat.members.refresh(room.roomId);
+  }, [chat, room.roomId]);
+  const isAlone = useWidth() === "narrow"; // In place of the conversation.
+  const closeButton = useFocusWithin();
+  return (
+    <>
+      <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 py-1.5 md:min-h-14 md:gap-2 md:pr-3 md:pl-5">
+        <div className="min-w-0 flex-1">
+          <h2 translate="no" className="truncate text-base leading-snug font-bold">
+            <bdi>{name}</bdi>
+          </h2>
+          <p
+            translate={room.roomType === "direct" ? "no" : undefined}
+            className="truncate text-fine leading-snug text-ink-faint"
+          >
+            {room.roomType === "direct"
+              ? `@${room.peer?.username ?? ""}`
+              : t(`room.${room.roomType}`)}
+          </p>
+        </div>
+        <IconButton
+          ref={closeButton}
+          label={t(isAlone ? "thread.back" : "app.close")}
+          onClick={onClose}
+          className="max-md:order-first max-md:size-11"
+        >
+          {isAlone ? (
+            <ArrowLeft size={20} aria-hidden="true" />
+          ) : (
+            <X size={18} aria-hidden="true" />
+          )}
+        </IconButton>
+      </header>
+      <div className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
+        {room.peer && <PersonFacts user={room.peer} />}
+        {notificationsSlot}
+        <RoomFiles roomId={room.roomId} />
+        {!room.peer && (
+          <Members
+            room={room}
+            onInvite={() => setChange({ kind: "invite" })}
+            onRemove={(member) => setChange({ kind: "remove", member })}
+            onHandOver={(member) => setChange({ kind: "handOver", member })}
+          />
+        )}
+        <RoomKeeping room={room} />
+        {isLookedAfter(room) && <Webhooks room={room} />}
+        {isLookedAfter(room) && <Listeners room={room} />}
+        {!room.peer && !isLookedAfter(room) && <ListenersNotice room={room} />}
+        <SaveRoom room={room} />
+        {room.roomType !== "direct" && <Actions room={room} onChoose={setChange} />}
+      </div>
+      {change !== null && <Managing room={room} change={change} onClose={() => setChange(null)} />}
+    </>
+  );
+}
+
+/** Whether this person looks after the room. */
+function isLookedAfter(room: Room): boolean {
+  return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
+}
+
+/** What this person may do with the room, what cannot be undone last. */
+function Actions({
+  room,
+  onChoose,
+}: {
+  readonly room: Room;
+  readonly onChoose: (change: Change) => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const archiving = useAction();
+  return (
+    <div className="flex flex-wrap gap-1 px-2.5 pt-3 pb-5">
+      {isLookedAfter(room) && (
+        <Button kind="quiet" onClick={() => onChoose({ kind: "rename" })} size="small">
+          {t("manage.rename")}
+        </Button>
+      )}
+      {room.role === "owner" && (
+        <Button
+          kind="quiet"
+          busy={archiving.busy}
+          onClick={() =>
+            room.archived
+              ? void archiving.run(() => chat.rooms.archive(room.roomId, false))
+              : onChoose({ kind: "archive" })
+          }
+          size="small"
+        >
+          {t(room.archived ? "manage.restore" : "manage.archive")}
+        </Button>
+      )}
+      <Button kind="quietDanger" onClick={() => onChoose({ kind: "leave" })} size="small">
+        {t("manage.leave")}
+      </Button>
+      {room.role === "owner" && (
+        <Button kind="quietDanger" onClick={() => onChoose({ kind: "delete" })} size="small">
+          {t("manage.delete")}
+        </Button>
+      )}
+      {archiving.error !== null && <ErrorNotice>{archiving.error}</ErrorNotice>}
+    </div>
+  );
+}
+
+/** Has the focus from the beginning, and gives it back in the end. */
+function useFocusWithin() {
+  const first = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    const before = document.activeElement;
+    first.current?.focus();
+    return () => {
+      if (before instanceof HTMLElement && before.isConnected) {
+        before.focus();
+      }
+    };
+  }, []);
+  return first;
+}

@@ -1,0 +1,141 @@
+import { NetworkError } from "@kodama/client";
+import { SearchX } from "lucide-react";
+import { type RefObject, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { useHasNetwork } from "../../browser/page";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { Empty } from "../../ui/Notice";
+import { Choice } from "../../ui/SegmentedControl";
+import { Spinner } from "../../ui/Spinner";
+import { Hit } from "./SearchHit";
+
+/** How far below what is in sight the next page is asked for. */
+const AHEAD = "600px";
+
+/** The messages that say what is looked for, and more of them as somebody scrolls. */
+export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
+  const t = useT();
+  const { search } = useChat();
+  const state = useStore(search.store);
+  const { messages, searching, failure, cursor, found, sort, incomplete } = state;
+  useRooms(messages);
+  const count = messages.length;
+  const said = t(cursor === undefined ? "search.count" : "search.count.more", { count });
+  const isNone = count === 0 && !searching && failure === null && found !== "";
+  return (
+    <section aria-label={t("search.messages")}>
+      <p role="status" className="sr-only">
+        {searching || failure !== null || found === ""
+          ? ""
+          : isNone
+            ? t("search.count.none")
+            : said}
+      </p>
+      {incomplete && found !== "" && (
+        <p role="status" className="py-1 text-sm text-ink-soft">
+          {t("search.incomplete")}
+        </p>
+      )}
+      {count > 0 && (
+        <>
+          <div className="flex flex-wrap items-center justify-between gap-2 pt-4 pb-1">
+            <h2 className="text-sm font-semibold">{said}</h2>
+            <Choice
+              compact
+              label={t("search.sort")}
+              value={sort}
+              options={[
+                { value: "newest", label: t("search.sort.newest") },
+                { value: "best", label: t("search.sort.best") },
+              ]}
+              onChange={(next) => search.order(next)}
+            />
+          </div>
+          <ul className="-mx-2">
+            {messages.map((message) => (
+              <li key={message.messageId}>
+                <Hit message={message} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {isNone && (
+        <Empty
+          icon={<SearchX size={22} aria-hidden="true" />}
+          title={t("search.messages.none", { query: found.replace(/^(.{80}).+/su, "$1…") })}
+          {...(/\s/u.test(found) && { hint: t("search.none.hint") })}
+        />
+      )}
+      {failure !== null && <Failure failure={failure} />}
+      {searching && (
+        <div className="flex justify-center p-4">
+          <Spinner label={t("search.searching")} />
+        </div>
+      )}
+      {cursor !== undefined && !searching && failure === null && (
+        <More key={cursor} scroller={scroller} />
+      )}
+    </section>
+  );
+}
+
+function Failure({ failure }: { readonly failure: unknown }) {
+  const t = useT();
+  const { search } = useChat();
+  const hasNetwork = useHasNetwork();
+  const isConnected = useChatState((state) => state.connection.status === "online");
+  const isAway = failure instanceof NetworkError && !(hasNetwork && isConnected);
+  const wasAway = useRef(isAway);
+  useEffect(() => {
+    if (wasAway.current && !isAway) {
+      search.retry();
+    }
+    wasAway.current = isAway;
+  }, [search, isAway]);
+  return isAway ? (
+    <Empty title={t("search.offline")} />
+  ) : (
+    <Empty title={t("search.failed")}>
+      <Button onClick={() => search.retry()}>{t("app.retry")}</Button>
+    </Empty>
+  );
+}
+
+/** Asks for the next page before somebody gets there, and when they ask for it. */
+function More({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
+  const t = useT();
+  const { search } = useChat();
+  const end = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (end.current === null || typeof IntersectionObserver === "undefined") {
+      return;
+    }
+    const observer = new IntersectionObserver(
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && search.more(),
+      { root: scroller.current, rootMargin: AHEAD },
+    );
+    observer.observe(end.current);
+    return () => observer.disconnect();
+  }, [scroller, search]);
+  return (
+    <div ref={end} className="flex justify-center py-4">
+      <Button onClick={() => search.more()}>{t("app.more")}</Button>
+    </div>
+  );
+}
+
+/** Reads the rooms that are on no page of the list yet: a message tells where it stands. */
+function useRooms(messages: readonly { readonly roomId: string }[]): void {
+  const chat = useChat();
+  useEffect(() => {
+    const { rooms, absent } = chat.store.getState();
+    for (const roomId of new Set(messages.map((message) => message.roomId))) {
+      if (!rooms.has(roomId) && !absent.has(roomId)) {
+        void chat.rooms.loadOne(roomId);
+      }
+    }
+  }, [chat, messages]);
+}

@@ -1,0 +1,121 @@
+import type { FoundMessage, Room } from "@kodama/client";
+import { Paperclip } from "lucide-react";
+import { memo, useMemo } from "react";
+import { useStore } from "zustand";
+import { useChat, useChatState } from "../../chat/context";
+import { useName, useRoomTitle } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { useToday } from "../../i18n/today";
+import { readingOf, useReader } from "../../markdown/parse";
+import { Avatar } from "../../ui/Avatar";
+import { Link } from "../../ui/Link";
+import { READING } from "../../ui/listNavigation";
+import { person } from "../../ui/userColor";
+import { routeOf } from "../messages/navigation";
+import { useDisplayNames } from "./displayNames";
+import { named, type Piece, passage } from "./highlight";
+
+/** A found message: who wrote it, where and when, and what was looked for in what is around it. */
+export const Hit = memo(function Hit({ message }: { readonly message: FoundMessage }) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const { search } = useChat();
+  const { roomId, userId, messageId, timestamp, messageType, threadSeq, files } = message;
+  const name = useName(userId);
+  const room = useChatState((state) => state.rooms.get(roomId));
+  const at = new Date(timestamp);
+  // What a message of files alone says are their names.
+  const found = useStore(search.store, (state) => state.found);
+  const names =
+    messageType === "file"
+      ? []
+      : (files ?? []).flatMap(({ name: file }, i) => [
+          ...(i === 0 ? [] : [{ text: ", ", isMatch: false }]),
+          ...named(file, found),
+        ]);
+  const keep = () => {
+    search.recent.add(search.store.getState().text);
+    search.left = { top: 0, messageId };
+  };
+  return (
+    <Link
+      {...READING}
+      {...person(userId)}
+      to={routeOf(message)}
+      data-message={messageId}
+      onFocus={keep}
+      onClick={keep}
+      className="grid grid-cols-[2.25rem_minmax(0,1fr)] gap-x-3 rounded-xl px-2 py-2.5 outline-offset-[-2px] hover:bg-wash"
+    >
+      <Avatar id={userId} name={name} className="row-span-2 mt-0.5" />
+      <span className="flex min-w-0 items-baseline gap-2 text-fine text-ink-faint">
+        <bdi translate="no" className="max-w-1/2 shrink-0 truncate font-semibold text-name">
+          {name}
+        </bdi>
+        <span className="min-w-0 truncate">
+          {room && <Where room={room} isTheirs={room.peer?.userId === userId} />}
+          {threadSeq !== undefined && <span>{` · ${t("thread.title")}`}</span>}
+        </span>
+        <time
+          dateTime={timestamp}
+          title={dates.full(at)}
+          className="tabular ml-auto shrink-0 text-xs"
+        >
+          {dates.brief(at, today)}
+        </time>
+      </span>
+      <span className="min-w-0">
+        <Words message={message} />
+        {names.length > 0 && (
+          <span translate="no" className="flex items-center gap-1.5 text-fine text-ink-faint">
+            <Paperclip size={14} aria-hidden="true" className="shrink-0" />
+            <span className="truncate">
+              <Marked pieces={names} />
+            </span>
+          </span>
+        )}
+      </span>
+    </Link>
+  );
+});
+
+/** What somebody wrote in a direct talk stands where their name says. */
+function Where({ room, isTheirs }: { readonly room: Room; readonly isTheirs: boolean }) {
+  const t = useT();
+  const title = useRoomTitle(room);
+  return isTheirs ? <span>{t("sidebar.directs")}</span> : <bdi translate="no">{title}</bdi>;
+}
+
+function Words({ message }: { readonly message: FoundMessage }) {
+  const reader = useReader();
+  const shown = useDisplayNames(message);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: read anew once it can be
+  const pieces = useMemo(() => passage(shown, readingOf), [shown, reader]);
+  return (
+    <span
+      dir="auto"
+      lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(message.content) ? "ja" : undefined}
+      className="line-clamp-3 text-body wrap-anywhere"
+    >
+      <Marked pieces={pieces} />
+    </span>
+  );
+}
+
+function Marked({ pieces }: { readonly pieces: readonly Piece[] }) {
+  return pieces.map(({ text, isMatch }, i) => {
+    const key = i;
+    return isMatch ? (
+      <mark
+        key={key}
+        className="bg-transparent font-bold text-inherit underline decoration-moss decoration-2 underline-offset-[0.22em]"
+      >
+        {text}
+      </mark>
+    ) : (
+      <span key={key}>{text}</span>
+    );
+  });
+}

@@ -1,0 +1,76 @@
+import { beforeAll, describe, expect, it, test } from "vitest";
+import { loadReader, readingOf } from "../../markdown/parse";
+import { named, passage } from "./highlight";
+
+/** What is shown, with what is marked in brackets. */
+function shown(content: string, ...matches: [number, number][]): string {
+  return passage({ content, matches }, readingOf)
+    .map(({ text, isMatch }) => (isMatch ? `[${text}]` : text))
+    .join("");
+}
+
+/** Where a word stands, in code points. */
+function at(content: string, word: string): [number, number] {
+  const from = [...content.slice(0, content.indexOf(word))].length;
+  return [from, from + [...word].length];
+}
+
+beforeAll(loadReader);
+
+describe("a found message", () => {
+  it("should have marks in the places of whole characters", () => {
+    expect(shown("🌸🌸花見は👨‍👩‍👧と", [2, 4])).toBe("🌸🌸[花見]は👨‍👩‍👧と");
+    expect(shown("𠮷野家", [0, 1], [2, 3])).toBe("[𠮷]野[家]");
+  });
+
+  it("should be without the marks of its own text", () => {
+    for (const text of [
+      "**花見**です",
+      "~~花見~~です",
+      "_花見_ です",
+      "`花見`です",
+      "- 花見です",
+    ]) {
+      expect(shown(text, at(text, "花見")), text).toBe(
+        `${text.startsWith("-") ? "- " : ""}[花見]${text.includes(" です") ? " " : ""}です`,
+      );
+    }
+    const link = "see [the plan](https://example.com/a) now";
+    expect(shown(link, at(link, "plan"))).toBe("see the [plan] now");
+  });
+
+  it("should show what is around the matches where it is long", () => {
+    const filler = "いろいろなことが書いてあります。".repeat(20);
+    const text = `${filler}花見の場所${filler}花見の日${filler}`;
+    const first = at(text, "花見");
+    const second = first[0] + 5 + [...filler].length;
+    const seen = shown(text, first, [second, second + 2]);
+    expect(seen).toMatch(/^….{10,60}\[花見\]の場所.{10,60}….{10,60}\[花見\]の日.{100,300}…$/u);
+    expect(seen.length).toBeLessThan(500);
+  });
+
+  it("should be as it is where it is short, and its beginning where nothing in it was looked for", () => {
+    expect(shown("short", [0, 5])).toBe("[short]");
+    expect(shown("just so")).toBe("just so");
+    expect(shown("word ".repeat(200))).toMatch(/^word .{200,260}…$/);
+  });
+
+  it("should stand on one line, whatever the line breaks", () => {
+    expect(shown("one\r\n\r\n🌸 two\nthree", [7, 8], [9, 12])).toBe("one [🌸] [two] three");
+    expect(shown("| a | b |\n| --- | --- |\n| c | d |", [26, 27])).toBe("a b [c] d");
+  });
+
+  it("should not break on places that are not there", () => {
+    expect(shown("ab", [0, 1], [7, 9], [2, 2])).toBe("[a]b");
+  });
+});
+
+test.each([
+  ["花見の予算.xlsx", "予算 花見", "[花見]の[予算].xlsx"],
+  ["Budget 2026.pdf", "-2026 budg in:Sales", "[Budg]et 2026.pdf"],
+  ["plan.txt", "has:file", "plan.txt"],
+  ["aaa", "aa a", "[aaa]"],
+])("the file %j, found by %j, is shown as %j", (name, query, expected) => {
+  const pieces = named(name, query);
+  expect(pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join("")).toBe(expected);
+});

@@ -1,0 +1,157 @@
+import { type FoundMessage, type FoundMessages, NetworkError, ProblemError } from "@kodama/client";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { message, SELF } from "../../../test/values";
+import { MessageSearch } from "./messageSearch";
+
+interface Asked {
+  readonly text: string;
+  readonly cursor: string | undefined;
+  readonly sort: string | undefined;
+  answer(page: FoundMessages): Promise<void>;
+  fail(error: Error): Promise<void>;
+}
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => {
+  vi.useRealTimers();
+  localStorage.clear();
+});
+
+/** A server that answers when it is told to. */
+function open() {
+  const asked: Asked[] = [];
+  const api = {
+    search: vi.fn((text: string, { cursor, sort }: { cursor?: string; sort?: string } = {}) => {
+      let resolve: (page: FoundMessages) => void;
+      let reject: (error: Error) => void;
+      const promise = new Promise<FoundMessages>((...ends) => {
+        [resolve, reject] = ends;
+      });
+      const settled = async (act: () => void) => {
+        act();
+        await vi.advanceTimersByTimeAsync(0);
+      };
+      asked.push({
+        text,
+        cursor,
+        sort,
+        answer: (page) => settled(() => resolve(page)),
+        fail: (error) => settled(() => reject(error)),
+      });
+      return promise;
+    }),
+  };
+  const search = new MessageSearch(api as never, SELF);
+  const seqs = () => search.store.getState().messages.map(({ seq }) => seq);
+  return { asked, search, seqs, texts: () => asked.map(({ text }) => text) };
+}
+
+const found = (...seqs: number[]): FoundMessage[] => seqs.map((seq) => message(seq));
+
+test("it is looked for once somebody pauses", async () => {
+  const { search, texts } = open();
+  for (const text of ["h", "ha", "han"]) {
+    search.write(text);
+    await vi.advanceTimersByTimeAsync(100);
+  }
+  expect(texts()).toEqual([]);
+  await vi.advanceTimersByTimeAsync(100);
+  search.write("han ");
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(texts()).toEqual(["han"]);
+});
+
+test("what an input method composes waits longer, and goes at once when it is done", async () => {
+  const { search, texts } = open();
+  search.write("はなみ", true);
+  await vi.advanceTimersByTimeAsync(500);
+  expect(texts()).toEqual([]);
+  search.write("花見", true);
+  search.write("花見");
+  await vi.advanceTimersByTimeAsync(200);
+  expect(texts()).toEqual(["花見"]);
+});
+
+test("an answer that was overtaken changes nothing", async () => {
+  const { asked, search, seqs } = open();
+  search.write("a");
+  await vi.advanceTimersByTimeAsync(200);
+  search.write("ab");
+  await vi.advanceTimersByTimeAsync(200);
+  await asked[1]?.answer({ messages: found(2) });
+  await asked[0]?.answer({ messages: found(1) });
+  expect(seqs()).toEqual([2]);
+  search.write("");
+  expect(seqs()).toEqual([]);
+});
+
+test("more comes behind what is there, each message once", async () => {
+  const { asked, search, seqs } = open();
+  search.write("a");
+  await vi.advanceTimersByTimeAsync(200);
+  search.more();
+  await asked[0]?.answer({ messages: found(5, 4), nextCursor: "x" });
+  search.more();
+  search.more();
+  expect(asked).toHaveLength(2);
+  expect(asked[1]?.cursor).toBe("x");
+  await asked[1]?.answer({ messages: found(4, 3) });
+  expect(seqs()).toEqual([5, 4, 3]);
+  search.more();
+  expect(asked).toHaveLength(2);
+  search.order("best");
+  expect(asked[2]).toMatchObject({ sort: "best", cursor: undefined });
+});
+
+test("what failed is asked again, from where it stood", async () => {
+  const { asked, search, seqs } = open();
+  search.write("a");
+  await vi.advanceTimersByTimeAsync(200);
+  await asked[0]?.fail(new NetworkError("away"));
+  expect(search.store.getState().failure).toBeInstanceOf(NetworkError);
+  search.retry();
+  await asked[1]?.answer({ messages: found(2), nextCursor: "x" });
+  search.more();
+  await asked[2]?.fail(new NetworkError("away"));
+  search.retry();
+  expect(asked[3]?.cursor).toBe("x");
+  await asked[3]?.answer({ messages: found(1) });
+  expect(seqs()).toEqual([2, 1]);
+  search.retry();
+  expect(asked).toHaveLength(4);
+});
+
+test("signs alone find nothing, and nothing has failed", async () => {
+  const { asked, search } = open();
+  search.write("- -");
+  await vi.advanceTimersByTimeAsync(200);
+  await asked[0]?.fail(new ProblemError(422, "invalid", "nothing to look for", undefined));
+  expect(search.store.getState()).toMatchObject({ failure: null, searching: false, found: "- -" });
+});
+
+test("a message that is edited or deleted does not stay as it was", async () => {
+  const { asked, search, seqs } = open();
+  search.write("a");
+  await vi.advanceTimersByTimeAsync(200);
+  const [one, two] = found(2, 1) as [FoundMessage, FoundMessage];
+  await asked[0]?.answer({ messages: [{ ...one, matches: [[0, 1]] }, two] });
+  search.changed({ ...one, rev: 1, pinnedAt: "2026-12-01T00:00:00.000Z" });
+  expect(search.store.getState().messages[0]?.matches).toEqual([[0, 1]]);
+  search.changed({ ...one, rev: 2, content: "something else" });
+  expect(search.store.getState().messages[0]?.matches).toBeUndefined();
+  search.changed({ ...two, rev: 3, messageType: "deleted", content: "—" });
+  expect(seqs()).toEqual([2]);
+});
+
+test("the last searches stay on this device, the newest first", () => {
+  const { search } = open();
+  for (let i = 1; i <= 10; i++) {
+    search.recent.add(`search ${i}`);
+  }
+  search.recent.add(" search 5 ");
+  search.recent.remove("search 9");
+  const again = open().search.recent;
+  expect(again.store.getState()).toEqual([5, 10, 8, 7, 6, 4, 3].map((i) => `search ${i}`));
+  again.clear();
+  expect(open().search.recent.store.getState()).toEqual([]);
+});

@@ -1,0 +1,171 @@
+import { type FoundMessage, type KodamaApi, type Message, ProblemError } from "@kodama/client";
+import { createStore } from "zustand/vanilla";
+import { RecentSearches } from "./searchHistory";
+
+export type Sort = "newest" | "best";
+
+interface State {
+  /** What stands in the field. */
+  readonly text: string;
+  readonly sort: Sort;
+  /** What the messages were found for; they stay until there are newer ones. */
+  readonly found: string;
+  readonly messages: readonly FoundMessage[];
+  readonly cursor: string | undefined;
+  /** The server is still building its index, so messages may be missing. */
+  readonly incomplete?: boolean | undefined;
+  readonly searching: boolean;
+  readonly failure: unknown;
+}
+
+/** Where somebody was when they left for what they found. */
+export interface Left {
+  /** How far they had scrolled, in pixels. */
+  readonly top: number;
+  /** The message that they opened. */
+  readonly messageId: string | undefined;
+}
+
+const NOTHING = {
+  found: "",
+  messages: [],
+  cursor: undefined,
+  searching: false,
+  failure: null,
+} as const satisfies Partial<State>;
+const PAGE = 30;
+const PAUSE_MS = 200;
+/** Half a word in kana is not what somebody looks for; but some keyboards compose all the time. */
+const COMPOSING_PAUSE_MS = 700;
+
+/**
+ * What somebody looks for, and the messages that say it. It stays while they read one of them, so that
+ * they come back to what they left.
+ */
+export class MessageSearch {
+  readonly store = createStore<State>(() => ({ ...NOTHING, text: "", sort: "newest" }));
+  readonly recent: RecentSearches;
+  /** Null for who begins. */
+  left: Left | null = null;
+  /** Turns the text of the field into a query. The lazily loaded results page sets it. */
+  toQuery = (text: string) => text.trim();
+  readonly #api: Pick<KodamaApi, "search">;
+  #wanted = "";
+  #asking = new AbortController();
+  #pause: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(api: Pick<KodamaApi, "search">, userId: string) {
+    this.#api = api;
+    this.recent = new RecentSearches(userId);
+  }
+
+  /** Somebody looks for something else, with this text to begin with. */
+  begin(text = ""): void {
+    this.left = null;
+    this.write(text);
+  }
+
+  /** What stands in the field now. It is looked for once they pause. */
+  write(text: string, isComposing = false): void {
+    const wanted = this.toQuery(text);
+    const isSame = wanted === this.#wanted;
+    const isWaiting = this.#pause !== undefined;
+    this.#wanted = wanted;
+    if (isSame && !isWaiting) {
+      this.store.setState({ text });
+      return;
+    }
+    this.#stop();
+    if (wanted === "") {
+      this.store.setState({ ...NOTHING, text });
+      return;
+    }
+    this.store.setState({ text, searching: true, failure: null });
+    this.#pause = setTimeout(
+      () => void this.#ask(undefined),
+      isComposing ? COMPOSING_PAUSE_MS : PAUSE_MS,
+    );
+  }
+
+  order(sort: Sort): void {
+    this.store.setState({ sort });
+    if (this.#wanted !== "") {
+      void this.#ask(undefined);
+    }
+  }
+
+  /** Asks again for what has failed, if something has. */
+  retry(): void {
+    const { failure, cursor } = this.store.getState();
+    if (failure !== null) {
+      void this.#ask(cursor);
+    }
+  }
+
+  /** Asks for the next page, where there is one and it is not on its way. */
+  more(): void {
+    const { cursor, searching, failure } = this.store.getState();
+    if (cursor !== undefined && !searching && failure === null) {
+      void this.#ask(cursor);
+    }
+  }
+
+  /** A message is another now: what was looked for may stand elsewhere in it, or nowhere. */
+  changed(message: Message): void {
+    const isOlder = ({ messageId, rev = 0 }: Message) =>
+      messageId === message.messageId && rev < (message.rev ?? 0);
+    const { messages } = this.store.getState();
+    if (messages.some(isOlder)) {
+      const next = messages.flatMap((one) => (isOlder(one) ? stateOf(message, one) : one));
+      this.store.setState({ messages: next });
+    }
+  }
+
+  /** What was asked before is answered to nobody. */
+  #stop(): void {
+    clearTimeout(this.#pause);
+    this.#pause = undefined;
+    this.#asking.abort();
+  }
+
+  async #ask(cursor: string | undefined): Promise<void> {
+    this.#stop();
+    this.#asking = new AbortController();
+    const { signal } = this.#asking;
+    const { sort } = this.store.getState();
+    const wanted = this.#wanted;
+    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+    const first = cursor === undefined;
+    this.store.setState({ searching: true, failure: null });
+    const end = (news: Partial<State>) => {
+      if (!signal.aborted) {
+        this.store.setState({ searching: false, ...news });
+      }
+    };
+    try {
+      const page = await this.#api.search(wanted, { sort, timeZone, cursor, limit: PAGE, signal });
+      const before = first ? [] : this.store.getState().messages;
+      const known = new Set(before.map(({ messageId }) => messageId));
+      end({
+        found: wanted,
+        messages: [...before, ...page.messages.filter(({ messageId }) => !known.has(messageId))],
+        cursor: page.nextCursor,
+        incomplete: page.incomplete,
+      });
+    } catch (failure) {
+      // Signs alone, for one: there is nothing to look for, and nothing has failed.
+      const isNothing = failure instanceof ProblemError && failure.status === 422;
+      end({
+        ...((isNothing || first) && { ...NOTHING, found: wanted }),
+        failure: isNothing ? null : failure,
+      });
+    }
+  }
+}
+
+function stateOf(message: Message, { content, matches }: FoundMessage): readonly FoundMessage[] {
+  if (message.messageType === "deleted") {
+    return [];
+  }
+  return [message.content === content && matches ? { ...message, matches } : message];
+}

@@ -1,0 +1,105 @@
+import { type Filter, QUOTE } from "./query";
+
+const FILTERS: readonly Filter[] = ["from", "in", "after", "before", "has"];
+
+/** The longest query that the server accepts, in code points. */
+export const MAX_QUERY = 1_000;
+
+export const KINDS = ["file", "image", "link"] as const;
+export type Kind = (typeof KINDS)[number];
+
+/** Something that stands in a search between blanks. */
+export interface Part {
+  /** Its place in the text, in UTF-16 code units. */
+  readonly from: number;
+  readonly to: number;
+  /** Whether it is turned round by a minus. */
+  readonly not: boolean;
+  /** Absent for words. */
+  readonly filter?: Filter;
+  /** Without quotes. */
+  readonly value: string;
+  /** Whether a quote has both its ends. */
+  readonly isClosed: boolean;
+}
+
+/** Matches a filter's name in letters of either width. */
+const NAME = FILTERS.join("|").replace(
+  /\w/g,
+  (letter) => `[${letter}${String.fromCharCode(letter.charCodeAt(0) + 0xfee0)}]`,
+);
+const PART = new RegExp(
+  `([-－](?=[^\\s\\-－]))?(?:(${NAME})[:：](?:[${QUOTE}]([^${QUOTE}]*)([${QUOTE}])?|([^\\s${QUOTE}]*))` +
+    `|[${QUOTE}]([^${QUOTE}]*)([${QUOTE}])?|([^\\s${QUOTE}]+))`,
+  "giu",
+);
+
+/** A search as the server reads it: words, quotes and filters. */
+export function partsOf(text: string): readonly Part[] {
+  return [...text.matchAll(PART)].map((found) => {
+    const [all, minus, name, quoted, quoteEnd, plain, phrase, phraseEnd, word] = found;
+    const filter = FILTERS.find((one) => one === name?.normalize("NFKC").toLowerCase());
+    return {
+      from: found.index,
+      to: found.index + all.length,
+      not: minus !== undefined,
+      ...(filter && { filter }),
+      value: quoted ?? plain ?? phrase ?? word ?? "",
+      isClosed: (quoteEnd ?? phraseEnd) !== undefined,
+    };
+  });
+}
+
+/** Whether a filter has no complete value yet. Searching for it as a word would find nothing. */
+function isUnfinished({ filter, value }: Part): boolean {
+  switch (filter) {
+    case undefined:
+      return false;
+    case "has":
+      return KINDS.some((kind) => kind !== value && kind.startsWith(value.toLowerCase()));
+    case "after":
+    case "before":
+      return /^\d{0,4}[-/.年]?$/u.test(value);
+    default:
+      return value.trim() === "";
+  }
+}
+
+/**
+ * Returns the query for the text of the search field. Filters that still lack their value are left
+ * out, but only before the first and after the last word: between words they are pasted text. A long
+ * text is shortened to fit, and keeps the filters that follow it.
+ */
+export function wantedOf(typed: string): string {
+  // The server rejects NUL and unpaired surrogates.
+  const text = typed.replace(/[\p{Cc}\p{Cs}]/gu, " ");
+  const parts = partsOf(text);
+  const words = parts.filter(({ filter }) => !filter);
+  const start = words[0]?.from ?? 0;
+  const end = words.at(-1)?.to ?? 0;
+  const isOutside = ({ from }: Part) => from < start || from >= end;
+  const wanted = parts
+    .filter((part) => isOutside(part) && isUnfinished(part))
+    .reduceRight((rest, { from, to }) => without(rest, from, to), text)
+    .trim();
+  if (!isTooLong(wanted)) {
+    return wanted;
+  }
+  const filters = parts
+    .filter((part) => part.from >= end && !isUnfinished(part))
+    .flatMap(({ from, to }) => [...` ${text.slice(from, to)}`]);
+  const kept = filters.length < MAX_QUERY / 2 ? filters : [];
+  return [...[...wanted].slice(0, MAX_QUERY - kept.length), ...kept].join("");
+}
+
+/** Whether only the beginning of a text can be searched for. */
+export function isTooLong(text: string): boolean {
+  return [...text.trim()].length > MAX_QUERY;
+}
+
+/** A text without a part of it, and without the blanks that stood around that. */
+export function without(text: string, from: number, to: number): string {
+  const before = text.slice(0, from).trimEnd();
+  const after = text.slice(to).trimStart();
+  return before === "" || after === "" ? before + after : `${before} ${after}`;
+}

@@ -1,0 +1,93 @@
+import { KodamaApi } from "@kodama/client";
+import { type FormEvent, useEffect, useRef, useState } from "react";
+import { useLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Field } from "../../ui/Field";
+import { Link } from "../../ui/Link";
+import { ErrorNotice } from "../../ui/Notice";
+import { Entrance } from "./AuthLayout";
+
+/** For who forgot their password: a link by e-mail, or else whom to ask for one. */
+export default function ForgottenPage({
+  baseUrl,
+  sendsMail,
+}: {
+  readonly baseUrl: string;
+  readonly sendsMail: boolean;
+}) {
+  const t = useT();
+  const [asked, setAsked] = useState(false);
+  return (
+    <Entrance
+      belowSlot={
+        <p className="mt-5 text-center text-sm">
+          <Link
+            to={{ page: "home" }}
+            className="font-semibold text-accent-text underline underline-offset-2"
+          >
+            {t("forgotten.back")}
+          </Link>
+        </p>
+      }
+    >
+      {asked || !sendsMail ? (
+        <div role="status">
+          <h1 className="text-lg font-bold">{t(asked ? "forgotten.asked" : "auth.forgotten")}</h1>
+          <p className="phrases mt-2 text-ink-soft">
+            {t(asked ? "forgotten.asked.hint" : "forgotten.admin")}
+          </p>
+        </div>
+      ) : (
+        <Question baseUrl={baseUrl} onAsked={() => setAsked(true)} />
+      )}
+    </Entrance>
+  );
+}
+
+function Question({
+  baseUrl,
+  onAsked,
+}: {
+  readonly baseUrl: string;
+  readonly onAsked: () => void;
+}) {
+  const t = useT();
+  const { language } = useLanguage();
+  const [name, setName] = useState("");
+  const [tried, setTried] = useState(false);
+  const asking = useAction();
+  const first = useRef<HTMLInputElement>(null);
+  useEffect(() => first.current?.focus(), []);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setTried(true);
+    if (name.trim() !== "") {
+      void asking.run(async () => {
+        await new KodamaApi({ baseUrl }).askForReset(name.trim(), language);
+        onAsked();
+      });
+    }
+  };
+  return (
+    <form onSubmit={submit} noValidate className="space-y-4">
+      <h1 className="text-lg font-bold">{t("auth.forgotten")}</h1>
+      <Field
+        ref={first}
+        label={t("forgotten.name")}
+        name="username"
+        value={name}
+        onChange={(event) => setName(event.target.value)}
+        autoComplete="username"
+        autoCapitalize="none"
+        spellCheck={false}
+        hint={t("forgotten.hint")}
+        error={tried && name.trim() === "" ? t("error.required") : undefined}
+      />
+      {asking.error !== null && <ErrorNotice>{asking.error}</ErrorNotice>}
+      <Button kind="primary" type="submit" busy={asking.busy} className="w-full md:min-h-11">
+        {t("forgotten.send")}
+      </Button>
+    </form>
+  );
+}

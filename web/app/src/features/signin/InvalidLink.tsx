@@ -1,0 +1,23 @@
+import { useT } from "../../i18n/i18n";
+import { Link } from "../../ui/Link";
+import { Entrance } from "./AuthLayout";
+
+/** A link that was good once, or never: what to do now. */
+export function NoGood({ title, hint }: { readonly title: string; readonly hint: string }) {
+  const t = useT();
+  return (
+    <Entrance>
+      <h1 className="phrases text-lg font-bold">{title}</h1>
+      <p className="phrases mt-2 text-ink-soft">{hint}</p>
+      <p className="mt-5">
+        <Link
+          to={{ page: "home" }}
+          how="replace"
+          className="font-semibold text-accent-text underline underline-offset-2"
+        >
+          {t("invited.toChat")}
+        </Link>
+      </p>
+    </Entrance>
+  );
+}

@@ -1,0 +1,66 @@
+import { KodamaApi, type Provider, type Session } from "@kodama/client";
+import { Building2 } from "lucide-react";
+import { useEffect, useState } from "react";
+import { fetchOrTake } from "../../browser/prefetch";
+import { useT } from "../../i18n/i18n";
+import { named, Sentence } from "../../i18n/Sentence";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { PasskeyButton } from "./PasskeyButton";
+import { canUsePasskeys } from "./passkeys";
+import { leaveFor } from "./singleSignOn";
+
+/** Without a password: with a passkey, or at a company's own page where the server knows one. */
+export function OtherWays({
+  session,
+  path,
+  invite,
+  onPasskey,
+}: {
+  readonly session: Session;
+  /** Where to go then. */
+  readonly path: string;
+  readonly invite?: string;
+  /** Somebody has signed in with a passkey. */
+  readonly onPasskey?: () => void;
+}) {
+  const t = useT();
+  const { baseUrl } = session.api;
+  const [providers, setProviders] = useState<readonly Provider[]>([]);
+  const leaving = useAction();
+  useEffect(() => {
+    // Without an answer there is still the password.
+    new KodamaApi({ baseUrl, fetch: fetchOrTake }).access
+      .providers()
+      .then(setProviders, () => undefined);
+  }, [baseUrl]);
+  const passkeys = canUsePasskeys();
+  if (providers.length === 0 && !passkeys) {
+    return null;
+  }
+  const leave = (provider: Provider) =>
+    leaving.run(() =>
+      leaveFor(new KodamaApi({ baseUrl }), provider.providerId, { purpose: "enter", path, invite }),
+    );
+  return (
+    <div className="mt-5 space-y-3">
+      <p className="flex items-center gap-3 text-fine text-ink-faint before:h-px before:flex-1 before:bg-line after:h-px after:flex-1 after:bg-line">
+        {t("company.or")}
+      </p>
+      {passkeys && <PasskeyButton session={session} onEntered={onPasskey} />}
+      {providers.map((provider) => (
+        <Button
+          key={provider.providerId}
+          busy={leaving.busy}
+          onClick={() => void leave(provider)}
+          className="w-full py-2 whitespace-normal md:min-h-11"
+        >
+          <Building2 size={18} aria-hidden="true" className="shrink-0 text-ink-soft" />
+          <Sentence text={t("company.with", { name: named(provider.name) })} />
+        </Button>
+      ))}
+      {leaving.error !== null && <ErrorNotice>{leaving.error}</ErrorNotice>}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import { type FormEvent, useEffect, useState } from "react";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { Entrance } from "./AuthLayout";
+import { PasswordField } from "./PasswordField";
+
+/** Who is signed in shows that it is them, before another account opens theirs. */
+export function Confirm({
+  hasPassword,
+  onConfirm,
+  onCancel,
+}: {
+  readonly hasPassword: () => Promise<boolean>;
+  /** With the password, if there is one. */
+  readonly onConfirm: (password: string | undefined) => Promise<unknown>;
+  readonly onCancel: () => void;
+}) {
+  const t = useT();
+  const [asks, setAsks] = useState(true);
+  const [password, setPassword] = useState("");
+  const confirming = useAction();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it is asked once
+  useEffect(() => {
+    // Without an answer the server says later what is wrong.
+    hasPassword().then(setAsks, () => undefined);
+  }, []);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void confirming.run(() => onConfirm(asks ? password : undefined));
+  };
+  return (
+    <Entrance>
+      <form onSubmit={submit} noValidate className="space-y-4">
+        <h1 className="text-lg font-bold">{t("company.confirm")}</h1>
+        <p className="phrases text-ink-soft">{t("company.confirm.hint")}</p>
+        {asks && (
+          <PasswordField
+            label={t("security.password.current")}
+            value={password}
+            onChange={(event) => setPassword(event.target.value)}
+            autoComplete="current-password"
+          />
+        )}
+        {confirming.error !== null && <ErrorNotice>{confirming.error}</ErrorNotice>}
+        <Button
+          kind="primary"
+          type="submit"
+          busy={confirming.busy}
+          disabled={asks && password === ""}
+          className="w-full md:min-h-11"
+        >
+          {t("company.confirm.do")}
+        </Button>
+        <Button kind="quiet" onClick={onCancel} className="w-full">
+          {t("app.cancel")}
+        </Button>
+      </form>
+    </Entrance>
+  );
+}

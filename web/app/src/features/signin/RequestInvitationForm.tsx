@@ -1,0 +1,60 @@
+import { KodamaApi } from "@kodama/client";
+import { type FormEvent, useState } from "react";
+import { useLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+
+/** Where the company's e-mail addresses open an account: the letter with the link that does. */
+export default function AskToJoin({
+  baseUrl,
+  domains,
+}: {
+  readonly baseUrl: string;
+  readonly domains: readonly string[];
+}) {
+  const t = useT();
+  const { language } = useLanguage();
+  const [email, setEmail] = useState("");
+  const [tried, setTried] = useState(false);
+  const [asked, setAsked] = useState(false);
+  const asking = useAction();
+  const [, domain] = email.trim().toLowerCase().split("@");
+  const good = domain !== undefined && domains.includes(domain);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setTried(true);
+    if (good) {
+      void asking.run(async () => {
+        await new KodamaApi({ baseUrl }).askToJoin(email.trim(), language);
+        setAsked(true);
+      });
+    }
+  };
+  const which = t("join.domains", { domains: domains.map((one) => `@${one}`).join(", ") });
+  return asked ? (
+    <div role="status">
+      <h1 className="text-lg font-bold">{t("join.asked")}</h1>
+      <p className="phrases mt-2 text-ink-soft">{t("join.asked.hint")}</p>
+    </div>
+  ) : (
+    <form onSubmit={submit} noValidate className="space-y-4">
+      <h1 className="text-lg font-bold">{t("auth.register.title")}</h1>
+      <Field
+        label={t("join.email")}
+        type="email"
+        name="email"
+        value={email}
+        onChange={(event) => setEmail(event.target.value)}
+        autoComplete="email"
+        hint={which}
+        error={tried && !good ? which : undefined}
+      />
+      {asking.error !== null && <ErrorNotice>{asking.error}</ErrorNotice>}
+      <Button kind="primary" type="submit" busy={asking.busy} className="w-full md:min-h-11">
+        {t("forgotten.send")}
+      </Button>
+    </form>
+  );
+}

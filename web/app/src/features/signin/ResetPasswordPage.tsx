@@ -1,0 +1,71 @@
+import { ProblemError, type Session } from "@kodama/client";
+import { type FormEvent, useEffect, useRef, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { isPassword } from "../../text/validation";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { Entrance } from "./AuthLayout";
+import { NoGood } from "./InvalidLink";
+import { PasswordField } from "./PasswordField";
+import { useSecondStep } from "./useTwoFactor";
+
+/** What opens by an administrator's link: a new password for who forgot theirs. */
+export default function ResetPage({
+  session,
+  code,
+}: {
+  readonly session: Session;
+  readonly code: string;
+}) {
+  const t = useT();
+  const [password, setPassword] = useState("");
+  const [tried, setTried] = useState(false);
+  const [over, setOver] = useState(false);
+  const saving = useAction();
+  const second = useSecondStep(session);
+  const first = useRef<HTMLInputElement>(null);
+  useEffect(() => first.current?.focus(), []);
+  const problem = isPassword(password) ? undefined : t("error.password.form");
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setTried(true);
+    if (problem === undefined) {
+      void saving.run(async () => {
+        try {
+          await second.enter(() => session.resetPassword({ code, password }));
+        } catch (refusal) {
+          setOver(refusal instanceof ProblemError && refusal.code === "reset_invalid");
+          throw refusal;
+        }
+        navigate({ page: "home" }, "replace");
+      });
+    }
+  };
+  if (over) {
+    return <NoGood title={t("reset.over")} hint={t("reset.over.hint")} />;
+  }
+  return (
+    <Entrance>
+      {second.form !== null && <div>{second.form}</div>}
+      <form onSubmit={submit} noValidate hidden={second.form !== null} className="space-y-4">
+        <h1 className="text-lg font-bold">{t("reset.title")}</h1>
+        <PasswordField
+          ref={first}
+          label={t("security.password.new")}
+          value={password}
+          onChange={(event) => setPassword(event.target.value)}
+          autoComplete="new-password"
+          hint={t("auth.password.hint")}
+          error={tried ? problem : undefined}
+        />
+        {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+        <Button kind="primary" type="submit" busy={saving.busy} className="w-full md:min-h-11">
+          {saving.busy ? t("auth.working") : t("reset.save")}
+        </Button>
+        <p className="phrases text-fine text-ink-faint">{t("reset.hint")}</p>
+      </form>
+    </Entrance>
+  );
+}

@@ -1,0 +1,185 @@
+import { ProblemError, type Registration, type ServerDoor, type Session } from "@kodama/client";
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { useTeamName } from "../../browser/teamName";
+import { useT } from "../../i18n/i18n";
+import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
+import { Button } from "../../ui/Button";
+import { Field } from "../../ui/Field";
+import { AccountForm } from "./AccountForm";
+import { Entrance } from "./AuthLayout";
+
+type Question = "name" | "registration" | "account";
+
+/** What a new server asks the first person who opens it, one thing at a time; then the first invitation. */
+export default function FirstPage({
+  session,
+  door: { fixed = [] },
+  invitationSlot,
+  onTaken,
+}: {
+  readonly session: Session;
+  readonly door: ServerDoor;
+  readonly invitationSlot: ReactNode;
+  /** Somebody else was faster, and the person goes on to the ordinary sign-in. */
+  readonly onTaken: () => void;
+}) {
+  const t = useT();
+  // What the server's own files say is not asked.
+  const questions = (["name", "registration", "account"] as const).filter(
+    (one) => !fixed.includes(one),
+  );
+  const [at, setAt] = useState(0);
+  const [name, setName] = useState("");
+  const [registration, setRegistration] = useState<"invite" | "open">("invite");
+  const [came, setCame] = useState<"first" | "late">();
+  const enter = async (account: Registration) => {
+    try {
+      await session.setUp({
+        ...account,
+        ...(questions.includes("name") && { name: name.trim() }),
+        ...(questions.includes("registration") && { registration }),
+      });
+      if (name.trim() !== "" && questions.includes("name")) {
+        useTeamName.setState({ name: name.trim() });
+      }
+      setCame("first");
+    } catch (refusal) {
+      if (refusal instanceof ProblemError && refusal.code === "already_set_up") {
+        setCame("late");
+      }
+      throw refusal;
+    }
+  };
+  if (came === "first") {
+    return <Entrance>{invitationSlot}</Entrance>;
+  }
+  if (came === "late") {
+    return (
+      <Entrance>
+        <h1 className="phrases text-lg font-bold">{t("error.already_set_up")}</h1>
+        <p className="phrases mt-2 text-ink-soft">{t("start.late")}</p>
+        <Button kind="primary" onClick={onTaken} className="mt-5 w-full md:min-h-11">
+          {t("auth.signIn")}
+        </Button>
+      </Entrance>
+    );
+  }
+  const question: Question = questions[at] ?? "account";
+  const next = () => setAt(at + 1);
+  return (
+    <Entrance
+      belowSlot={
+        at > 0 && (
+          <p className="mt-4 text-center">
+            <Button kind="quiet" onClick={() => setAt(at - 1)}>
+              {t("app.back")}
+            </Button>
+          </p>
+        )
+      }
+    >
+      <p className="text-fine text-ink-soft">
+        {t("start.step", { step: at + 1, count: questions.length })}
+      </p>
+      {question === "name" && <Name name={name} onChange={setName} onNext={next} />}
+      {question === "registration" && (
+        <Who registration={registration} onChange={setRegistration} onNext={next} />
+      )}
+      {question === "account" && (
+        <>
+          <h1 className="mb-1 text-lg font-bold">{t("start.account")}</h1>
+          <p className="phrases mb-4 text-sm text-ink-soft">{t("start.account.hint")}</p>
+          <AccountForm register onEnter={enter} />
+        </>
+      )}
+    </Entrance>
+  );
+}
+
+function Name({
+  name,
+  onChange,
+  onNext,
+}: {
+  readonly name: string;
+  readonly onChange: (name: string) => void;
+  readonly onNext: () => void;
+}) {
+  const t = useT();
+  const [tried, setTried] = useState(false);
+  const first = useRef<HTMLInputElement>(null);
+  useEffect(() => first.current?.focus(), []);
+  const good = isRoomName(name);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    setTried(true);
+    if (good) {
+      onNext();
+    }
+  };
+  return (
+    <form onSubmit={submit} noValidate className="space-y-4">
+      <h1 className="text-lg font-bold">{t("start.name")}</h1>
+      <Field
+        ref={first}
+        label={t("team.name")}
+        value={name}
+        onChange={(event) => onChange(event.target.value)}
+        autoComplete="organization"
+        hint={t("start.name.hint")}
+        error={tried && !good ? t("error.roomName.form", { max: MAX_ROOM_NAME }) : undefined}
+      />
+      <Next />
+    </form>
+  );
+}
+
+function Who({
+  registration,
+  onChange,
+  onNext,
+}: {
+  readonly registration: "invite" | "open";
+  readonly onChange: (registration: "invite" | "open") => void;
+  readonly onNext: () => void;
+}) {
+  const t = useT();
+  const first = useRef<HTMLInputElement>(null);
+  useEffect(() => first.current?.focus(), []);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    onNext();
+  };
+  return (
+    <form onSubmit={submit} className="space-y-4">
+      <fieldset>
+        <legend className="mb-2">
+          <h1 className="text-lg font-bold">{t("start.who")}</h1>
+        </legend>
+        {(["invite", "open"] as const).map((value) => (
+          <label key={value} className="flex min-h-11 items-center gap-3">
+            <input
+              ref={value === registration ? first : undefined}
+              type="radio"
+              name="registration"
+              checked={registration === value}
+              onChange={() => onChange(value)}
+              className="size-4.5 shrink-0 accent-ink"
+            />
+            <span>{t(`start.who.${value}`)}</span>
+          </label>
+        ))}
+      </fieldset>
+      <Next />
+    </form>
+  );
+}
+
+function Next() {
+  const t = useT();
+  return (
+    <Button kind="primary" type="submit" className="w-full md:min-h-11">
+      {t("start.next")}
+    </Button>
+  );
+}

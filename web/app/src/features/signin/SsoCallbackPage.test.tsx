@@ -1,0 +1,101 @@
+import { KodamaApi, type Session } from "@kodama/client";
+import { render, screen, waitFor } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { beforeEach, expect, it, vi } from "vitest";
+import { useLanguage } from "../../i18n/i18n";
+import CompanyPage from "./SsoCallbackPage";
+import { type Errand, leaveFor } from "./singleSignOn";
+
+const CONFIRMED = { identity: "who", known: true, username: "sakura", display_name: "さくら" };
+const ENTER: Errand = { purpose: "enter", path: "/r/7" };
+
+/** A server that answers so when somebody comes back, and a browser that is not signed in. */
+function server(confirmed: object, status = 200) {
+  const calls = vi.fn(async (url: string, init?: RequestInit) => {
+    const path = url.replace(/.*\/api\/v1/, "");
+    if (path === "/auth/providers/company") {
+      return Response.json({ url: "https://company.example/?state=abc", ticket: "mine" });
+    }
+    return path.endsWith("/identity") && init?.method === "POST"
+      ? Response.json(confirmed, { status })
+      : Response.json({});
+  });
+  vi.stubGlobal("fetch", calls);
+  const access = {
+    signIn: vi.fn(),
+    register: vi.fn(),
+    link: vi.fn(),
+    secondStep: vi.fn(async () => ({ password: true })),
+  };
+  const session = {
+    api: { baseUrl: "http://localhost", access, acceptInvite: vi.fn(async () => undefined) },
+    enter: vi.fn(async (signIn: (api: object) => unknown) => signIn({ access })),
+    login: vi.fn(async () => undefined),
+  };
+  return { session: session as unknown as Session, calls, access, login: session.login };
+}
+
+/** Goes to the company, and comes back with that. */
+async function comeBack(session: Session, errand: Errand, search = "?state=abc&code=xyz") {
+  await leaveFor(new KodamaApi({ baseUrl: "http://localhost" }), "company", errand, () => {});
+  history.replaceState(null, "", `/sign-in/company${search}`);
+  render(<CompanyPage session={session} code="company" />);
+}
+
+beforeEach(() => {
+  useLanguage.getState().choose("en");
+  localStorage.clear();
+});
+
+it("shouldSignInWhoHasAnAccountAndLeadToWhatTheyCameFor", async () => {
+  const { session, calls, access } = server(CONFIRMED);
+  await comeBack(session, ENTER);
+  await waitFor(() => expect(location.pathname + location.search).toBe("/r/7"));
+  expect(access.signIn).toHaveBeenCalledWith("who");
+  const [, sent] = calls.mock.calls.find(([url]) => url.endsWith("/identity")) ?? [];
+  expect(JSON.parse(String(sent?.body))).toEqual({ ticket: "mine", state: "abc", code: "xyz" });
+});
+
+it("shouldAskSomebodyNewForTheirNames", async () => {
+  const { session, access } = server({ ...CONFIRMED, known: false });
+  await comeBack(session, { ...ENTER, invite: "inv" });
+  const username = await screen.findByLabelText("Username");
+  expect(username).toHaveValue("sakura");
+  await userEvent.type(username, "2");
+  await userEvent.click(screen.getByRole("button", { name: "Create account" }));
+  expect(access.register).toHaveBeenCalledWith({
+    identity: "who",
+    username: "sakura2",
+    displayName: "さくら",
+    invite: "inv",
+  });
+});
+
+it("shouldConnectTheAccountThatSomebodyHasAlready", async () => {
+  const { session, access, login } = server({ ...CONFIRMED, known: false });
+  await comeBack(session, ENTER);
+  await userEvent.click(await screen.findByRole("button", { name: "Sign in and connect" }));
+  await userEvent.type(screen.getByLabelText("Username"), "ann");
+  await userEvent.type(screen.getByLabelText("Password"), "correct horse{Enter}");
+  expect(login).toHaveBeenCalled();
+  expect(access.link).toHaveBeenCalledWith("who", "correct horse");
+  expect(location.pathname).toBe("/r/7");
+});
+
+it("shouldAskForThePasswordBeforeTheAccountIsConnected", async () => {
+  const { session, access } = server(CONFIRMED);
+  await comeBack(session, { purpose: "link", path: "/settings" });
+  await userEvent.type(await screen.findByLabelText("Current password"), "correct horse");
+  expect(access.link).not.toHaveBeenCalled();
+  await userEvent.click(screen.getByRole("button", { name: "Connect" }));
+  expect(access.link).toHaveBeenCalledExactlyOnceWith("who", "correct horse");
+  await waitFor(() => expect(location.pathname).toBe("/settings"));
+});
+
+it("shouldTakeNothingThatThisBrowserDidNotBegin", async () => {
+  const { session, calls } = server(CONFIRMED);
+  await comeBack(session, ENTER, "?state=of-somebody-else&code=xyz");
+  expect(await screen.findByText(/Please try again/)).toBeVisible();
+  expect(calls.mock.calls.some(([url]) => url.endsWith("/identity"))).toBe(false);
+  expect(location.search).toBe("");
+});

@@ -1,0 +1,68 @@
+import type { Identity, Provider } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { named, Sentence } from "../../../i18n/Sentence";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+import { leaveFor } from "../singleSignOn";
+
+/** Accounts at companies that open this one; nothing where the server knows no company. */
+export function LinkedCompanies() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [providers, setProviders] = useState<readonly Provider[]>([]);
+  const [identities, setIdentities] = useState<readonly Identity[]>([]);
+  const { run, busy, error } = useAction();
+  const read = useCallback(async () => setIdentities(await api.access.identities()), [api]);
+  useEffect(() => {
+    void run(async () => {
+      setProviders(await api.access.providers());
+      await read();
+    });
+  }, [api, run, read]);
+  const missing = providers.filter(
+    (provider) => !identities.some((one) => one.providerId === provider.providerId),
+  );
+  if (providers.length === 0 && identities.length === 0) {
+    return null;
+  }
+  return (
+    <section aria-busy={busy} className="mt-6">
+      <h3 className="mb-1 text-sm font-semibold">{t("company.title")}</h3>
+      <ul className="divide-y divide-line">
+        {identities.map((identity) => (
+          <li key={identity.identityId} className="flex items-center gap-3 py-2">
+            <div translate="no" className="min-w-0 flex-1 text-sm">
+              <p className="truncate">{identity.provider}</p>
+              <p className="truncate text-xs text-ink-soft">{identity.label}</p>
+            </div>
+            <Button
+              kind="quietDanger"
+              busy={busy}
+              onClick={() => void run(() => api.access.unlink(identity.identityId).then(read))}
+            >
+              {t("company.unlink")}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {missing.map((provider) => (
+        <Button
+          key={provider.providerId}
+          busy={busy}
+          className="mt-2 mr-2"
+          onClick={() =>
+            void run(() =>
+              leaveFor(api, provider.providerId, { purpose: "link", path: "/settings" }),
+            )
+          }
+        >
+          <Sentence text={t("company.link", { name: named(provider.name) })} />
+        </Button>
+      ))}
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+    </section>
+  );
+}

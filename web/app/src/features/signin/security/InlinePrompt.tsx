@@ -1,0 +1,50 @@
+import { type FormEvent, type ReactNode, useState } from "react";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Field } from "../../../ui/Field";
+import { ErrorNotice } from "../../../ui/Notice";
+
+/** One question, below what it is about. */
+export function Ask({
+  label,
+  type = "text",
+  action,
+  onAnswer,
+  onCancel,
+  children,
+}: {
+  readonly label: string;
+  readonly type?: "text" | "password";
+  readonly action: string;
+  readonly onAnswer: (answer: string) => Promise<unknown>;
+  readonly onCancel: () => void;
+  readonly children?: ReactNode;
+}) {
+  const t = useT();
+  const [answer, setAnswer] = useState("");
+  const sending = useAction();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void sending.run(() => onAnswer(answer));
+  };
+  return (
+    <form onSubmit={submit} className="mt-2 space-y-3">
+      {children}
+      <Field
+        label={label}
+        type={type}
+        autoComplete={type === "password" ? "current-password" : "one-time-code"}
+        value={answer}
+        onChange={(event) => setAnswer(event.target.value)}
+      />
+      {sending.error !== null && <ErrorNotice>{sending.error}</ErrorNotice>}
+      <div className="flex gap-2">
+        <Button kind="primary" type="submit" busy={sending.busy} disabled={answer.trim() === ""}>
+          {action}
+        </Button>
+        <Button onClick={onCancel}>{t("app.cancel")}</Button>
+      </div>
+    </form>
+  );
+}

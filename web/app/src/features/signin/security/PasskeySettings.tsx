@@ -1,0 +1,83 @@
+import type { Passkey } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
+import { clientName } from "../../../browser/clientName";
+import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { useToday } from "../../../i18n/today";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+import { canUsePasskeys, makePasskey, proofWithoutPassword } from "../passkeys";
+import { Ask } from "./InlinePrompt";
+
+/** The person's passkeys; one more from this device. */
+export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean }) {
+  const t = useT();
+  const { access } = useChat().client.api;
+  const dates = useDates();
+  const today = useToday();
+  const [passkeys, setPasskeys] = useState<readonly Passkey[]>([]);
+  const [asks, setAsks] = useState(false);
+  const { run, busy, error } = useAction();
+  const read = useCallback(async () => setPasskeys(await access.passkeys()), [access]);
+  useEffect(() => void run(read), [run, read]);
+  const make = async (password?: string) => {
+    const proof = password ?? (await proofWithoutPassword(access));
+    const answer =
+      proof === undefined ? undefined : await makePasskey(await access.preparePasskey(proof));
+    if (answer !== undefined) {
+      await access.addPasskey(answer);
+    }
+    setAsks(false);
+    await read();
+  };
+  if (passkeys.length === 0 && !canUsePasskeys()) {
+    return null;
+  }
+  return (
+    <section aria-busy={busy} className="mt-6">
+      <h3 className="mb-1 text-sm font-semibold">{t("passkey.title")}</h3>
+      <p className="phrases text-sm text-ink-soft">{t("passkey.hint")}</p>
+      <ul className="divide-y divide-line">
+        {passkeys.map((passkey) => (
+          <li key={passkey.passkeyId} className="flex items-center gap-3 py-2">
+            <div className="min-w-0 flex-1 text-sm">
+              <p className="truncate">{clientName(passkey.client) || t("security.unknown")}</p>
+              <p className="truncate text-xs text-ink-soft">
+                {dates.brief(new Date(passkey.lastUsedAt ?? passkey.createdAt), today)}
+              </p>
+            </div>
+            <Button
+              kind="quietDanger"
+              busy={busy}
+              onClick={() => void run(() => access.removePasskey(passkey.passkeyId).then(read))}
+            >
+              {t("passkey.remove")}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {asks ? (
+        <Ask
+          label={t("security.password.current")}
+          type="password"
+          action={t("step.next")}
+          onCancel={() => setAsks(false)}
+          onAnswer={make}
+        />
+      ) : (
+        canUsePasskeys() && (
+          <Button
+            className="mt-2"
+            busy={busy}
+            onClick={() => (hasPassword ? setAsks(true) : void run(() => make()))}
+          >
+            {t("passkey.add")}
+          </Button>
+        )
+      )}
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+    </section>
+  );
+}

@@ -1,0 +1,154 @@
+import type { SecondStep, SignIn } from "@kodama/client";
+import { type FormEvent, useCallback, useEffect, useState } from "react";
+import { clientName } from "../../../browser/clientName";
+import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { useToday } from "../../../i18n/today";
+import { useAction } from "../../../requests/useAction";
+import { isPassword } from "../../../text/validation";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogBody } from "../../../ui/Dialog";
+import { Field } from "../../../ui/Field";
+import { ErrorNotice } from "../../../ui/Notice";
+import { proofWithoutPassword } from "../passkeys";
+import { LinkedCompanies } from "./ExternalIdentities";
+import { PasskeySettings } from "./PasskeySettings";
+import { SecondStepSettings } from "./TwoFactorSettings";
+
+/** Where the person is signed in, with a way to end that; and a new password. */
+export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const { access } = useChat().client.api;
+  const [step, setStep] = useState<SecondStep | null>(null);
+  const { run, error } = useAction();
+  const read = useCallback(
+    () => void run(async () => setStep(await access.secondStep())),
+    [access, run],
+  );
+  useEffect(read, [read]);
+  return (
+    <Dialog open onClose={onClose} title={t("security.title")}>
+      <DialogBody>
+        <SignIns />
+        {step?.password && <SecondStepSettings state={step} onChange={read} />}
+        {step && <PasskeySettings hasPassword={step.password} />}
+        <LinkedCompanies />
+        <PasswordForm first={step?.password === false} onDone={onClose} />
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+      </DialogBody>
+    </Dialog>
+  );
+}
+
+function SignIns() {
+  const t = useT();
+  const { api } = useChat().client;
+  const dates = useDates();
+  const today = useToday();
+  const [signIns, setSignIns] = useState<readonly SignIn[]>([]);
+  const { run, busy, error } = useAction();
+  useEffect(() => {
+    void run(async () => setSignIns(await api.signIns()));
+  }, [api, run]);
+  const end = (task: () => Promise<void>) =>
+    run(async () => {
+      await task();
+      setSignIns(await api.signIns());
+    });
+  return (
+    <section aria-busy={busy}>
+      <h3 className="mb-1 text-sm font-semibold">{t("security.signIns")}</h3>
+      <ul className="divide-y divide-line">
+        {signIns.map((signIn) => (
+          <li key={signIn.signInId} className="flex items-center gap-3 py-2">
+            <div className="min-w-0 flex-1 text-sm">
+              <p className="truncate">{clientName(signIn.client) || t("security.unknown")}</p>
+              <p className="truncate text-xs text-ink-soft">
+                {signIn.current
+                  ? t("security.here")
+                  : `${dates.brief(new Date(signIn.lastUsedAt), today)} ${signIn.address}`}
+              </p>
+            </div>
+            {!signIn.current && (
+              <Button
+                kind="quietDanger"
+                busy={busy}
+                onClick={() => void end(() => api.endSignIn(signIn.signInId))}
+              >
+                {t("profile.signOut")}
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+      {signIns.length > 2 && (
+        <Button className="mt-2" busy={busy} onClick={() => void end(() => api.endOtherSignIns())}>
+          {t("security.endOthers")}
+        </Button>
+      )}
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+    </section>
+  );
+}
+
+function PasswordForm({
+  first,
+  onDone,
+}: {
+  /** There is none yet, as for who came through a company. */
+  readonly first: boolean;
+  readonly onDone: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const [current, setCurrent] = useState("");
+  const [next, setNext] = useState("");
+  const changing = useAction();
+  const change = async (event: FormEvent) => {
+    event.preventDefault();
+    const { api } = chat.client;
+    let isDone = false;
+    await changing.run(async () => {
+      const proof = first ? await proofWithoutPassword(api.access) : current;
+      if (proof !== undefined) {
+        await api.changePassword(proof, next);
+        isDone = true;
+      }
+    });
+    if (isDone) {
+      chat.notify(t("security.password.changed"));
+      onDone();
+    }
+  };
+  return (
+    <form onSubmit={(event) => void change(event)} className="mt-6 space-y-4">
+      {!first && (
+        <Field
+          label={t("security.password.current")}
+          type="password"
+          autoComplete="current-password"
+          value={current}
+          onChange={(event) => setCurrent(event.target.value)}
+        />
+      )}
+      <Field
+        label={t("security.password.new")}
+        type="password"
+        autoComplete="new-password"
+        hint={t("auth.password.hint")}
+        value={next}
+        onChange={(event) => setNext(event.target.value)}
+      />
+      {changing.error !== null && <ErrorNotice>{changing.error}</ErrorNotice>}
+      <Button
+        kind="primary"
+        type="submit"
+        busy={changing.busy}
+        disabled={(current === "" && !first) || !isPassword(next)}
+      >
+        {t(first ? "security.password.first" : "security.password.change")}
+      </Button>
+    </form>
+  );
+}

@@ -1,0 +1,95 @@
+import type { SecondStep, SecondStepSetup } from "@kodama/client";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { Button } from "../../../ui/Button";
+import { CopyField } from "../../../ui/CopyField";
+import { QrCode } from "../../../ui/QrCode";
+import { Ask } from "./InlinePrompt";
+
+type Stage =
+  | { readonly at: "rest" | "password" | "end" }
+  | { readonly at: "app"; readonly setup: SecondStepSetup }
+  | { readonly at: "codes"; readonly codes: readonly string[] };
+
+/** A code after the password: to set up an app for it, and to do without it again. */
+export function SecondStepSettings({
+  state,
+  onChange,
+}: {
+  readonly state: SecondStep;
+  readonly onChange: () => void;
+}) {
+  const t = useT();
+  const { access } = useChat().client.api;
+  const [stage, setStage] = useState<Stage>({ at: "rest" });
+  const rest = () => {
+    setStage({ at: "rest" });
+    onChange();
+  };
+  return (
+    <section className="mt-6">
+      <h3 className="mb-1 text-sm font-semibold">{t("step.title")}</h3>
+      {stage.at === "rest" && (
+        <>
+          <p className="phrases text-sm text-ink-soft">
+            {state.on ? t("step.on", { count: state.recoveryCodes }) : t("step.off")}
+          </p>
+          <Button className="mt-2" onClick={() => setStage({ at: state.on ? "end" : "password" })}>
+            {t(state.on ? "step.end" : "step.begin")}
+          </Button>
+        </>
+      )}
+      {(stage.at === "password" || stage.at === "end") && (
+        <Ask
+          key={stage.at}
+          label={t("security.password.current")}
+          type="password"
+          action={t(stage.at === "end" ? "step.end" : "step.next")}
+          onCancel={rest}
+          onAnswer={async (password) => {
+            if (stage.at === "end") {
+              await access.turnSecondStepOff(password);
+              rest();
+            } else {
+              setStage({ at: "app", setup: await access.prepareSecondStep(password) });
+            }
+          }}
+        />
+      )}
+      {stage.at === "app" && (
+        <Ask
+          key={stage.at}
+          label={t("step.code.new")}
+          action={t("step.begin")}
+          onCancel={rest}
+          onAnswer={async (code) =>
+            setStage({
+              at: "codes",
+              codes: await access.turnSecondStepOn(stage.setup.ticket, code),
+            })
+          }
+        >
+          <p className="phrases text-sm text-ink-soft">{t("step.scan")}</p>
+          <div className="flex justify-center">
+            <QrCode text={stage.setup.url} label={t("step.scan")} />
+          </div>
+          <CopyField label={t("step.secret")} value={stage.setup.secret} />
+        </Ask>
+      )}
+      {stage.at === "codes" && (
+        <div className="space-y-3">
+          <CopyField
+            label={t("step.recovery")}
+            hint={t("step.recovery.hint")}
+            value={stage.codes.join("\n")}
+            lines={stage.codes.length}
+          />
+          <Button kind="primary" onClick={rest}>
+            {t("step.kept")}
+          </Button>
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,94 @@
+import { ProblemError, type Session } from "@kodama/client";
+import { type FormEvent, type ReactNode, useCallback, useState } from "react";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { PasskeyButton } from "./PasskeyButton";
+import { canUsePasskeys } from "./passkeys";
+
+interface Waiting {
+  readonly ticket: string;
+  readonly done: () => void;
+  readonly giveUp: () => void;
+}
+
+/**
+ * For pages on which people sign in: whoever is asked for a code after the password types it into
+ * `form`, which stands in the place of all else, and the sign-in goes on as if nothing had been.
+ */
+export function useSecondStep(session: Session): {
+  readonly form: ReactNode;
+  readonly enter: (signIn: () => Promise<unknown>) => Promise<void>;
+} {
+  const [waiting, setWaiting] = useState<Waiting | null>(null);
+  const enter = useCallback(async (signIn: () => Promise<unknown>) => {
+    try {
+      await signIn();
+    } catch (refusal) {
+      if (!(refusal instanceof ProblemError) || refusal.ticket === undefined) {
+        throw refusal;
+      }
+      const { ticket } = refusal;
+      await new Promise<void>((done, refuse) =>
+        setWaiting({ ticket, done, giveUp: () => refuse(refusal) }),
+      ).finally(() => setWaiting(null));
+    }
+  }, []);
+  const form = waiting && (
+    <CodeForm
+      passkeySlot={canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />}
+      onBack={waiting.giveUp}
+      onCode={async (code) => {
+        await session.enter((api) => api.access.signInBySecondStep(waiting.ticket, code));
+        waiting.done();
+      }}
+    />
+  );
+  return { form, enter };
+}
+
+function CodeForm({
+  passkeySlot,
+  onCode,
+  onBack,
+}: {
+  readonly passkeySlot: ReactNode;
+  readonly onCode: (code: string) => Promise<unknown>;
+  readonly onBack: () => void;
+}) {
+  const t = useT();
+  const [code, setCode] = useState("");
+  const sending = useAction();
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (code.trim() !== "") {
+      void sending.run(() => onCode(code));
+    }
+  };
+  return (
+    <form onSubmit={submit} noValidate className="space-y-4">
+      <h1 className="text-lg font-bold">{t("step.title")}</h1>
+      <Field
+        ref={(field) => field?.focus()}
+        label={t("step.code")}
+        name="code"
+        value={code}
+        onChange={(event) => setCode(event.target.value)}
+        autoComplete="one-time-code"
+        autoCapitalize="none"
+        spellCheck={false}
+        hint={t("step.code.hint")}
+      />
+      {sending.error !== null && <ErrorNotice>{sending.error}</ErrorNotice>}
+      <Button kind="primary" type="submit" busy={sending.busy} className="w-full md:min-h-11">
+        {sending.busy ? t("auth.working") : t("auth.signIn")}
+      </Button>
+      {passkeySlot}
+      <Button kind="quiet" onClick={onBack} className="w-full">
+        {t("step.back")}
+      </Button>
+    </form>
+  );
+}

@@ -1,0 +1,27 @@
+import { MessagesSquare } from "lucide-react";
+import { usePassage } from "../../chat/store/useCachedMessage";
+import { useT } from "../../i18n/i18n";
+import { Link } from "../../ui/Link";
+import { Excerpt } from "../messages/Excerpt";
+
+/** Above a reply that its room shows too: the thread in which it stands. */
+export default function ThreadMark({
+  roomId,
+  rootSeq,
+}: {
+  readonly roomId: string;
+  readonly rootSeq: number;
+}) {
+  const t = useT();
+  const root = usePassage(roomId, rootSeq);
+  return (
+    <Link
+      to={{ page: "room", roomId, panel: "thread", root: rootSeq }}
+      className="mb-0.5 flex h-6 w-fit max-w-full items-center gap-2 rounded-md pr-1.5 text-fine text-ink-faint hover:bg-wash max-md:min-h-8"
+    >
+      <MessagesSquare size={14} aria-hidden="true" className="shrink-0" />
+      <span className="shrink-0">{t("thread.title")}</span>
+      {root !== undefined && <Excerpt message={root} />}
+    </Link>
+  );
+}

@@ -1,0 +1,166 @@
+import type { Message, Room, Thread, ThreadView } from "@kodama/client";
+import { ArrowDown } from "lucide-react";
+import { useMemo, useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { find } from "../../chat/store/threads";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { goByArrows } from "../messages/messageFocus";
+import { type Go, GoContext, useGo } from "../messages/navigation";
+import { askedIn } from "../timeline/awaitingReply";
+import { Hug, HugContext } from "../timeline/bubbleSizer";
+import { DayLine, NewMessagesLine } from "../timeline/Dividers";
+import { MessageRow } from "../timeline/MessageRow";
+import { useLook } from "../timeline/rowLayout";
+import { type Row, RowBuilder } from "../timeline/rows";
+import { useThreadPosition } from "./useThreadPosition";
+
+/** The scrolling list of a thread: its first message and the loaded replies. */
+export function ThreadReplies({
+  room,
+  thread,
+  view,
+  messages,
+  seq,
+  readSeq,
+  onRead,
+}: {
+  readonly room: Room;
+  readonly thread: Thread;
+  readonly view: ThreadView;
+  /** The first message and the replies. */
+  readonly messages: readonly Message[];
+  readonly seq: number | undefined;
+  readonly readSeq: number | undefined;
+  readonly onRead: (seq: number) => void;
+}) {
+  const t = useT();
+  const look = useLook(room);
+  const [hug] = useState(() => new Hug());
+  const { root, replies, newCount } = useRows(thread, view, readSeq);
+  const { list, atEnd, goTo, goToEnd } = useThreadPosition({ thread, view, seq, onRead });
+  const goToRoom = useGo();
+  const go: Go = (roomId, to) =>
+    messages.some((message) => message.seq === to) ? goTo(to) : goToRoom(roomId, to);
+  const self = useChatState((state) => state.self);
+  const asked = useMemo(
+    () => (view.hasAfter ? undefined : askedIn(messages, view.pending, room, self)),
+    [messages, view, room, self],
+  );
+  const newestOwn = replies.findLast((row) => row.kind === "bubble" && row.mine)?.key;
+  const show = (row: Row) => {
+    switch (row.kind) {
+      case "day":
+        return <DayLine key={row.key} at={row.at} />;
+      case "new":
+        return <NewMessagesLine key={row.key} count={newCount} />;
+      case "event":
+      case "told":
+        return null;
+      case "bubble":
+        return (
+          <MessageRow
+            key={row.key}
+            row={row}
+            look={look}
+            isRead={false}
+            readers={NONE}
+            isNewest={row.key === newestOwn}
+            isAsked={asked !== undefined && row.bubble.seq === asked.seq}
+          />
+        );
+    }
+  };
+  const count = view.root?.replies?.count ?? (view.root ? view.messages.length : 0);
+  return (
+    <div className="relative flex min-h-0 flex-1 flex-col">
+      <div
+        ref={list}
+        role="log"
+        aria-live="off"
+        aria-label={t("thread.label")}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it must scroll by keyboard
+        tabIndex={0}
+        onKeyDown={goByArrows}
+        className="quiet-scroll min-h-0 flex-1 overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]"
+      >
+        <div className="px-2 pb-3 md:px-3">
+          <GoContext value={go}>
+            <HugContext value={look === "column" ? null : hug}>
+              {root.map(show)}
+              {!view.root && <p className="p-2 text-sm text-ink-faint">{t("thread.expired")}</p>}
+              {count > 0 && (
+                <p className="flex items-center gap-3 px-2 py-2 text-fine font-semibold text-ink-faint after:h-px after:flex-1 after:bg-line">
+                  {t("thread.replies", { count })}
+                </p>
+              )}
+              {view.hasBefore && (
+                <p className="flex justify-center py-1">
+                  <Button
+                    size="small"
+                    busy={view.loadingBefore}
+                    onClick={() => void thread.loadBefore()}
+                  >
+                    {t("thread.earlier")}
+                  </Button>
+                </p>
+              )}
+              {replies.map(show)}
+              {view.hasAfter && (
+                <p className="flex justify-center py-1">
+                  <Button
+                    size="small"
+                    busy={view.loadingAfter}
+                    onClick={() => void thread.loadAfter()}
+                  >
+                    {t("thread.later")}
+                  </Button>
+                </p>
+              )}
+            </HugContext>
+          </GoContext>
+        </div>
+      </div>
+      {!atEnd && (
+        <button
+          type="button"
+          onClick={goToEnd}
+          aria-label={t("thread.latest")}
+          title={t("thread.latest")}
+          className="rise absolute right-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-md:size-11"
+        >
+          <ArrowDown size={18} aria-hidden="true" />
+        </button>
+      )}
+    </div>
+  );
+}
+
+const NONE: readonly never[] = [];
+
+/** Builds the rows of the first message and of the replies, with a line before the first unread one. */
+function useRows({ roomId, rootSeq }: Thread, view: ThreadView, readSeq: number | undefined) {
+  const { root, messages, pending, hasBefore, hasAfter } = view;
+  const { threads } = useChat();
+  const [unreadAtOpening] = useState(() => find(threads.list.items, roomId, rootSeq)?.unread ?? 0);
+  const selfId = useChatState((state) => state.self.userId);
+  const [builders] = useState(() => [new RowBuilder(), new RowBuilder()] as const);
+  // The marker as it was when the thread opened, so that the line does not move while reading.
+  const [opened, setOpened] = useState(readSeq);
+  if (opened === undefined && readSeq !== undefined) {
+    setOpened(readSeq);
+  }
+  const unread = messages.filter(
+    ({ userId, seq, messageType }) =>
+      userId !== selfId && messageType !== "deleted" && seq > (opened ?? seq),
+  );
+  // If earlier replies are not loaded, the first unread one may be among them.
+  const isFirstKnown = !hasBefore || (messages[0]?.seq ?? 0) <= (opened ?? 0);
+  const newSince = isFirstKnown ? (unread[0]?.seq ?? null) : null;
+  const settings = { selfId, hasBefore: true, events: NONE };
+  return {
+    root: builders[0].build(root ? [root] : NONE, NONE, { ...settings, newSince: null }),
+    replies: builders[1].build(messages, pending, { ...settings, newSince, hasBefore }),
+    newCount: Math.max(unread.length, hasAfter ? unreadAtOpening : 0),
+  };
+}

@@ -1,0 +1,50 @@
+import type { Message } from "@kodama/client";
+import { useChat } from "../../chat/context";
+import { useListed } from "../../chat/store/serverList";
+import { find } from "../../chat/store/threads";
+import { usePeople } from "../../chat/store/useUsers";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { useToday } from "../../i18n/today";
+import { Faces } from "../../ui/AvatarStack";
+import { Link } from "../../ui/Link";
+
+/** Below a message that others have answered in a thread: who, how often and when last. */
+export default function RepliesLine({ message }: { readonly message: Message }) {
+  const { replies } = message;
+  return replies === undefined || replies.count === 0 ? null : (
+    <Line message={message} replies={replies} />
+  );
+}
+
+function Line({
+  message: { roomId, seq },
+  replies: { count, lastAt, userIds },
+}: {
+  readonly message: Message;
+  readonly replies: NonNullable<Message["replies"]>;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const people = usePeople(userIds);
+  const { threads } = useChat();
+  const unread = useListed(threads.list, (all) => find(all, roomId, seq)?.unread ?? 0);
+  return (
+    <Link
+      to={{ page: "room", roomId, panel: "thread", root: seq }}
+      className="mt-0.5 flex min-h-7 w-fit max-w-full items-center gap-2 rounded-lg pr-2 text-fine hover:bg-wash max-md:min-h-11"
+    >
+      <Faces people={people} size="tiny" />
+      <span className="font-semibold text-accent-text">{t("thread.replies", { count })}</span>
+      {unread > 0 && (
+        <span className="size-2 shrink-0 rounded-full bg-moss">
+          <span className="sr-only">{t("thread.unread", { count: unread })}</span>
+        </span>
+      )}
+      <span className="truncate text-ink-faint">
+        {t("thread.last", { time: dates.brief(new Date(lastAt), today) })}
+      </span>
+    </Link>
+  );
+}

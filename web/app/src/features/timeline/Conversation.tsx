@@ -1,0 +1,178 @@
+import { isInRoom, type Room } from "@kodama/client";
+import { type ComponentType, Suspense, use, useCallback, useEffect, useState } from "react";
+import { CoveredContext } from "../../browser/page";
+import { navigate } from "../../browser/router";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { later } from "../../ui/lazy";
+import { Empty } from "../../ui/Notice";
+import { Spinner } from "../../ui/Spinner";
+import { ArchivedNote } from "../composer/ArchivedNote";
+import { Composer } from "../composer/Composer";
+import { GoContext } from "../messages/navigation";
+import { Announcer } from "./Announcer";
+import { ConversationHeader } from "./ConversationHeader";
+import { MessageList } from "./MessageList";
+import { useWanted } from "./scroll/useScrollToMessage";
+import {
+  type HeadSlotProps,
+  type MessageSlots,
+  MessageSlotsContext,
+  type RoomSlotProps,
+} from "./slots";
+import { TypingLine } from "./TypingIndicator";
+import { useTimeline } from "./useTimeline";
+
+const DeliveryWarnings = later(() => import("../composer/DeliveryWarnings"));
+const Invitation = later(() => import("./JoinChannelPrompt"));
+
+/** What other features bring along. */
+interface Slots {
+  /** Something of the room was read. */
+  readonly onSeen: (roomId: string) => void;
+  readonly messageSlots: MessageSlots;
+  readonly Head: ComponentType<HeadSlotProps>;
+  readonly Tools: ComponentType<RoomSlotProps>;
+}
+
+/** The room at an address: its conversation, the way in, or that it is not there. */
+export function ConversationAt({
+  roomId,
+  seq,
+  ...slots
+}: {
+  readonly roomId: string;
+  /** A message that is to be seen. */
+  readonly seq: number | undefined;
+} & Slots) {
+  const t = useT();
+  const chat = useChat();
+  const room = useChatState((state) => state.rooms.get(roomId));
+  const absent = useChatState((state) => state.absent.has(roomId));
+  const online = useChatState((state) => state.connection.status === "online");
+  const known = room !== undefined;
+  // Not in the part of the list that is loaded, or not a member yet: ask, and again when back online.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: being online again is a reason to ask
+  useEffect(() => {
+    if (!known && !absent) {
+      void chat.lookFor(roomId);
+    }
+  }, [chat, roomId, known, absent, online]);
+
+  if (room === undefined) {
+    return (
+      <main id="main" className="flex flex-1 items-center justify-center">
+        {absent ? (
+          <Empty title={t("room.gone")}>
+            <Button onClick={() => navigate({ page: "home" }, "replace")}>
+              {t("room.gone.back")}
+            </Button>
+          </Empty>
+        ) : (
+          <Spinner label={t("app.loading")} />
+        )}
+      </main>
+    );
+  }
+  return room.role === null ? (
+    <Invitation room={room} />
+  ) : (
+    <Conversation key={roomId} room={room} seq={seq} {...slots} />
+  );
+}
+
+function Conversation({
+  room,
+  seq,
+  onSeen,
+  messageSlots,
+  Head,
+  Tools,
+}: { readonly room: Room; readonly seq: number | undefined } & Slots) {
+  const t = useT();
+  const chat = useChat();
+  const { roomId } = room;
+  const { timeline, view, opening } = useTimeline(room, seq);
+  const [wanted, setWanted] = useWanted(seq);
+
+  useEffect(() => {
+    chat.reads.held.delete(roomId);
+    void chat.members.load(roomId);
+  }, [chat, roomId]);
+
+  // A link to a reply passes through its room, which must not be read on the way.
+  const [reached, setReached] = useState<number>();
+  const isPassing = seq !== undefined && seq !== reached;
+  if (isPassing && view.messages.some((message) => message.seq === seq)) {
+    setReached(seq);
+  }
+  const isCovered = use(CoveredContext) || isPassing;
+
+  const onRead = useCallback(
+    (seq: number) => {
+      if (!chat.reads.held.has(roomId)) {
+        chat.reads.room(roomId, seq);
+        onSeen(roomId);
+      }
+    },
+    [chat, roomId, onSeen],
+  );
+  const onLoadBefore = useCallback(() => void timeline?.loadBefore(), [timeline]);
+  const onLoadAfter = useCallback(() => void timeline?.loadAfter(), [timeline]);
+  const onLoadNewest = useCallback(() => void timeline?.loadNewest(), [timeline]);
+  const onLoadAround = useCallback(
+    async (to: number) => {
+      await timeline?.loadAround(to);
+      const { messages, error } = timeline?.get() ?? {};
+      const found = messages?.find((message) => message.seq === to);
+      if (found && !isInRoom(found)) {
+        const root = found.threadSeq ?? to;
+        navigate({ page: "room", roomId, panel: "thread", root, seq: to }, "replace");
+        return;
+      }
+      setReached(seq);
+      if (messages && !found && error === undefined) {
+        chat.notify(t("message.gone"));
+      }
+    },
+    [chat, roomId, seq, t, timeline],
+  );
+  const onRetry = useCallback(() => timeline?.retry(), [timeline]);
+  const onView = useCallback((seq: number) => timeline?.reading(seq), [timeline]);
+
+  const go = useCallback((_: string, to: number) => setWanted({ seq: to }), [setWanted]);
+
+  return (
+    <main id="main" tabIndex={-1} className="flex min-w-0 flex-1 flex-col outline-none">
+      <ConversationHeader room={room} />
+      <Head room={room} onGo={(seq) => setWanted({ seq })} />
+      <GoContext value={go}>
+        <MessageSlotsContext value={messageSlots}>
+          <CoveredContext value={isCovered}>
+            <MessageList
+              key={opening}
+              room={room}
+              view={view}
+              wanted={wanted}
+              onLoadBefore={onLoadBefore}
+              onLoadAfter={onLoadAfter}
+              onLoadNewest={onLoadNewest}
+              onLoadAround={onLoadAround}
+              onRetry={onRetry}
+              onView={onView}
+              onRead={onRead}
+            />
+          </CoveredContext>
+        </MessageSlotsContext>
+      </GoContext>
+      <Tools room={room} messages={view.messages} />
+      <TypingLine roomId={roomId} />
+      <Suspense>
+        <DeliveryWarnings room={room} />
+      </Suspense>
+      {room.archived ? <ArchivedNote /> : <Composer room={room} />}
+      <Announcer roomId={roomId} view={view} />
+    </main>
+  );
+}

@@ -1,0 +1,143 @@
+import type { Room, UserStatus } from "@kodama/client";
+import { ArrowLeft, PanelRight, Search } from "lucide-react";
+import { useWidth } from "../../browser/page";
+import { before, navigate, useRoute } from "../../browser/router";
+import { useChat, useChatState } from "../../chat/context";
+import { searchedAs, useOnline, useRoomName } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { useToday } from "../../i18n/today";
+import { Avatar } from "../../ui/Avatar";
+import { Faces } from "../../ui/AvatarStack";
+import { IconButton } from "../../ui/Button";
+import { cx } from "../../ui/classes";
+import { Link } from "../../ui/Link";
+import { written } from "../search/query";
+
+/** Which room this is; on a phone with the way back to the list. */
+export function ConversationHeader({ room }: { readonly room: Room }) {
+  const t = useT();
+  const route = useRoute();
+  const detailed = route.page === "room" && route.panel === "about";
+  const label = useRoomName(room);
+  // Who came from what they found goes back to that.
+  const isFound = before().page === "search";
+  const backLabel = t(isFound ? "search.back" : "app.toList");
+  const isOnline = useOnline(room.peer?.userId);
+  // Where there is little room, how many hear it matters more than what it is.
+  const isNarrow = useWidth() === "narrow";
+  const kind = t(room.roomType === "channel" ? "room.channel" : "room.group");
+  const members = t("room.members", { count: room.membersCount });
+  return (
+    <header className="flex min-h-13 shrink-0 items-center gap-2 border-b border-line py-1.5 pr-1 pl-1 [--around:var(--paper)] md:min-h-14 md:gap-2.5 md:pr-3 md:pl-5">
+      <Link
+        to={{ page: isFound ? "search" : "home" }}
+        how="up"
+        aria-label={backLabel}
+        title={backLabel}
+        className="inline-flex size-11 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-wash md:hidden"
+      >
+        <ArrowLeft size={20} aria-hidden="true" />
+      </Link>
+      {room.peer && <Avatar id={room.peer.userId} name={room.peer.displayName} online={isOnline} />}
+      <div className="min-w-0 flex-1">
+        <h1 translate="no" className="truncate text-base leading-snug font-bold" title={label}>
+          <bdi>{label}</bdi>
+        </h1>
+        <p className="truncate text-fine leading-snug text-ink-faint">
+          {room.peer?.former || room.peer?.deactivated ? (
+            <span>{t(room.peer.former ? "presence.removed" : "presence.deactivated")}</span>
+          ) : room.roomType === "direct" ? (
+            <>
+              {room.peer?.bot ? <span>{t("bot")}</span> : <Presence userId={room.peer?.userId} />}
+              <Doing status={room.peer?.status} />
+            </>
+          ) : (
+            <span>{isNarrow ? members : `${kind} · ${members}`}</span>
+          )}
+        </p>
+      </div>
+      {room.role !== null && <SearchHere room={room} />}
+      {room.role !== null && (
+        <button
+          type="button"
+          title={t("room.details")}
+          aria-expanded={detailed}
+          onClick={() =>
+            detailed
+              ? navigate({ page: "room", roomId: room.roomId }, "up")
+              : navigate({ page: "room", roomId: room.roomId, panel: "about" })
+          }
+          className={cx(
+            "flex h-11 min-w-11 shrink-0 items-center justify-center gap-2.5 rounded-lg px-2 text-ink-soft hover:bg-wash hover:text-ink md:h-9 md:min-w-9",
+            detailed && "bg-press text-ink",
+          )}
+        >
+          <span className="sr-only">{t("room.details")}</span>
+          {room.roomType !== "direct" && <Company room={room} />}
+          <PanelRight size={19} strokeWidth={1.75} aria-hidden="true" />
+        </button>
+      )}
+    </header>
+  );
+}
+
+/** The way to what was said in this room. */
+function SearchHere({ room }: { readonly room: Room }) {
+  const t = useT();
+  const chat = useChat();
+  return (
+    <IconButton
+      label={t("room.search")}
+      onClick={async () => {
+        chat.search.begin(`${written("in", await searchedAs(chat, room))} `);
+        navigate({ page: "search" });
+      }}
+      className="max-md:size-11"
+    >
+      <Search size={19} strokeWidth={1.75} aria-hidden="true" />
+    </IconButton>
+  );
+}
+
+/** Some of the others in the room, those first who are there now. */
+function Company({ room }: { readonly room: Room }) {
+  const selfId = useChatState((state) => state.self.userId);
+  const members = useChatState((state) => state.members.get(room.roomId));
+  const presence = useChatState((state) => state.presence);
+  const rank = (userId: string) => (presence.get(userId)?.status === "online" ? 0 : 1);
+  const others = [...(members?.byId.values() ?? [])]
+    .filter(({ userId }) => userId !== selfId)
+    .sort((a, b) => rank(a.userId) - rank(b.userId))
+    .slice(0, 3);
+  return <Faces people={others} size="small" className="hidden md:inline-flex" />;
+}
+
+/** What the other one of a talk is doing now. */
+function Doing({ status }: { readonly status: UserStatus | undefined }) {
+  return (
+    status && (
+      <span translate="no">{` · ${[status.emoji, status.text].filter(Boolean).join(" ")}`}</span>
+    )
+  );
+}
+
+function Presence({ userId }: { readonly userId: string | undefined }) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const online = useOnline(userId);
+  const seen = useChatState((state) =>
+    userId === undefined ? null : (state.presence.get(userId)?.lastSeen ?? null),
+  );
+  if (online) {
+    return <span className="font-medium text-accent-text">{t("presence.online")}</span>;
+  }
+  return (
+    <span>
+      {seen === null
+        ? t("presence.offline")
+        : t("presence.seen", { when: dates.brief(new Date(seen), today) })}
+    </span>
+  );
+}

@@ -1,0 +1,43 @@
+import type { Room } from "@kodama/client";
+import { ArrowDown } from "lucide-react";
+import { memo } from "react";
+import { useStore } from "zustand";
+import type { StoreApi } from "zustand/vanilla";
+import { useT } from "../../i18n/i18n";
+import type { InView } from "./scroll/useInView";
+
+const MOST = 999;
+
+/** Goes to the newest message, and says how many there are till then. */
+export const JumpButton = memo(function JumpButton({
+  room,
+  inView,
+  onJump,
+}: {
+  readonly room: Room;
+  readonly inView: StoreApi<InView>;
+  readonly onJump: () => void;
+}) {
+  const t = useT();
+  const { atEnd, newest } = useStore(inView);
+  if (atEnd) {
+    return null;
+  }
+  const count = Math.max(0, room.lastSeq - newest);
+  return (
+    <button
+      type="button"
+      onClick={onJump}
+      aria-label={t("history.jump", { count })}
+      title={t("history.jump", { count })}
+      className="rise absolute right-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-sm:size-11 lg:right-[max(0.75rem,calc(50%-23rem))]"
+    >
+      <ArrowDown size={18} aria-hidden="true" />
+      {count > 0 && (
+        <span className="tabular absolute -top-2 min-w-4.5 rounded-full bg-ink px-1 text-center text-[0.6875rem] leading-4.5 font-semibold text-canvas">
+          {count > MOST ? `${MOST}+` : count}
+        </span>
+      )}
+    </button>
+  );
+});

@@ -1,0 +1,217 @@
+import type { Room, TimelineView } from "@kodama/client";
+import { ArrowUp } from "lucide-react";
+import { memo, useCallback, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { CoveredContext, usePageAttended } from "../../browser/page";
+import { useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { cx } from "../../ui/classes";
+import { Empty } from "../../ui/Notice";
+import { Spinner } from "../../ui/Spinner";
+import { goByArrows } from "../messages/messageFocus";
+import { Beginning, BeginningLine, FloatingDay } from "./Dividers";
+import { JumpButton } from "./JumpButton";
+import { useLook } from "./rowLayout";
+import { type Happening, type Row, RowBuilder } from "./rows";
+import { useFollow, useStay, useToLatest } from "./scroll/useEnd";
+import { useOpening, useSeek, useSkipReplies } from "./scroll/useInitialScroll";
+import { useInView } from "./scroll/useInView";
+import { useScrolling } from "./scroll/useScrollListener";
+import { useGoing, type Wanted } from "./scroll/useScrollToMessage";
+import { useRowsOnPage } from "./scroll/useVirtualRows";
+import type { NewMessages } from "./unreadDivider";
+import { useEvents } from "./useRoomEvents";
+import { useNewLine } from "./useUnreadDivider";
+import { ListRows } from "./VisibleRows";
+
+export interface MessageListProps {
+  readonly room: Room;
+  readonly view: TimelineView;
+  readonly wanted: Wanted | null;
+  readonly onLoadBefore: () => void;
+  readonly onLoadAfter: () => void;
+  readonly onLoadNewest: () => void;
+  readonly onLoadAround: (seq: number) => Promise<void>;
+  readonly onRetry: () => void;
+  /** The newest message in view, whether or not anybody looks at the page. */
+  readonly onView: (seq: number) => void;
+  /** The reader has a message in view, and looks at the page. */
+  readonly onRead: (seq: number) => void;
+}
+
+const NOTHING: TimelineView["pending"] = [];
+
+/**
+ * The messages of a room. Only what is near the screen is on the page. The list opens at the first unread
+ * message, stays at its end while it is there, and elsewhere keeps what is being read in its place,
+ * whatever comes in above or below. A new room is a new list: give it the room's id as `key`.
+ */
+export function MessageList(props: MessageListProps) {
+  const t = useT();
+  return props.view.status === "failed" ? (
+    <div className="flex flex-1 items-center justify-center">
+      <Empty title={t("history.failed")}>
+        <Button onClick={props.onRetry}>{t("app.retry")}</Button>
+      </Empty>
+    </div>
+  ) : (
+    <List {...props} />
+  );
+}
+
+function List(props: MessageListProps) {
+  const { room, view, onLoadBefore, onLoadAfter, onLoadNewest, onLoadAround } = props;
+  const t = useT();
+  const self = useChatState((state) => state.self);
+  const scroller = useRef<HTMLDivElement>(null);
+  const pane = useRef<HTMLDivElement>(null);
+  const look = useLook(room);
+  const attended = usePageAttended();
+  const [atEnd, setAtEnd] = useState(true);
+  const line = useNewLine(room, view, attended && atEnd, self.userId);
+  const events = useEvents(room, view);
+  const rows = useRows(events, view, line, self.userId);
+  const ready = view.status === "ready";
+  const { virtualizer, standing } = useRowsOnPage(
+    rows,
+    look,
+    scroller,
+    !view.hasAfter,
+    attended,
+    ready && line === null && props.wanted === null,
+  );
+  const opened = useOpening(ready ? rows : null, props.wanted, standing);
+  const { inView, lookSoon } = useInView({ ...props, standing, opened, attended });
+  const isAtEnd = useStore(inView, (state) => state.atEnd);
+  if (isAtEnd !== atEnd) {
+    setAtEnd(isAtEnd);
+  }
+  const onScroll = useCallback(() => {
+    const list = standing.list();
+    if (list && opened) {
+      standing.keeper.scrolled(list);
+    }
+    lookSoon();
+  }, [standing, opened, lookSoon]);
+  useScrolling(scroller, pane, onScroll);
+  useStay(scroller, standing);
+  const toLatest = useToLatest(view, standing, onLoadNewest);
+  useFollow(view.pending.at(-1)?.clientId, toLatest);
+  useFollow(events.findLast(({ kind }) => kind === "told")?.number, toLatest);
+  useGoing(props.wanted, ready ? rows : null, standing, onLoadAround);
+  useSkipReplies(view, onLoadBefore, onLoadAfter);
+  const { seeking, seek } = useSeek(line, standing, onLoadAround);
+
+  const top = standing.lastSeen().offset + 8;
+  const firstShown = rows[virtualizer.getVirtualItems().find(({ end }) => end > top)?.index ?? 0];
+  const isEmpty = ready && rows.length === 0 && !view.hasBefore && !view.hasAfter;
+  const unreadAbove =
+    opened && line !== null && view.hasBefore && line.since < (view.messages[0]?.seq ?? 0);
+  return (
+    <div className="relative min-h-0 flex-1">
+      {isEmpty && <Beginning room={room} />}
+      {!opened && !isEmpty && (
+        <div className="absolute inset-0 flex items-center justify-center">
+          <Spinner label={t("history.loading")} />
+        </div>
+      )}
+      {opened && !isAtEnd && firstShown && <FloatingDay row={firstShown} />}
+      <div
+        ref={scroller}
+        role="log"
+        aria-live="off"
+        aria-label={t("history.label")}
+        aria-busy={!opened && !isEmpty}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: who has no mouse must be able to scroll it
+        tabIndex={0}
+        onKeyDown={goByArrows}
+        className={cx(
+          "quiet-scroll absolute inset-0 flex flex-col contain-strict overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]",
+          // Until it stands where it opens, there is nothing to see.
+          !opened && "opacity-0",
+        )}
+      >
+        <div
+          ref={virtualizer.containerRef}
+          className="relative mx-auto mt-auto w-full max-w-column shrink-0"
+        >
+          {ready && rows.length > 0 && (
+            <div className="absolute inset-x-0 top-0 flex h-18 items-center justify-center px-6 text-sm text-ink-faint">
+              {view.hasBefore ? (
+                <More view={view} onLoad={onLoadBefore} />
+              ) : (
+                <BeginningLine room={room} />
+              )}
+            </div>
+          )}
+          {view.hasAfter && view.error && (
+            <div className="absolute inset-x-0 bottom-0 z-10 flex justify-center pb-1 text-sm text-ink-faint">
+              <More view={view} onLoad={onLoadAfter} />
+            </div>
+          )}
+          <CoveredContext value={!opened || !attended}>
+            <ListRows
+              room={room}
+              view={view}
+              look={look}
+              rows={rows}
+              events={events}
+              virtualizer={virtualizer}
+              scroller={scroller}
+              newCount={line?.count ?? 0}
+            />
+          </CoveredContext>
+          <div ref={pane} className="pointer-events-none absolute inset-0 z-20" />
+        </div>
+      </div>
+      {unreadAbove && (
+        <button
+          type="button"
+          disabled={seeking}
+          onClick={seek}
+          className="rise absolute top-3 left-1/2 inline-flex min-h-9 -translate-x-1/2 items-center gap-2 rounded-full bg-accent px-4 text-sm font-semibold text-accent-ink shadow-raised hover:bg-accent-hover"
+        >
+          <ArrowUp size={16} aria-hidden="true" />
+          <span>{t("history.firstUnread", { count: line.count })}</span>
+        </button>
+      )}
+      {opened && <JumpButton room={room} inView={inView} onJump={toLatest} />}
+    </div>
+  );
+}
+
+function useRows(
+  events: readonly Happening[],
+  view: TimelineView,
+  line: NewMessages | null,
+  selfId: string,
+): readonly Row[] {
+  const [builder] = useState(() => new RowBuilder());
+  // What is being sent follows the newest message; where that is not here, it is not either.
+  const pending = view.hasAfter ? NOTHING : view.pending;
+  const { messages, hasBefore } = view;
+  const newSince = line?.since ?? null;
+  return useMemo(
+    () => builder.build(messages, pending, { selfId, newSince, hasBefore, events }),
+    [builder, messages, pending, hasBefore, events, selfId, newSince],
+  );
+}
+
+/** That more is being loaded, or that it could not be. */
+const More = memo(function More({
+  view,
+  onLoad,
+}: {
+  readonly view: TimelineView;
+  readonly onLoad: () => void;
+}) {
+  const t = useT();
+  return view.error ? (
+    <Button kind="quiet" onClick={onLoad}>
+      {`${t("history.failed")} ${t("app.retry")}`}
+    </Button>
+  ) : (
+    <Spinner label={t("history.loading")} />
+  );
+});

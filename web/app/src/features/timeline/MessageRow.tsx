@@ -1,0 +1,305 @@
+import type { Member } from "@kodama/client";
+import { memo, type ReactNode, Suspense, use, useId } from "react";
+import { useChatState } from "../../chat/context";
+import { mentionsUser } from "../../chat/store/mentions";
+import { useName } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { Avatar } from "../../ui/Avatar";
+import { cx } from "../../ui/classes";
+import { later } from "../../ui/lazy";
+import { person } from "../../ui/userColor";
+import { heightOf } from "../attachments/imageSize";
+import { BotSign, StatusSign } from "../users/UserBadges";
+import { deliveryOf } from "./bubble";
+import { Echo, useAnswered } from "./DeliveryIndicator";
+import { MentionSensor } from "./MentionSensor";
+import { Body } from "./MessageBody";
+import { ReadBy } from "./ReadBy";
+import type { Look } from "./rowLayout";
+import type { BubbleRow } from "./rows";
+import { Failure } from "./SendFailure";
+import { MessageSlotsContext } from "./slots";
+
+const Attachments = later(() => import("../attachments/Attachments"));
+
+export interface MessageRowProps {
+  readonly row: BubbleRow;
+  readonly look: Look;
+  /** Whether anybody else has read it. */
+  readonly isRead: boolean;
+  /** Who has read up to here, and no further. */
+  readonly readers: readonly Member[];
+  /** Of all that the reader wrote. */
+  readonly isNewest: boolean;
+  /** Whether it waits for a word of the reader. */
+  readonly isAsked?: boolean | undefined;
+}
+
+/** One message, as part of those that somebody wrote one after another. */
+export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
+  const { row, look, isRead, isNewest } = props;
+  const t = useT();
+  const name = useName(row.bubble.userId);
+  const delivery = row.mine ? deliveryOf(row.bubble, isRead) : null;
+  const answered = useAnswered(delivery) && isNewest;
+  const textId = useId();
+  const { message } = row.bubble;
+  const isMention = useChatState(({ self }) => !!message && mentionsUser(message, self.userId));
+  const Shape = look === "column" ? InColumn : InBubble;
+  return (
+    <article
+      {...person(row.bubble.userId)}
+      aria-label={name}
+      aria-describedby={textId}
+      data-seq={row.bubble.seq}
+      // For the arrows; see `steps.ts`.
+      tabIndex={-1}
+      className="group relative rounded-lg pointer-coarse:select-none"
+    >
+      <Shape
+        {...props}
+        isMention={isMention}
+        name={name}
+        textId={textId}
+        answered={answered}
+        echoSlot={
+          isNewest && delivery && <Echo delivery={delivery} rings={answered && look === "column"} />
+        }
+      />
+      {message && isMention && <MentionSensor message={message} />}
+      {delivery === "refused" && row.bubble.pending && (
+        <Failure
+          entry={row.bubble.pending}
+          className={look === "column" ? "pl-14" : "justify-end"}
+        />
+      )}
+      {delivery && (
+        <span data-testid="delivery" data-delivery={delivery} className="sr-only">
+          {t(`message.${delivery}`)}
+        </span>
+      )}
+    </article>
+  );
+});
+
+interface ShapeProps extends MessageRowProps {
+  readonly name: string;
+  readonly textId: string;
+  readonly isMention: boolean;
+  /** Whether the server has just taken it. */
+  readonly answered: boolean;
+  readonly echoSlot: ReactNode;
+}
+
+/**
+ * In one reading column: a face and a name above all that somebody wrote together. What calls the reader has
+ * the colour of who calls.
+ */
+function InColumn({ row, name, textId, readers, echoSlot, isAsked, isMention }: ShapeProps) {
+  const { bubble, first } = row;
+  return (
+    <div
+      className={cx(
+        "grid grid-cols-[2.25rem_minmax(0,1fr)] gap-x-3 rounded-lg pr-14 pl-2",
+        isMention ? "bg-tint/60" : "hover:bg-wash",
+        first ? "pt-1.75" : "pt-0.5",
+        row.last ? "pb-1.75" : "pb-0.5",
+      )}
+    >
+      {first ? (
+        <Avatar id={bubble.userId} name={name} className="mt-0.5 self-start" />
+      ) : (
+        <Time
+          at={bubble.at}
+          narrow
+          className="pt-1 text-right opacity-0 group-focus-within:opacity-100 group-hover:opacity-100"
+        />
+      )}
+      <div className="min-w-0">
+        {first && (
+          <p className="mb-px flex items-baseline gap-2 leading-5">
+            <Name name={name} className="text-sm" />
+            <StatusSign userId={bubble.userId} />
+            <Time at={bubble.at} />
+            <Edited row={row} />
+          </p>
+        )}
+        <Before row={row} className="items-start" />
+        <Said row={row} id={textId} className="w-fit max-w-full leading-6" />
+        <Under row={row} isAsked={isAsked} />
+        {!first && <Edited row={row} />}
+      </div>
+      <span className="absolute right-2 bottom-2 flex">
+        {readers.length > 0 ? <ReadBy readers={readers} /> : echoSlot}
+      </span>
+    </div>
+  );
+}
+
+/** In a talk: what the reader wrote on the right, what others did on the left. */
+function InBubble(props: ShapeProps) {
+  const { row, look, name, textId, isRead, readers, answered, echoSlot, isAsked } = props;
+  const t = useT();
+  const { bubble, first, mine } = row;
+  const seen = look === "direct" && mine && isRead && readers.length > 0;
+  return (
+    <div className={cx("px-2", first ? "pt-1.5" : "pt-0.5", row.last ? "pb-1" : "pb-0.5")}>
+      {first && !mine && look === "group" && (
+        <p className="mb-0.5 flex items-baseline gap-1.5 pl-10 leading-4.5">
+          <Name name={name} className="text-fine" />
+          <BotSign userId={row.bubble.userId} />
+        </p>
+      )}
+      <Before row={row} className={mine ? "items-end pl-16" : "items-start pr-16 pl-10"} />
+      <div className={cx("flex items-end gap-2", mine && "flex-row-reverse")}>
+        {!mine && (
+          <span className="w-8 shrink-0 self-start">
+            {first && <Avatar id={bubble.userId} name={name} size="bubble" />}
+          </span>
+        )}
+        <div
+          className={cx(
+            "relative min-w-0",
+            mine ? "max-w-[min(34rem,calc(100%-4rem))]" : "max-w-[min(34rem,calc(100%-6.25rem))]",
+          )}
+        >
+          <Said
+            row={row}
+            id={textId}
+            className={cx(
+              "rounded-bubble bg-tint px-3.25 py-1.75 leading-[1.4375rem]",
+              mine && "rounded-ee-[0.3125rem]",
+              !mine && first && look === "group" && "rounded-ss-[0.3125rem]",
+            )}
+          />
+          {answered && (
+            <span aria-hidden="true" className="echo-rings inset-0 size-auto rounded-bubble" />
+          )}
+        </div>
+        <span className={cx("flex shrink-0 flex-col text-xs leading-snug", mine && "items-end")}>
+          {seen ? (
+            <span className="font-semibold text-ink-soft">{t("message.read")}</span>
+          ) : (
+            echoSlot
+          )}
+          <Edited row={row} />
+          {row.showTime && <Time at={bubble.at} className="pb-0.75" />}
+        </span>
+      </div>
+      <div className={mine ? "flex flex-col items-end pl-16" : "pl-10"}>
+        <Under row={row} isAsked={isAsked} />
+      </div>
+      {look === "group" && readers.length > 0 && (
+        <span className="mt-1 flex justify-end">
+          <ReadBy readers={readers} />
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** Above what was written: the thread in which it stands, and what it answers. */
+function Before({
+  row,
+  className,
+}: {
+  readonly row: BubbleRow;
+  readonly className?: string | undefined;
+}) {
+  const slots = use(MessageSlotsContext);
+  const { message, pending } = row.bubble;
+  const { roomId = "", quoteSeq, threadSeq } = message ?? pending ?? {};
+  return quoteSeq === undefined && threadSeq === undefined ? null : (
+    <div className={cx("flex flex-col", className)}>
+      {threadSeq !== undefined && <slots.Thread roomId={roomId} rootSeq={threadSeq} />}
+      {quoteSeq !== undefined && <slots.Quote roomId={roomId} seq={quoteSeq} />}
+    </div>
+  );
+}
+
+/** The text, if there is one, and the files below it, which stay while the text is written anew. */
+function Said({
+  row,
+  id,
+  className,
+}: {
+  readonly row: BubbleRow;
+  readonly id: string;
+  readonly className: string;
+}) {
+  const { message, pending, content } = row.bubble;
+  const files = (message ?? pending)?.files;
+  const hasText = !files || (content !== "" && message?.messageType !== "file");
+  return (
+    <>
+      <Text row={row}>
+        {hasText && (
+          <Body
+            id={id}
+            content={content}
+            mentions={message?.mentions}
+            className={files ? cx("w-fit max-w-full", className) : className}
+          />
+        )}
+      </Text>
+      {files && (
+        <div id={hasText ? undefined : id}>
+          <Suspense fallback={<div style={{ height: heightOf(files) }} />}>
+            <Attachments files={files} />
+          </Suspense>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** What was written, with what other features put around it. */
+function Text({ row, children }: { readonly row: BubbleRow; readonly children: ReactNode }) {
+  const slots = use(MessageSlotsContext);
+  const { message } = row.bubble;
+  return message === undefined ? children : <slots.Text message={message}>{children}</slots.Text>;
+}
+
+function Under({ row, isAsked = false }: Pick<MessageRowProps, "row" | "isAsked">) {
+  const slots = use(MessageSlotsContext);
+  const { message } = row.bubble;
+  return message === undefined ? null : <slots.Under message={message} isAsked={isAsked} />;
+}
+
+function Edited({ row }: { readonly row: BubbleRow }) {
+  const t = useT();
+  return row.bubble.message?.editedAt === undefined ? null : (
+    <span className="shrink-0 text-xs whitespace-nowrap text-ink-faint">{t("message.edited")}</span>
+  );
+}
+
+function Name({ name, className }: { readonly name: string; readonly className: string }) {
+  return (
+    <bdi translate="no" className={cx("truncate font-semibold text-name", className)}>
+      {name}
+    </bdi>
+  );
+}
+
+/** `narrow` leaves out AM and PM, which do not fit under an avatar. */
+function Time({
+  at,
+  narrow,
+  className,
+}: {
+  readonly at: Date;
+  readonly narrow?: boolean;
+  readonly className?: string;
+}) {
+  const dates = useDates();
+  return (
+    <time
+      dateTime={at.toISOString()}
+      title={dates.full(at)}
+      className={cx("tabular shrink-0 text-xs whitespace-nowrap text-ink-faint", className)}
+    >
+      {narrow ? dates.time(at).replace(/\s\D+$/u, "") : dates.time(at)}
+    </time>
+  );
+}

@@ -1,0 +1,58 @@
+import type { Member } from "@kodama/client";
+import { useChatState } from "../../chat/context";
+import { nameOf } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { Avatar } from "../../ui/Avatar";
+import { Faces } from "../../ui/AvatarStack";
+import { Popover } from "../../ui/Popover";
+
+/** Up to how many people are named; of more the number is told. */
+const NAMED = 2;
+
+/** The faces of those who have read up to a message; behind them, all of their names. */
+export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
+  const t = useT();
+  // One string, so that the selector's result is stable.
+  const names = useChatState((state) =>
+    readers.map(({ userId, displayName }) => nameOf(state, userId) ?? displayName).join("\n"),
+  ).split("\n");
+  const [first, second] = names;
+  const label =
+    readers.length > NAMED || first === undefined
+      ? t("message.seen.count", { count: readers.length })
+      : second === undefined
+        ? t("message.seen.one", { name: first })
+        : t("message.seen.two", { first, second });
+  return (
+    <Popover
+      trigger={
+        <button
+          type="button"
+          title={label}
+          className="rounded-full outline-offset-2 max-md:-m-2 max-md:p-2"
+        >
+          <span className="sr-only">{label}</span>
+          <Faces people={readers} />
+        </button>
+      }
+      label={t("message.seen")}
+      className="quiet-scroll max-h-72 min-w-44 overflow-y-auto rounded-xl p-2 text-sm"
+    >
+      {() => (
+        <>
+          <h3 className="px-2 pt-0.5 pb-1.5 text-xs font-semibold text-ink-faint">
+            {t("message.seen")}
+          </h3>
+          <ul>
+            {readers.map(({ userId, displayName }, i) => (
+              <li key={userId} className="flex min-h-8 items-center gap-2 px-2">
+                <Avatar id={userId} name={displayName} size="tiny" />
+                <bdi translate="no">{names[i]}</bdi>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </Popover>
+  );
+}

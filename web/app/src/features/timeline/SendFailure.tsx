@@ -1,0 +1,42 @@
+import type { OutboxEntry } from "@kodama/client";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { refusalKey } from "../../requests/errors";
+import { Button } from "../../ui/Button";
+import { cx } from "../../ui/classes";
+import { loadRecovery } from "../composer/editor/Recoverable";
+
+/** Why the server did not take a message, and what can be done. */
+export function Failure({
+  entry,
+  className,
+}: {
+  readonly entry: OutboxEntry;
+  readonly className: string;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const { client } = chat;
+  const isArchived = useChatState((state) => state.rooms.get(entry.roomId)?.archived);
+  const recover = () => chat.attempt(async () => (await loadRecovery()).recoverEntry(chat, entry));
+  return (
+    <div className={cx("flex flex-wrap items-center gap-x-1 px-2 pb-1.5 text-fine", className)}>
+      <span role="alert" className="mr-1 text-danger">
+        {t(refusalKey(entry.refusal))}
+      </span>
+      <Button kind="quiet" className={SMALL} onClick={() => client.retry(entry.clientId)}>
+        {t("message.retry")}
+      </Button>
+      {entry.content !== "" && !isArchived && (
+        <Button kind="quiet" className={SMALL} onClick={recover}>
+          {t("message.edit")}
+        </Button>
+      )}
+      <Button kind="quiet" className={SMALL} onClick={() => client.discard(entry.clientId)}>
+        {t("message.discard")}
+      </Button>
+    </div>
+  );
+}
+
+const SMALL = "min-h-8 px-2 text-fine max-md:min-h-11";

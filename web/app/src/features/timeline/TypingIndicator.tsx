@@ -1,0 +1,53 @@
+import { useChatState } from "../../chat/context";
+import { useName } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { named, Sentence } from "../../i18n/Sentence";
+
+const NOBODY: readonly string[] = [];
+
+/** Who is writing; the line keeps its height when nobody is, so that nothing moves. */
+export function TypingLine({ roomId }: { readonly roomId: string }) {
+  const typing = useChatState((state) => state.typing.get(roomId)) ?? NOBODY;
+  const [first, second] = typing;
+  return (
+    <div
+      className="mx-auto h-6 w-full max-w-column px-5 text-xs text-ink-soft md:px-6"
+      aria-live="polite"
+    >
+      {first !== undefined && (
+        <span className="rise flex h-full items-center gap-2">
+          <span aria-hidden="true" className="flex gap-0.5">
+            {[0, 1, 2].map((dot) => (
+              <span
+                key={dot}
+                className="size-1.5 animate-[blink_1.2s_infinite] rounded-full bg-current nth-2:[animation-delay:150ms] nth-3:[animation-delay:300ms]"
+              />
+            ))}
+          </span>
+          <span className="truncate">
+            {typing.length > 2 ? (
+              <Several />
+            ) : second !== undefined ? (
+              <Two first={first} second={second} />
+            ) : (
+              <One userId={first} />
+            )}
+          </span>
+        </span>
+      )}
+    </div>
+  );
+}
+
+function One({ userId }: { readonly userId: string }) {
+  return <Sentence text={useT()("typing.one", { name: named(useName(userId)) })} />;
+}
+
+function Two({ first, second }: { readonly first: string; readonly second: string }) {
+  const names = { first: named(useName(first)), second: named(useName(second)) };
+  return <Sentence text={useT()("typing.two", names)} />;
+}
+
+function Several() {
+  return <span>{useT()("typing.many")}</span>;
+}

@@ -1,0 +1,74 @@
+import type { TimelineView } from "@kodama/client";
+import { act, renderHook } from "@testing-library/react";
+import { type ReactNode, useLayoutEffect } from "react";
+import { expect, it } from "vitest";
+import { message, room, SELF } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider, useChatState } from "../../chat/context";
+import { createChatStore } from "../../chat/store/store";
+import { useTimeline } from "./useTimeline";
+
+const known = room({ lastSeq: 1, readSeq: 1 });
+
+/** A conversation that was open in the last visit; each opening gets the next of the `answers`. */
+function open(...answers: readonly Partial<TimelineView>[]) {
+  const self = { userId: SELF, username: "self", displayName: "Self" };
+  const talk = { roomId: "r1", messages: [message(1, { content: "kept" })] };
+  const store = createChatStore(self, {
+    ...{ userId: SELF, rooms: [known], talk },
+    ...{ people: [], company: [], notify: [] },
+  });
+  const timelines = answers.map((answer) => {
+    const view = { messages: [], pending: [], ...answer };
+    return { subscribe: () => () => undefined, get: () => view, close: () => undefined };
+  });
+  const chat = { store, timeline: () => timelines.shift() } as unknown as Chat;
+  const wrapper = ({ children }: { readonly children: ReactNode }) => (
+    <ChatProvider value={chat}>{children}</ChatProvider>
+  );
+  const contents = (view: TimelineView) => view.messages.map(({ content }) => content);
+  const everShown = new Set<string>();
+  const { result } = renderHook(
+    () => {
+      const { view } = useTimeline(useChatState((state) => state.rooms.get("r1") ?? known));
+      useLayoutEffect(() => {
+        for (const content of contents(view)) {
+          everShown.add(content);
+        }
+      });
+      return view;
+    },
+    { wrapper },
+  );
+  return { store, everShown, shown: () => contents(result.current) };
+}
+
+const fresh = { status: "ready", messages: [message(1, { content: "fresh" })] } as const;
+
+it("shouldShowTheLastVisitUntilTheServerHasToldOfTheRooms", () => {
+  const { store, shown } = open(fresh);
+  expect(shown()).toEqual(["kept"]);
+  act(() => store.setState({ lastVisit: null, roomsStatus: "ready" }));
+  expect(shown()).toEqual(["fresh"]);
+});
+
+it("shouldNeverShowTheEndOfARoomThatOpensAnewAtWhatIsUnread", () => {
+  const end = { status: "ready", messages: [message(99, { content: "the end" })] } as const;
+  const unread = { status: "ready", messages: [message(2, { content: "unread" })] } as const;
+  const { store, everShown } = open(end, unread);
+  const rooms = new Map([["r1", room({ lastSeq: 99, readSeq: 1, unread: 98 })]]);
+  act(() => store.setState({ rooms, lastVisit: null, roomsStatus: "ready" }));
+  expect([...everShown]).toEqual(["kept", "unread"]);
+});
+
+it("shouldShowWhatIsThereWhenTheRoomsCouldNotBeRead", () => {
+  const { store, shown } = open(fresh);
+  act(() => store.setState({ roomsStatus: "failed" }));
+  expect(shown()).toEqual(["fresh"]);
+});
+
+it("shouldGoOnShowingTheLastVisitWithoutANetwork", () => {
+  const { store, shown } = open({ status: "failed" });
+  act(() => store.setState({ roomsStatus: "failed" }));
+  expect(shown()).toEqual(["kept"]);
+});

@@ -1,0 +1,70 @@
+import { ProblemError } from "@kodama/client";
+import { type ChangeEvent, useRef, useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Avatar } from "../../ui/Avatar";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { squareOf } from "./cropAvatar";
+
+/** The person's picture, which changes as soon as another is chosen. */
+export function PictureField() {
+  const t = useT();
+  const chat = useChat();
+  const self = useChatState((state) => state.self);
+  const file = useRef<HTMLInputElement>(null);
+  const changing = useAction();
+  const [unreadable, setUnreadable] = useState(false);
+  const choose = async ({ target }: ChangeEvent<HTMLInputElement>) => {
+    const [chosen] = target.files ?? [];
+    target.value = ""; // The same one can be chosen again.
+    if (chosen) {
+      setUnreadable(false);
+      await changing.run(async () => {
+        const picture = await squareOf(chosen);
+        await chat
+          .changeProfile((api) => api.setPicture(picture))
+          .catch((error: unknown) => {
+            if (!(error instanceof ProblemError && error.code === "invalid")) {
+              throw error;
+            }
+            setUnreadable(true);
+          });
+      });
+    }
+  };
+  return (
+    <div className="mb-5">
+      <div className="flex items-center gap-4">
+        <Avatar id={self.userId} name={self.displayName} size="large" />
+        <div className="flex min-w-0 flex-wrap gap-2">
+          <Button busy={changing.busy} onClick={() => file.current?.click()}>
+            {t("profile.picture.choose")}
+          </Button>
+          {self.pictureUrl !== undefined && (
+            <Button
+              kind="quiet"
+              disabled={changing.busy}
+              onClick={() =>
+                void changing.run(() => chat.changeProfile((api) => api.removePicture()))
+              }
+            >
+              {t("profile.picture.remove")}
+            </Button>
+          )}
+        </div>
+        <input
+          ref={file}
+          type="file"
+          accept="image/*"
+          hidden
+          aria-label={t("profile.picture.choose")}
+          onChange={(event) => void choose(event)}
+        />
+      </div>
+      {changing.error !== null && <ErrorNotice>{changing.error}</ErrorNotice>}
+      {unreadable && <ErrorNotice>{t("profile.picture.form")}</ErrorNotice>}
+    </div>
+  );
+}

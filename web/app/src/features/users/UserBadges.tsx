@@ -1,0 +1,31 @@
+import { useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+
+/** The emoji of what somebody is doing, with its words for who rests on it or listens; or that it is a program. */
+export function StatusSign({ userId }: { readonly userId: string }) {
+  const { status, deactivated } = useChatState((state) => state.people.get(userId)) ?? {};
+  if (deactivated || status?.emoji === undefined) {
+    return <BotSign userId={userId} />;
+  }
+  const label = status.text ?? status.emoji;
+  return (
+    <span role="img" aria-label={label} title={label} translate="no" className="shrink-0">
+      {status.emoji}
+    </span>
+  );
+}
+
+/** Marks a bot or a deactivated user beside the name. */
+export function BotSign({ userId }: { readonly userId: string }) {
+  const { bot, deactivated } = useChatState((state) => state.people.get(userId)) ?? {};
+  return (bot || deactivated) && <BotMark deactivated={deactivated} />;
+}
+
+export function BotMark({ deactivated }: { readonly deactivated?: boolean | undefined }) {
+  const t = useT();
+  return (
+    <span className="shrink-0 rounded-md bg-press px-1.5 text-xs leading-4.5 font-normal text-ink-soft">
+      {t(deactivated ? "presence.deactivated" : "bot")}
+    </span>
+  );
+}

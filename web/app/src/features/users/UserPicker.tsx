@@ -1,0 +1,173 @@
+import type { User } from "@kodama/client";
+import { Check, X } from "lucide-react";
+import { useCallback, useId, useRef, useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { describe } from "../../requests/errors";
+import { useSearch } from "../../requests/useSearch";
+import { fold } from "../../text/fold";
+import { Avatar } from "../../ui/Avatar";
+import { cx } from "../../ui/classes";
+import { isDesk } from "../../ui/focus";
+import { CHOICE, useChoices } from "../../ui/listNavigation";
+import { ErrorNotice } from "../../ui/Notice";
+import { Spinner } from "../../ui/Spinner";
+import { BotSign } from "./UserBadges";
+
+/** Finds people by name and chooses some; with `single`, choosing one is all there is to do. */
+export function PeoplePicker({
+  chosen,
+  onChange,
+  single = false,
+  excluded,
+}: {
+  readonly chosen: readonly User[];
+  readonly onChange: (users: readonly User[]) => void;
+  readonly single?: boolean;
+  /** Who cannot be chosen, because they are in already. */
+  readonly excluded?: ReadonlySet<string>;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const id = useId();
+  const selfId = useChatState((state) => state.self.userId);
+  const [query, setQuery] = useState("");
+  const find = useCallback(
+    (text: string, signal: AbortSignal) =>
+      chat.people.find(text.replace(/^@/, ""), { signal, limit: 30 }),
+    [chat],
+  );
+  const found = useSearch<User>(query.trim(), find);
+  // One who is chosen alone is talked to, which most programs do not understand.
+  const shown = found.items.filter(
+    (user) => user.userId !== selfId && !user.deactivated && !(single && user.bot),
+  );
+  const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
+  const labelOf = ({ userId, displayName, username }: User) =>
+    [...chosen, ...shown].some(
+      (one) => one.userId !== userId && fold(one.displayName) === fold(displayName),
+    )
+      ? `${displayName} (@${username})`
+      : displayName;
+  const choices = useChoices<HTMLDivElement>();
+  const field = useRef<HTMLInputElement>(null);
+  const toggle = (user: User) => {
+    if (query !== "") {
+      // On to the next one; whoever was chosen may not be in the list then, and cannot keep the focus.
+      setQuery("");
+      if (isDesk()) {
+        field.current?.focus();
+      }
+    }
+    if (single) {
+      onChange([user]);
+    } else if (isChosen(user)) {
+      onChange(chosen.filter((other) => other.userId !== user.userId));
+    } else {
+      onChange([...chosen, user]);
+    }
+  };
+
+  return (
+    <div ref={choices} className="[--around:var(--surface)]">
+      <label htmlFor={id} className="mb-1.5 block text-sm font-semibold">
+        {t("create.people")}
+      </label>
+      {!single && chosen.length > 0 && (
+        <ul className="mb-2 flex flex-wrap gap-1.5">
+          {chosen.map((user) => (
+            <li
+              key={user.userId}
+              className="inline-flex max-w-full items-center gap-1 rounded-full bg-selected py-0.5 pr-1 pl-3 text-sm"
+            >
+              <span translate="no" className="truncate">
+                {labelOf(user)}
+              </span>
+              <button
+                type="button"
+                aria-label={t("create.people.remove", { name: labelOf(user) })}
+                onClick={() => toggle(user)}
+                className="flex size-7 shrink-0 items-center justify-center rounded-full hover:bg-hover"
+              >
+                <X size={14} aria-hidden="true" />
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+      <input
+        ref={field}
+        id={id}
+        type="search"
+        data-autofocus
+        value={query}
+        autoComplete="off"
+        placeholder={t("create.people.search")}
+        onChange={(event) => setQuery(event.target.value)}
+        onKeyDown={(event) => {
+          // Enter in here looks for people; it must not submit what is around it.
+          if (event.key === "Enter") {
+            event.preventDefault();
+          }
+        }}
+        className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
+      />
+      <div
+        aria-busy={found.searching}
+        className="quiet-scroll mt-2 h-56 overflow-y-auto rounded-lg border border-line p-1"
+      >
+        {found.failure != null && <ErrorNotice>{describe(found.failure, t)}</ErrorNotice>}
+        {found.searching && shown.length === 0 ? (
+          <div className="flex h-full items-center justify-center">
+            <Spinner label={t("search.searching")} />
+          </div>
+        ) : shown.length === 0 ? (
+          <p className="flex h-full items-center justify-center text-sm text-ink-faint">
+            {t("create.people.none")}
+          </p>
+        ) : (
+          <ul>
+            {shown.map((user) => {
+              const member = excluded?.has(user.userId) ?? false;
+              return (
+                <li key={user.userId}>
+                  <button
+                    {...CHOICE}
+                    type="button"
+                    aria-disabled={member}
+                    aria-pressed={single ? undefined : isChosen(user)}
+                    onClick={() => !member && toggle(user)}
+                    className={cx(
+                      "flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-left hover:bg-hover",
+                      isChosen(user) && "bg-selected",
+                      member && "cursor-default opacity-60 hover:bg-transparent",
+                    )}
+                  >
+                    <Avatar id={user.userId} name={user.displayName} />
+                    <span className="min-w-0 flex-1">
+                      <span className="flex gap-1.5 text-sm font-medium">
+                        <span translate="no" className="truncate">
+                          {member ? labelOf(user) : user.displayName}
+                        </span>
+                        <BotSign userId={user.userId} />
+                      </span>
+                      <span
+                        translate={member ? undefined : "no"}
+                        className="block truncate text-xs text-ink-faint"
+                      >
+                        {member ? t("invite.member") : `@${user.username}`}
+                      </span>
+                    </span>
+                    {isChosen(user) && (
+                      <Check size={17} aria-hidden="true" className="mr-1 text-accent-text" />
+                    )}
+                  </button>
+                </li>
+              );
+            })}
+          </ul>
+        )}
+      </div>
+    </div>
+  );
+}

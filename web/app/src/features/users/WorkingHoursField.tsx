@@ -1,0 +1,77 @@
+import type { WorkingHours } from "@kodama/client";
+import { useId } from "react";
+import { useT } from "../../i18n/i18n";
+import { Switch } from "../../ui/Setting";
+import { Days } from "../../ui/WeekdayPicker";
+
+/** When the person works, by the clock of where they are now. */
+export function HoursField({
+  hours,
+  onChange,
+}: {
+  readonly hours: WorkingHours | null;
+  readonly onChange: (hours: WorkingHours | null) => void;
+}) {
+  const t = useT();
+  const id = useId();
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  return (
+    <fieldset>
+      <div className="flex items-center justify-between gap-4">
+        <legend id={id} className="text-sm font-semibold">
+          {t("profile.hours")}
+        </legend>
+        <Switch
+          label={t("profile.hours")}
+          isOn={hours !== null}
+          onChange={(isOn) =>
+            onChange(isOn ? { days: [1, 2, 3, 4, 5], from: "09:00", to: "18:00", timeZone } : null)
+          }
+        />
+      </div>
+      <p className="phrases mt-1 text-[0.8125rem] text-ink-faint">{t("profile.hours.hint")}</p>
+      {hours !== null && (
+        <div className="mt-2.5 flex flex-wrap items-center gap-x-4 gap-y-2.5">
+          <Days
+            label={t("profile.hours.days")}
+            days={hours.days}
+            onChange={(days) => onChange({ ...hours, days })}
+          />
+          <div className="flex items-center gap-2">
+            <Time
+              label={t("profile.hours.from")}
+              value={hours.from}
+              onChange={(from) => from !== hours.to && onChange({ ...hours, from, timeZone })}
+            />
+            <span aria-hidden="true">–</span>
+            <Time
+              label={t("profile.hours.to")}
+              value={hours.to}
+              onChange={(to) => to !== hours.from && onChange({ ...hours, to, timeZone })}
+            />
+          </div>
+        </div>
+      )}
+    </fieldset>
+  );
+}
+
+function Time({
+  label,
+  value,
+  onChange,
+}: {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}) {
+  return (
+    <input
+      type="time"
+      aria-label={label}
+      value={value}
+      onChange={(event) => event.target.value !== "" && onChange(event.target.value)}
+      className="h-10 min-w-0 rounded-lg border border-edge bg-raise px-3 md:h-9"
+    />
+  );
+}

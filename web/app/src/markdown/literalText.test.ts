@@ -1,0 +1,108 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { parse, plainText } from "./parse";
+import { read } from "./parser";
+
+/** Everything that is shown, and all that was typed between it. */
+function taken(source: string): { readonly shown: string; readonly marks: string } {
+  let shown = "";
+  let marks = "";
+  let at = 0;
+  for (const { from, to } of read(source).shown) {
+    marks += source.slice(at, from);
+    shown += source.slice(from, to);
+    at = to;
+  }
+  return { shown, marks: marks + source.slice(at) };
+}
+
+/** One text a line, below the name of its kind. */
+const AS_TYPED = readFileSync(join(import.meta.dirname, "as-typed.txt"), "utf8")
+  .split("\n")
+  .filter((line) => line !== "" && !line.startsWith("== "));
+
+describe("what people type stays what they typed", () => {
+  it.each([
+    ...AS_TYPED,
+    "+ a\n+ b",
+    ">>> import os\n>>> os.getcwd()",
+    "Answers:\n2. yes\n5. no",
+    "1. yes\n\n3. no",
+    "・a\n・b",
+    ">a\n>b",
+    "a\n===\nb\n---",
+    "a | b\n---",
+    "```\nnot closed",
+    "Name\tMenge\n\tApfel\t\t3",
+    "    indented\n  text  with   blanks  ",
+    "a\n\n\n\nb",
+  ])("%j", (source) => {
+    expect(taken(source)).toEqual({ shown: source, marks: "" });
+  });
+
+  it.each([
+    ["1) a\n2) b", "1) a 2) b"],
+    ["2. yes\n5. no", "2. yes 5. no"],
+    ["007. a\n008. b", "007. a 008. b"],
+  ])("shouldTellTheNumbersThatWereTypedIn %j", (source, expected) => {
+    expect(plainText(source)).toBe(expected);
+  });
+
+  it("shouldTakeABackslashOnlyFromBeforeAMarkThatWouldHaveWorked", () => {
+    expect(taken("\\*plain\\* 2\\*3 \\[a](https://example.com)")).toEqual({
+      shown: "*plain* 2\\*3 [a](https://example.com)",
+      marks: "\\\\\\",
+    });
+    expect(taken("\\- a\n\\- b")).toEqual({ shown: "- a\n- b", marks: "\\\\" });
+  });
+
+  it("shouldLoseNothingOfAnyText", () => {
+    const random = seeded(20_260_401);
+    const pick = <T>(from: readonly T[]) => from[Math.floor(random() * from.length)] as T;
+    for (let i = 0; i < 600; i++) {
+      const source = Array.from({ length: 1 + Math.floor(random() * 24) }, () => pick(PIECES)).join(
+        "",
+      );
+      const { shown, marks } = taken(source);
+      const ofTree = textOf(parse(source));
+
+      // In one order, nothing twice, and nothing but marks and the blanks around them is missing.
+      expect(ofTree, JSON.stringify(source)).toBe(shown);
+      expect(marks, JSON.stringify(source)).toMatch(MARKS);
+    }
+  });
+});
+
+const PIECES = [
+  ..."*_~`>#+-=|\\[]()<>&!:./'\"0123 \n\t",
+  ..."**|__|~~|```|> |- |* |+ |1. |2) |007. |\n\n|\n> |\n- |\n- a\n- |\n1. a\n2. |\n```\n|```js\n|](https://a.bc)".split(
+    "|",
+  ),
+  ..."|a|b\n|-|-|\n|c|d|\n¦](x)¦\\*¦\\_¦\\|¦https://a.bc/d_e¦https://例え.jp/日本語".split("¦"),
+  ..."a,word,日本,です,강조,는,ไทย,العربية,é,e\u0301,か\u3099,👍,👩‍👩‍👧,❤️,「,」,。,（,）,＊,＞,\uFEFF,\u0000,\u200b".split(
+    ",",
+  ),
+];
+
+/** Signs, and what stands beside them: an address behind its name, the word behind a fence. */
+const MARKS = /^(?:\s|[*_~`>\\|:()[\]-]|\d+[.)]|https:\/\/a\.bc|```[\w+#.-]+)*$/u;
+
+function seeded(seed: number): () => number {
+  let state = seed;
+  return () => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return state / 2 ** 32;
+  };
+}
+
+/** All texts of a tree in their order. */
+function textOf(tree: unknown): string {
+  if (Array.isArray(tree)) {
+    return tree.map(textOf).join("");
+  }
+  const { kind, text, children, items, rows } = tree as Record<string, unknown>;
+  return kind === "break"
+    ? "\n"
+    : ((text as string | undefined) ?? textOf(children ?? items ?? rows));
+}

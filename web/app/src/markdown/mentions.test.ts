@@ -1,0 +1,52 @@
+import type { Mention } from "@kodama/client";
+import { expect, test } from "vitest";
+import { withNames } from "./mentions";
+import { parse, plainText } from "./parse";
+
+/** What is marked as a name in what a text shows, and whom it means. */
+function marked(source: string, ...mentions: Mention[]): unknown[] {
+  const found: unknown[] = [];
+  JSON.stringify(withNames(parse(source), source, mentions), (_, value) => {
+    if (value?.kind === "name") {
+      found.push([value.text, value.userId]);
+    }
+    return value;
+  });
+  return found;
+}
+
+test("names are marked where they mean somebody, counted in characters", () => {
+  expect(
+    marked("🎉はい@annさん、@all", { from: 3, to: 7, userId: "1" }, { from: 10, to: 14 }),
+  ).toEqual([
+    ["@ann", "1"],
+    ["@all", null],
+  ]);
+});
+
+test("the same letters elsewhere are none", () => {
+  const source = "`@ann` mail@ann **@ann** @anna";
+  const from = source.indexOf("**@ann") + 2;
+  const once = withNames(parse(source), source, [{ from, to: from + 4, userId: "1" }]);
+  expect(marked(source, { from, to: from + 4, userId: "1" })).toEqual([["@ann", "1"]]);
+  expect(JSON.stringify(once)).toContain('"kind":"strong","children":[{"kind":"name"');
+});
+
+test("a name in the address of a link is never marked and hides no later mention", () => {
+  expect(marked("https://x.test/@ann", { from: 15, to: 19, userId: "1" })).toEqual([]);
+  expect(marked("[a](https://x.test/@ann) @ann", { from: 25, to: 29, userId: "1" })).toEqual([
+    ["@ann", "1"],
+  ]);
+});
+
+test("plain text has the display names of known users", () => {
+  const people = new Map([["1", { userId: "1", username: "aiko", displayName: "Aiko *Mori*" }]]);
+  const mentions = [
+    { from: 2, to: 7, userId: "1" },
+    { from: 10, to: 14, userId: "2" },
+    { from: 15, to: 19 },
+  ];
+  expect(plainText("**@aiko** @ken @all `@aiko`", mentions, people)).toBe(
+    "@Aiko *Mori* @ken @all @aiko",
+  );
+});

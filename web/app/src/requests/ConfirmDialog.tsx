@@ -1,0 +1,43 @@
+import { useT } from "../i18n/i18n";
+import { Button } from "../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../ui/Dialog";
+import { ErrorNotice } from "../ui/Notice";
+import { useAction } from "./useAction";
+
+/** Asks before something that cannot simply be taken back. */
+export function ConfirmDialog({
+  title,
+  hint,
+  action,
+  onClose,
+  onConfirm,
+}: {
+  readonly title: string;
+  readonly hint: string;
+  /** What the button that does it says. */
+  readonly action: string;
+  readonly onClose: () => void;
+  readonly onConfirm: () => Promise<unknown>;
+}) {
+  const t = useT();
+  const doing = useAction();
+  return (
+    <Dialog open onClose={onClose} title={title} hint={hint}>
+      {doing.error !== null && (
+        <DialogBody>
+          <ErrorNotice>{doing.error}</ErrorNotice>
+        </DialogBody>
+      )}
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.cancel")}</Button>
+        <Button
+          kind="danger"
+          busy={doing.busy}
+          onClick={() => void doing.run(onConfirm).then((done) => done && onClose())}
+        >
+          {action}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

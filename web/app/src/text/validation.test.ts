@@ -1,0 +1,17 @@
+import { describe, expect, it } from "vitest";
+import { isDisplayName, isRoomName } from "./validation";
+
+describe("names", () => {
+  it.each(["", " \u3000", "\u200b\u2060", "\u3164", "\u2800", "\ufe0f\u200d", "a\nb"])(
+    "shouldRefuse %j",
+    (name) => {
+      expect(isDisplayName(name)).toBe(false);
+      expect(isRoomName(name)).toBe(false);
+    },
+  );
+
+  it.each(["a", " 木霊 ", "👨‍👩‍👧", "❤️", "می\u200cخواهم"])("shouldTake %j", (name) => {
+    expect(isDisplayName(name)).toBe(true);
+    expect(isRoomName(name)).toBe(true);
+  });
+});

@@ -1,0 +1,86 @@
+import { fireEvent, render, screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it, vi } from "vitest";
+import { until } from "../../test/until";
+import { CHOICE, READING, useChoices } from "./listNavigation";
+
+function Switcher({
+  busy = false,
+  kind = CHOICE,
+  names,
+  onChoose,
+}: {
+  readonly busy?: boolean;
+  readonly kind?: typeof CHOICE | typeof READING;
+  readonly names: readonly string[];
+  readonly onChoose: (name: string) => void;
+}) {
+  const choices = useChoices<HTMLDivElement>();
+  return (
+    <div ref={choices}>
+      <input type="search" />
+      <div aria-busy={busy}>
+        {names.map((name) => (
+          <button key={name} type="button" {...kind} onClick={() => onChoose(name)}>
+            {name}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+describe("useChoices", () => {
+  it("shouldGoFromTheFieldIntoTheListAndBackWithArrows", async () => {
+    render(<Switcher names={["Ann", "Ben"]} onChoose={vi.fn()} />);
+    const field = screen.getByRole("searchbox");
+    await userEvent.click(field);
+    await userEvent.keyboard("{ArrowDown}");
+    expect(screen.getByRole("button", { name: "Ann" })).toHaveFocus();
+    await userEvent.keyboard("{ArrowDown}{ArrowDown}");
+    expect(screen.getByRole("button", { name: "Ben" })).toHaveFocus();
+    await userEvent.keyboard("{ArrowUp}{ArrowUp}");
+    expect(field).toHaveFocus();
+  });
+
+  it("shouldTakeTheFirstOnEnterOnceSomethingIsTyped", async () => {
+    const onChoose = vi.fn();
+    render(<Switcher names={["Ann", "Ben"]} onChoose={onChoose} />);
+    const field = screen.getByRole("searchbox");
+    await userEvent.type(field, "{Enter}");
+    expect(onChoose).not.toHaveBeenCalled();
+    await userEvent.type(field, "an{Enter}");
+    expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ann");
+  });
+
+  it("shouldGoToWhatIsReadBeforeItIsTaken", async () => {
+    const onChoose = vi.fn();
+    render(<Switcher kind={READING} names={["Ann", "Ben"]} onChoose={onChoose} />);
+    await userEvent.type(screen.getByRole("searchbox"), "an{Enter}");
+    expect(screen.getByRole("button", { name: "Ann" })).toHaveFocus();
+    expect(onChoose).not.toHaveBeenCalled();
+    await userEvent.keyboard("{Enter}");
+    expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ann");
+  });
+
+  it("shouldNotTakeWhatAnEarlierWordHasFound", async () => {
+    const onChoose = vi.fn();
+    const view = render(<Switcher busy names={["Ann"]} onChoose={onChoose} />);
+    await userEvent.type(screen.getByRole("searchbox"), "ben{Enter}");
+    expect(onChoose).not.toHaveBeenCalled();
+    view.rerender(<Switcher names={["Ben"]} onChoose={onChoose} />);
+    await until(() => expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ben"));
+  });
+
+  it("shouldLeaveTheKeysOfACompositionAlone", async () => {
+    const onChoose = vi.fn();
+    render(<Switcher names={["Ann"]} onChoose={onChoose} />);
+    const field = screen.getByRole("searchbox");
+    await userEvent.type(field, "あん");
+    fireEvent.keyDown(field, { key: "Enter", keyCode: 229 });
+    fireEvent.keyDown(field, { key: "Enter", isComposing: true });
+    fireEvent.keyDown(field, { key: "ArrowDown", isComposing: true });
+    expect(onChoose).not.toHaveBeenCalled();
+    expect(field).toHaveFocus();
+  });
+});

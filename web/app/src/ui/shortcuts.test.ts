@@ -1,0 +1,41 @@
+import { expect, test, vi } from "vitest";
+import { en } from "../i18n/en";
+import { COMMANDS, onCommands } from "./shortcuts";
+
+test.each(["enterSends", "enterBreaks"])("no key means two things, where %s", (setting) => {
+  const keys = COMMANDS.filter(({ when }) =>
+    ["always", "onMessage", "whileEmpty", setting].includes(when),
+  ).flatMap((command) => [...command.keys]);
+
+  expect(keys.length).toBeGreaterThan(8);
+  expect(new Set(keys).size).toBe(keys.length);
+});
+
+test("every command has a name that people can read", () => {
+  expect(COMMANDS.filter(({ label }) => !(label in en))).toEqual([]);
+});
+
+function press(key: string, init: KeyboardEventInit = {}): KeyboardEvent {
+  const event = new KeyboardEvent("keydown", { key, cancelable: true, ...init });
+  dispatchEvent(event);
+  return event;
+}
+
+test("a press does what the table says, and nothing while somebody converts kana", () => {
+  const search = vi.fn();
+  const close = vi.fn(() => false);
+  const end = onCommands({ search, close });
+
+  expect(press("k", { ctrlKey: true }).defaultPrevented).toBe(true);
+  expect(press("K", { metaKey: true }).defaultPrevented).toBe(true);
+  press("k");
+  press("k", { ctrlKey: true, altKey: true });
+  press("k", { ctrlKey: true, isComposing: true });
+  expect(search).toHaveBeenCalledTimes(2);
+
+  expect(press("Escape").defaultPrevented).toBe(false);
+  expect(close).toHaveBeenCalledOnce();
+  end();
+  press("Escape");
+  expect(close).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,87 @@
+import { isComposing } from "./composing";
+
+/**
+ * What the keyboard does: one table that the keys themselves and the list of shortcuts both read.
+ * `Mod` is Ctrl, and ⌘ on a Mac. `when` says where a key has that meaning; a message's letters, for
+ * one, mean nothing while somebody types.
+ */
+export const COMMANDS = [
+  { name: "search", keys: ["Mod+K"], when: "always", label: "keys.search" },
+  { name: "previousRoom", keys: ["Alt+ArrowUp"], when: "always", label: "keys.rooms" },
+  { name: "nextRoom", keys: ["Alt+ArrowDown"], when: "always", label: "keys.rooms" },
+  { name: "previousUnread", keys: ["Alt+Shift+ArrowUp"], when: "always", label: "keys.unread" },
+  { name: "nextUnread", keys: ["Alt+Shift+ArrowDown"], when: "always", label: "keys.unread" },
+  { name: "nextPart", keys: ["F6"], when: "always", label: "keys.part" },
+  { name: "previousPart", keys: ["Shift+F6"], when: "always", label: "keys.part" },
+  { name: "close", keys: ["Escape"], when: "always", label: "keys.close" },
+  { name: "shortcuts", keys: ["Mod+/"], when: "always", label: "keys.this" },
+  { name: "editLast", keys: ["ArrowUp"], when: "whileEmpty", label: "keys.editLast" },
+  { name: "reactOften", keys: ["1", "2", "3", "4"], when: "onMessage", label: "keys.often" },
+  { name: "react", keys: ["R"], when: "onMessage", label: "message.react" },
+  { name: "quote", keys: ["Q"], when: "onMessage", label: "message.quote" },
+  { name: "thread", keys: ["T"], when: "onMessage", label: "message.thread" },
+  { name: "save", keys: ["S"], when: "onMessage", label: "message.save" },
+  { name: "markUnread", keys: ["U"], when: "onMessage", label: "message.markUnread" },
+  { name: "copyLink", keys: ["L"], when: "onMessage", label: "message.copyLink" },
+  { name: "pin", keys: ["P"], when: "onMessage", label: "keys.pin" },
+  { name: "edit", keys: ["E"], when: "onMessage", label: "message.edit" },
+  { name: "delete", keys: ["Delete"], when: "onMessage", label: "message.delete" },
+  { name: "send", keys: ["Enter", "Mod+Enter"], when: "enterSends", label: "keys.send" },
+  { name: "break", keys: ["Shift+Enter"], when: "enterSends", label: "keys.break" },
+  { name: "send", keys: ["Mod+Enter"], when: "enterBreaks", label: "keys.send" },
+  { name: "break", keys: ["Enter"], when: "enterBreaks", label: "keys.break" },
+] as const satisfies readonly {
+  readonly name: string;
+  readonly keys: readonly string[];
+  readonly when: "always" | "onMessage" | "whileEmpty" | "enterSends" | "enterBreaks";
+  readonly label: string;
+}[];
+
+export type Command = (typeof COMMANDS)[number];
+type When = Command["when"];
+type NameOf<W extends When> = Extract<Command, { readonly when: W }>["name"];
+
+/** The letter that does this on a message, if there is one. */
+export function letterOf(name: string): string | undefined {
+  const keys = COMMANDS.find((command) => command.name === name)?.keys;
+  return keys?.find((key) => key.length === 1);
+}
+
+/** How a press is written in the table. */
+function pressed(event: KeyboardEvent): string {
+  return [
+    event.ctrlKey || event.metaKey ? "Mod" : "",
+    event.altKey ? "Alt" : "",
+    // A layout may need Shift for the sign itself.
+    event.shiftKey && !/^[^\p{L}\p{N}]$/u.test(event.key) ? "Shift" : "",
+    event.key.length === 1 ? event.key.toUpperCase() : event.key,
+  ]
+    .filter(Boolean)
+    .join("+");
+}
+
+/**
+ * Does what the keys say that hold everywhere, or in one case, as far as there is something to do here: an action that
+ * answers `false` leaves the press to others. The answer ends that.
+ */
+export function onCommands<W extends When = "always">(
+  actions: { readonly [Name in NameOf<W>]?: (event: KeyboardEvent) => unknown },
+  where?: W,
+): () => void {
+  const wanted = new Map<string, (event: KeyboardEvent) => unknown>(Object.entries(actions));
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.defaultPrevented || isComposing(event)) {
+      return;
+    }
+    const press = pressed(event);
+    for (const { name, keys, when } of COMMANDS) {
+      const isMeant = when === (where ?? "always") && (keys as readonly string[]).includes(press);
+      const act = isMeant ? wanted.get(name) : undefined;
+      if (act && act(event) !== false) {
+        event.preventDefault();
+      }
+    }
+  };
+  addEventListener("keydown", onKeyDown);
+  return () => removeEventListener("keydown", onKeyDown);
+}

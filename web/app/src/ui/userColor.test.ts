@@ -1,0 +1,115 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { hue, person, recallHues, tellApart } from "./userColor";
+
+const IDS = Array.from({ length: 2_000 }, (_, i) => String(7_234_881_920_114_688n + BigInt(i)));
+const HUES = [...new Set(IDS.map(hue))].sort((a, b) => a - b);
+const STYLES = readFileSync(join(import.meta.dirname, "../styles.css"), "utf8");
+const [LIGHT = "", DARK = ""] = STYLES.split(':root[data-theme="dark"]');
+
+test("a person keeps their hue", () => {
+  expect(hue("42")).toBe(hue("42"));
+  expect(person("42").style).toEqual({ "--hue": `var(--hue-42, ${hue("42")})` });
+});
+
+/** The hue that somebody has on the page. */
+function shown(userId: string): number {
+  return Number(document.documentElement.style.getPropertyValue(`--hue-${userId}`) || hue(userId));
+}
+
+test("people in one room differ, and the first keeps their own", () => {
+  const alike = IDS.filter((id) => hue(id) === hue(IDS[0] ?? "")).slice(0, 10);
+  const [first = ""] = alike;
+  tellApart([...alike].reverse(), alike);
+  const hues = alike.map(shown);
+  expect(new Set(hues).size).toBe(alike.length);
+  expect(shown(first)).toBe(hue(first));
+
+  tellApart(alike, alike);
+  expect(alike.map(shown)).toEqual(hues);
+  document.documentElement.removeAttribute("style");
+  recallHues();
+  expect(alike.map(shown)).toEqual(hues);
+});
+
+test("who gets another hue gets one that nobody has who is known", () => {
+  const [one = "", other = ""] = IDS.filter((id) => hue(id) === hue(IDS[1] ?? "")).slice(20);
+  const known = IDS.filter((id) => hue(id) !== 225).slice(0, 200);
+  tellApart([one, other], known);
+  expect(shown(other)).toBe(225);
+});
+
+test("a room of more people than there are hues stays as it is", () => {
+  const many = IDS.slice(1_000, 1_030);
+  tellApart(many, many);
+  expect(many.map(shown)).toEqual(many.map(hue));
+});
+
+test("people spread evenly over hues that differ", () => {
+  const most = Math.max(...HUES.map((one) => IDS.filter((id) => hue(id) === one).length));
+  const apart = HUES.map((one, i) => ((HUES[(i + 1) % HUES.length] ?? 0) - one + 360) % 360);
+
+  expect(HUES.length).toBeGreaterThan(8);
+  expect(most).toBeLessThan((1.3 * IDS.length) / HUES.length);
+  expect(Math.min(...apart)).toBeGreaterThanOrEqual(20);
+});
+
+test.each([
+  ["light", LIGHT],
+  ["dark", DARK],
+])("every hue can be read in %s colours", (_, theme) => {
+  const white = 1;
+  const paper = ofHex(value(theme, "--paper"));
+  const ground = ofHex(value(theme, "--ground"));
+  const ink = ofHex(value(theme, "--ink"));
+  for (const degrees of HUES) {
+    const [face, name, tint] = ["--face-lc", "--name-lc", "--tint-lc"].map((part) => {
+      const [l = 0, c = 0] = value(theme, part).split(" ").map(Number);
+      return ofOklch(l, c, degrees);
+    }) as [number, number, number];
+
+    expect(contrast(face, white)).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(name, paper)).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(name, ground)).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(name, tint)).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(ink, tint)).toBeGreaterThanOrEqual(7);
+  }
+});
+
+function value(theme: string, name: string): string {
+  return new RegExp(`${name}: ([^;]+);`).exec(theme)?.[1] ?? "";
+}
+
+function contrast(a: number, b: number): number {
+  return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
+}
+
+/** Relative luminance, as WCAG 2.2 defines it. */
+function luminance(linear: readonly number[]): number {
+  const [r = 0, g = 0, b = 0] = linear.map((one) => Math.min(1, Math.max(0, one)));
+  return 0.2126 * r + 0.7152 * g + 0.0722 * b;
+}
+
+function ofHex(hex: string): number {
+  return luminance(
+    [1, 3, 5].map((at) => {
+      const part = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
+      return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
+    }),
+  );
+}
+
+/** By the matrices of CSS Color 4. */
+function ofOklch(lightness: number, chroma: number, degrees: number): number {
+  const a = chroma * Math.cos((degrees * Math.PI) / 180);
+  const b = chroma * Math.sin((degrees * Math.PI) / 180);
+  const l = (lightness + 0.3963377774 * a + 0.2158037573 * b) ** 3;
+  const m = (lightness - 0.1055613458 * a - 0.0638541728 * b) ** 3;
+  const s = (lightness - 0.0894841775 * a - 1.291485548 * b) ** 3;
+  return luminance([
+    4.0767416621 * l - 3.3077115913 * m + 0.2309699292 * s,
+    -1.2684380046 * l + 2.6097574011 * m - 0.3413193965 * s,
+    -0.0041960863 * l - 0.7034186147 * m + 1.707614701 * s,
+  ]);
+}

@@ -1,0 +1,133 @@
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, inject, test } from "vitest";
+import { launch, Visitor } from "../src/browser.js";
+import { skipIfMissing } from "../src/executables.js";
+import { API_KEY } from "../src/server.js";
+
+/** The examples of live events, as somebody starts them. */
+const EXAMPLES = join(import.meta.dirname, "../../../examples/live");
+
+let browser: Browser;
+let running: ChildProcess | undefined;
+
+beforeAll(async () => {
+  browser = await launch();
+});
+afterEach(async () => {
+  // A page that stays open goes on drawing what its room says.
+  await Promise.all(browser.contexts().map((context) => context.close()));
+  if (running) {
+    running.kill();
+    await once(running, "exit");
+    running = undefined;
+  }
+});
+afterAll(async () => {
+  await browser.close();
+});
+
+/** Starts an example, and says where its page is. */
+async function start(name: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
+  running = spawn(process.execPath, [join(EXAMPLES, name, "start.mjs")], {
+    env: { ...process.env, KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0", ...env },
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const lines = createInterface({ input: running.stdout as NodeJS.ReadableStream });
+  const [url] = await once(lines, "line");
+  return url;
+}
+
+async function visit(url: string): Promise<Page> {
+  const { page } = await Visitor.open(browser, url);
+  await page.goto("/");
+  return page;
+}
+
+const visitTwice = (url: string) => Promise.all([visit(url), visit(url)]);
+
+test("should show a live room with a score, hearts and a chat", async () => {
+  const [one, other] = await visitTwice(await start("show", { GOAL_MS: "500" }));
+  await other.getByText("2 watch").waitFor();
+  await one.getByRole("textbox").fill("What a goal!");
+  await one.getByRole("textbox").press("Enter");
+  await other.getByText("What a goal!").waitFor();
+  await one.getByRole("button").click();
+  await other.locator(".heart").waitFor();
+  await expect.poll(() => other.locator("#score").textContent()).not.toBe("0 : 0");
+});
+
+test("should show 500 prices at once, and how they change", async () => {
+  const one = await visit(await start("prices"));
+  await expect.poll(() => one.locator("#count").textContent()).toBe("500");
+  await one.locator(".down").first().waitFor();
+  await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(0);
+});
+
+test("should show more than 100 price changes a second", { tags: "long" }, async () => {
+  const one = await visit(await start("prices"));
+  await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
+});
+
+test("should draw what sensors say by MQTT, and raise an alarm", async (context) => {
+  skipIfMissing(context, "mosquitto");
+  const one = await visit(await start("sensors"));
+  await expect.poll(() => one.locator("polyline").count()).toBe(3);
+  await one
+    .getByText(/🔥 boiler-\d has 9\d\.\d °C/)
+    .first()
+    .waitFor();
+});
+
+const text = (page: Page) => page.getByLabel("Document");
+
+async function openDocument(): Promise<readonly [Page, Page]> {
+  execFileSync("npm", ["run", "prestart"], { cwd: join(EXAMPLES, "document"), stdio: "ignore" });
+  const pages = await visitTwice(await start("document"));
+  await Promise.all(pages.map((page) => page.getByText("online").waitFor()));
+  return pages;
+}
+
+test("should let two people write in one document, also without a network", async () => {
+  const [one, other] = await openDocument();
+  await text(one).fill("桜\n満開");
+  await expect.poll(() => text(other).inputValue()).toBe("桜\n満開");
+  await other.getByText(/is in line 2/).waitFor();
+
+  await other.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await other.context().setOffline(true);
+  await other.reload();
+  await text(other).fill("桜\n満開 at the river");
+  await text(one).fill("Notes: 桜\n満開");
+  await other.context().setOffline(false);
+  const merged = "Notes: 桜\n満開 at the river";
+  await expect.poll(() => text(one).inputValue()).toBe(merged);
+  await expect.poll(() => text(other).inputValue()).toBe(merged);
+});
+
+test("should keep emoji of a document whole, and pack its old changes together", async () => {
+  const [one, other] = await openDocument();
+  // The first two differ in their second half only, the last two in their first.
+  for (const emoji of ["😀", "😁", "🈁"]) {
+    await text(one).fill(emoji);
+    await expect.poll(() => text(other).inputValue()).toBe(emoji);
+  }
+
+  const pinned = one.waitForResponse(/\/messages\/\d+\/pin$/);
+  await text(one).evaluate((field: HTMLTextAreaElement) => {
+    for (let key = 0; key < 210; key++) {
+      field.value += "a";
+      field.dispatchEvent(new Event("input"));
+    }
+  });
+  await pinned;
+
+  const { page: late } = await Visitor.open(browser, one.url());
+  const asked = late.waitForRequest(/\/messages\?/);
+  await late.goto("/");
+  expect(Number(new URL((await asked).url()).searchParams.get("after_seq"))).toBeGreaterThan(200);
+  await expect.poll(() => text(late).inputValue()).toBe(`🈁${"a".repeat(210)}`);
+});
