@@ -116,7 +116,7 @@ export class KodamaClient {
     }
     const webSocket = options.webSocket ?? globalThis.WebSocket;
     if (!webSocket) {
-      throw new KodamaError("there is no WebSocket here: use Node 22, or give one as `webSocket`");
+      throw new KodamaError("no WebSocket: use Node 22 or set `webSocket`");
     }
     this.api = session.api;
     this.userId = session.user.userId;
@@ -258,7 +258,7 @@ export class KodamaClient {
    */
   send(roomId: string, content: string, options: SendOptions = {}): OutboxEntry {
     if (this.#closing) {
-      throw new ClosedError("the client is closed");
+      throw new ClosedError("client closed");
     }
     if (content !== "" || !options.files?.length) {
       checkContent(content, options.messageType ?? "text", this.#limits);
@@ -438,7 +438,7 @@ export class KodamaClient {
       this.#removeRooms(unlisted);
     } catch (cause) {
       // Their next message tells of what was missed.
-      this.#events.emit("error", new KodamaError("the rooms could not be listed", { cause }));
+      this.#events.emit("error", new KodamaError("cannot list rooms", { cause }));
     }
   }
 
@@ -554,7 +554,7 @@ export class KodamaClient {
     this.#streams.onError(frame);
     this.#signals.onError(frame);
     const cause = new RefusedError(frame.code, frame.message);
-    this.#events.emit("error", new KodamaError(`the server says ${cause.message}`, { cause }));
+    this.#events.emit("error", new KodamaError(`server error ${cause.message}`, { cause }));
   }
 
   #onRoomChange(change: RoomChange): void {

@@ -245,7 +245,7 @@ export class ChangeOutbox implements LocalChanges {
 
   #add({ roomId, seq }: MessagePlace, deed: Deed, undoMs = 0): PendingChange {
     if (this.#isClosed) {
-      throw new ClosedError("the client is closed");
+      throw new ClosedError("client closed");
     }
     const before = [...this.#items.values()].filter(
       ({ change }) =>
@@ -255,7 +255,7 @@ export class ChangeOutbox implements LocalChanges {
         supersedes(deed, change.deed),
     );
     if (this.#items.size - before.length >= this.#options.maxEntries) {
-      throw new OutboxFullError(`${this.#options.maxEntries} changes wait already`);
+      throw new OutboxFullError(`${this.#options.maxEntries} changes pending`);
     }
     const createdAtMs = Date.now();
     const change: PendingChange = {

@@ -66,7 +66,7 @@ export class Connection implements FrameSender {
     // What went wrong is not told to pages; `close` follows.
     this.#socket.onerror = () => {};
     this.#watchdog.set(options.timing.welcomeTimeoutMs, () =>
-      this.close(CloseCode.ABNORMAL, "no welcome in time"),
+      this.close(CloseCode.ABNORMAL, "welcome timeout"),
     );
   }
 
@@ -133,7 +133,7 @@ export class Connection implements FrameSender {
     try {
       frames = typeof data === "string" ? parseFrames(data) : [];
     } catch (cause) {
-      this.#options.onError(new Error("the server sent what is not a frame", { cause }));
+      this.#options.onError(new Error("invalid frame", { cause }));
       return;
     }
     for (const frame of frames) {
@@ -167,7 +167,7 @@ export class Connection implements FrameSender {
     if (this.#pingSentAtMs !== undefined) {
       const remainingMs = this.#pingSentAtMs + this.#options.timing.silenceGraceMs - now;
       if (remainingMs <= 0) {
-        this.close(CloseCode.NO_HEARTBEAT, "the server is silent");
+        this.close(CloseCode.NO_HEARTBEAT, "heartbeat timeout");
       } else {
         this.#scheduleCheck(remainingMs);
       }

@@ -107,7 +107,7 @@ function parseFrame(line: string): ServerFrame | undefined {
     return undefined;
   }
   if (!validate(frame)) {
-    throw new Error(`a frame of type ${frame["type"]} lacks a field`);
+    throw new Error(`invalid ${frame["type"]} frame`);
   }
   if (frame["type"] === "welcome") {
     frame["moreRooms"] = frame["moreRooms"] === true;

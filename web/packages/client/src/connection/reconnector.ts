@@ -227,7 +227,7 @@ export class Reconnector {
   #redirect(connection: Connection, afterMs: number, attempt: RetryState): void {
     attempt.redirectAtMs = monotonicMs() + afterMs;
     this.#redirectTimer.set(afterMs, () =>
-      connection.close(CloseCode.RESTARTING, "asked to reconnect"),
+      connection.close(CloseCode.RESTARTING, "reconnect requested"),
     );
   }
 

@@ -156,9 +156,7 @@ export class Signals {
   watch(userIds: readonly string[]): void {
     const unique = [...new Set(userIds)];
     if (unique.length > MAX_WATCHED_USERS) {
-      this.#options.onError(
-        new KodamaError(`${unique.length} users to watch; the first ${MAX_WATCHED_USERS} are`),
-      );
+      this.#options.onError(new KodamaError(`cannot watch more than ${MAX_WATCHED_USERS} users`));
       unique.length = MAX_WATCHED_USERS;
     }
     unique.sort();

@@ -33,6 +33,11 @@ export class HttpClient {
     return this.#request("GET", path, undefined, options);
   }
 
+  /** Sends a GET request and returns the array in one field of the response. */
+  async list<T>(path: string, field: string, options?: CallOptions): Promise<readonly T[]> {
+    return (await this.get<Record<string, T[]>>(path, options))[field] as T[];
+  }
+
   delete<T>(path: string, options?: CallOptions): Promise<T> {
     return this.#request("DELETE", path, undefined, options);
   }
@@ -188,7 +193,7 @@ export class HttpClient {
     try {
       return fromWire(JSON.parse(text));
     } catch (cause) {
-      throw new NetworkError("the answer is not JSON", { cause });
+      throw new NetworkError("unexpected response", { cause });
     }
   }
 }
@@ -210,9 +215,7 @@ async function readWithProgress(
 }
 
 function toNetworkError(request: string, cause: unknown, signal: AbortSignal | undefined): unknown {
-  return signal?.aborted
-    ? signal.reason
-    : new NetworkError(`${request} was not answered`, { cause });
+  return signal?.aborted ? signal.reason : new NetworkError(`${request} failed`, { cause });
 }
 
 function isJson(response: Response): boolean {

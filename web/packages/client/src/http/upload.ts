@@ -55,7 +55,7 @@ function uploadWithProgress(file: UploadRequest): Promise<Response> {
       settle();
     };
     const fail = () =>
-      finish(() => reject(file.signal?.reason ?? new NetworkError("the file did not arrive")));
+      finish(() => reject(file.signal?.reason ?? new NetworkError("upload failed")));
     request.upload.onprogress = ({ loaded }) => {
       resetIdleTimer();
       file.onProgress?.(Math.min(loaded, file.file?.size ?? 0));

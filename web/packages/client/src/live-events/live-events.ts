@@ -144,7 +144,7 @@ export class LiveEvents {
     { keep }: { readonly keep?: Keep | undefined } = {},
   ): boolean {
     if ((JSON.stringify(data)?.length ?? 0) > MAX_DATA_LENGTH) {
-      throw new RefusedError("too_large", "the data of an event is too long");
+      throw new RefusedError("too_large", "event data too large");
     }
     const event: OwnEvent = { type: "event", roomId, name, data, ...(keep && { keep }) };
     if (keep !== "here") {
@@ -251,7 +251,7 @@ export class LiveEvents {
     if (handlers.length === 0) {
       const what = name === undefined ? "watching" : `the event ${name} of`;
       this.#onError(
-        new KodamaError(`the server refuses ${what} room ${roomId}`, {
+        new KodamaError(`the server rejected ${what} room ${roomId}`, {
           cause: new RefusedError(code, message),
         }),
       );

@@ -17,16 +17,16 @@ export function checkContent(content: string, messageType: string, limits: Conte
   }
   // A lone surrogate cannot be sent as UTF-8, a NUL cannot be stored.
   if (content.includes("\0") || /\p{Surrogate}/u.test(content)) {
-    throw new RefusedError("bad_request", "content holds a NUL character or a lone surrogate");
+    throw new RefusedError("bad_request", "content has a NUL or a lone surrogate");
   }
   const { maxContent, maxContentOther } = limits;
   if (messageType !== "text" && maxContentOther !== undefined) {
     if (new TextEncoder().encode(content).length > maxContentOther) {
-      throw new RefusedError("too_large", `content has at most ${maxContentOther} bytes`);
+      throw new RefusedError("too_large", `content exceeds ${maxContentOther} bytes`);
     }
     // A code point has one or two UTF-16 units; count only where the units do not decide.
   } else if (content.length > maxContent && countCodePoints(content) > maxContent) {
-    throw new RefusedError("too_large", `content has at most ${maxContent} characters`);
+    throw new RefusedError("too_large", `content exceeds ${maxContent} characters`);
   }
   if (!/^[a-z0-9][a-z0-9_.-]{0,31}$/.test(messageType)) {
     throw new RefusedError("bad_request", "messageType must be 1 to 32 of a-z 0-9 _ . -");

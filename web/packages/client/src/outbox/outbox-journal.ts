@@ -36,7 +36,7 @@ export class OutboxJournal<Item extends StoredItem> {
     try {
       stored = await store.load(owner);
     } catch (cause) {
-      this.#onError(new KodamaError("the outbox could not be read", { cause }));
+      this.#onError(new KodamaError("cannot read outbox", { cause }));
     }
     this.#advanceOrder(stored);
     this.#resolveTarget({ store, owner });
@@ -81,7 +81,7 @@ export class OutboxJournal<Item extends StoredItem> {
       .then(() => this.#target)
       .then(work)
       .catch((cause: unknown) => {
-        this.#onError(new KodamaError("the outbox could not be kept", { cause }));
+        this.#onError(new KodamaError("cannot write outbox", { cause }));
       });
     return this.#last;
   }

@@ -88,7 +88,7 @@ export class Outbox {
 
   add(roomId: string, content: string, options: SendOptions): OutboxEntry {
     if (this.#isClosed) {
-      throw new ClosedError("the client is closed");
+      throw new ClosedError("client closed");
     }
     const clientId = options.clientId?.toLowerCase() ?? randomUuid();
     if (!isUuid(clientId)) {
@@ -99,7 +99,7 @@ export class Outbox {
       return known.entry;
     }
     if (this.#items.size - this.#acked >= this.#options.maxEntries) {
-      throw new OutboxFullError(`${this.#options.maxEntries} messages wait already`);
+      throw new OutboxFullError(`${this.#options.maxEntries} messages pending`);
     }
     const messageType = options.messageType ?? "text";
     const message = {
@@ -151,7 +151,7 @@ export class Outbox {
     if (!item || (item.entry.state !== "queued" && item.entry.state !== "refused")) {
       return false;
     }
-    this.#settle(clientId, new ClosedError("the message was given up"));
+    this.#settle(clientId, new ClosedError("message discarded"));
     this.#remove(item);
     return true;
   }
@@ -162,7 +162,7 @@ export class Outbox {
     this.#lanes.close();
     for (const [clientId, item] of this.#items) {
       item.timer.stop();
-      this.#settle(clientId, new ClosedError("the client was closed"));
+      this.#settle(clientId, new ClosedError("client closed"));
     }
     return this.settled;
   }
@@ -192,7 +192,7 @@ export class Outbox {
     const isFound = suspect !== undefined && others.length === 0;
     this.#lanes.isSerial = !isFound;
     if (isFound) {
-      this.#reject(suspect, { code: "too_large", message: "the frame is too large" });
+      this.#reject(suspect, { code: "too_large", message: "frame too large" });
     }
   }
 

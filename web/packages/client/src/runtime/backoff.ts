@@ -3,13 +3,16 @@
  * Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015.
  */
 export class Backoff {
+  readonly #baseMs: number;
+  readonly #capMs: number;
+  readonly #random: () => number;
   #failures = 0;
 
-  constructor(
-    private readonly baseMs: number,
-    private readonly capMs: number,
-    private readonly random: () => number,
-  ) {}
+  constructor(baseMs: number, capMs: number, random: () => number) {
+    this.#baseMs = baseMs;
+    this.#capMs = capMs;
+    this.#random = random;
+  }
 
   get failures(): number {
     return this.#failures;
@@ -17,9 +20,9 @@ export class Backoff {
 
   /** The wait before the next attempt; at least one millisecond. */
   next(): number {
-    const ceiling = Math.min(this.capMs, this.baseMs * 2 ** Math.min(this.#failures, 20));
+    const ceiling = Math.min(this.#capMs, this.#baseMs * 2 ** Math.min(this.#failures, 20));
     this.#failures++;
-    return 1 + Math.floor(this.random() * ceiling);
+    return 1 + Math.floor(this.#random() * ceiling);
   }
 
   /** Success: the next failure starts from the beginning. */

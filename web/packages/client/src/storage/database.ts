@@ -1,12 +1,11 @@
-/** The stores in the database, and what each is for. */
-export const STORES = {
-  /** The sign-in; key: its name. */
-  session: "session",
-  /** Messages on their way; key: user and client id; index by user, owner and order. */
-  outbox: "outbox",
-  /** Locks where the Web Locks API is absent; key: the lock's name. */
-  leases: "leases",
-} as const;
+/** The object stores of the database. */
+type StoreName =
+  /** The session, keyed by its name. */
+  | "session"
+  /** Unsent messages, keyed by user and client id, with an index by user, owner and order. */
+  | "outbox"
+  /** The leases of `LeaseLocks`, keyed by lock name. */
+  | "leases";
 
 export const OUTBOX_BY_OWNER = "by_owner";
 
@@ -44,12 +43,12 @@ export class Database {
 
   /** Runs one transaction on one store; resolves when it is complete. */
   async run<T>(
-    store: keyof typeof STORES,
+    store: StoreName,
     mode: Mode,
     work: (store: IDBObjectStore) => Promise<T>,
     durability: Durability = "default",
   ): Promise<T> {
-    const transaction = await this.begin([STORES[store]], mode, { durability });
+    const transaction = await this.begin([store], mode, { durability });
     const complete = new Promise<void>((resolve, reject) => {
       transaction.oncomplete = () => resolve();
       transaction.onabort = () => reject(transaction.error ?? new Error("transaction aborted"));
@@ -57,7 +56,7 @@ export class Database {
     // Who fails first tells why; the other must not count as unhandled.
     complete.catch(() => {});
     try {
-      const result = await work(transaction.objectStore(STORES[store]));
+      const result = await work(transaction.objectStore(store));
       await complete;
       return result;
     } catch (error) {
@@ -110,10 +109,10 @@ export class Database {
 }
 
 function createSchema(database: IDBDatabase): void {
-  database.createObjectStore(STORES.session);
-  database.createObjectStore(STORES.leases);
+  database.createObjectStore("session");
+  database.createObjectStore("leases");
   database
-    .createObjectStore(STORES.outbox, { keyPath: ["userId", "clientId"] })
+    .createObjectStore("outbox", { keyPath: ["userId", "clientId"] })
     .createIndex(OUTBOX_BY_OWNER, ["userId", "owner", "order"]);
 }
 

@@ -62,7 +62,7 @@ export class Tab {
       try {
         await this.#adoptOnce(adopt);
       } catch (cause) {
-        this.#options.onError(new KodamaError("other tabs' messages could not be read", { cause }));
+        this.#options.onError(new KodamaError("cannot adopt outbox", { cause }));
       }
       if (!this.#isClosed) {
         const { timing, random } = this.#options;
@@ -120,7 +120,7 @@ export class Tab {
       return release && { id: deviceId, release };
     } catch (cause) {
       // A new device is nobody else's, locked or not.
-      this.#options.onError(new KodamaError("the device could not be locked", { cause }));
+      this.#options.onError(new KodamaError("cannot lock device", { cause }));
       return { id: deviceId ?? newDeviceId(), release: () => {} };
     }
   }

@@ -70,7 +70,7 @@ export class RoomStreams {
         this.#storedCursors.set(roomId, seq);
       }
     } catch (cause) {
-      this.#options.onError(new KodamaError("the cursors could not be read", { cause }));
+      this.#options.onError(new KodamaError("cannot read cursors", { cause }));
     }
   }
 

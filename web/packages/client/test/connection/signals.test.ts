@@ -115,7 +115,7 @@ describe("read marks", () => {
     ann.client.read("r1", 5);
     await until(() => expect(server.reads.get("r1 ann")).toBe(5));
     expect(ann.errors.map((error) => error.message)).toEqual([
-      "the server says rate_limited: because the test says so",
+      "server error rate_limited: because the test says so",
     ]);
   });
 });

@@ -192,7 +192,7 @@ describe("a tab", () => {
     const ann = await failing.tab("tab-1").online();
     ann.client.send("r1", "a");
     await until(() => expect(contents()).toEqual(["a"]));
-    expect(ann.errors[0]?.message).toBe("the outbox could not be kept");
+    expect(ann.errors[0]?.message).toBe("cannot write outbox");
     ann.client.close();
     const hanging = browser((store) =>
       Object.assign(store, { put: () => new Promise<void>(() => {}) }),

@@ -12,8 +12,8 @@ export abstract class AdminComplianceMethods extends ApiBase {
   }
 
   /** The legal holds that stand, the newest first. */
-  async holds(options?: CallOptions): Promise<readonly Hold[]> {
-    return (await this.http.get<{ holds: Hold[] }>("/admin/holds", options)).holds;
+  holds(options?: CallOptions): Promise<readonly Hold[]> {
+    return this.http.list("/admin/holds", "holds", options);
   }
 
   /** Keeps what a room has, or what a person writes, whatever becomes of it for others. */

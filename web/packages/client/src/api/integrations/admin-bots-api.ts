@@ -5,8 +5,8 @@ import type { Bot, BotChange, BotKeys, NewBot } from "./types.js";
 
 /** Accounts of programs, for administrators. */
 export class BotCareApi extends ApiBase {
-  async list(options?: CallOptions): Promise<readonly Bot[]> {
-    return (await this.http.get<{ bots: Bot[] }>("/admin/bots", options)).bots;
+  list(options?: CallOptions): Promise<readonly Bot[]> {
+    return this.http.list("/admin/bots", "bots", options);
   }
 
   add(bot: NewBot, options?: CallOptions): Promise<Bot & BotKeys> {

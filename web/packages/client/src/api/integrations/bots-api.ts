@@ -9,9 +9,9 @@ import type { BotAnswer, RoomCommand } from "./types.js";
  */
 export class BotsApi extends ApiBase {
   /** Those of the bots that are members of the room. */
-  async commands(roomId: string, options?: CallOptions): Promise<readonly RoomCommand[]> {
+  commands(roomId: string, options?: CallOptions): Promise<readonly RoomCommand[]> {
     const path = `${roomPath(roomId)}/commands`;
-    return (await this.http.get<{ commands: RoomCommand[] }>(path, options)).commands;
+    return this.http.list(path, "commands", options);
   }
 
   /** Runs a command; `text` is what stands behind its name. */

@@ -18,9 +18,9 @@ export abstract class WebhookMethods extends ApiBase {
   }
 
   /** Programs that hear what is said in a room; for its owner and admins. */
-  async listeners(roomId: string, options?: CallOptions): Promise<readonly Listener[]> {
+  listeners(roomId: string, options?: CallOptions): Promise<readonly Listener[]> {
     const path = `${roomPath(roomId)}/listeners`;
-    return (await this.http.get<{ listeners: Listener[] }>(path, options)).listeners;
+    return this.http.list(path, "listeners", options);
   }
 
   addListener(roomId: string, url: string, options?: CallOptions): Promise<AddedListener> {
@@ -39,13 +39,9 @@ export abstract class WebhookMethods extends ApiBase {
   }
 
   /** What a program did not hear within a day. */
-  async untold(
-    roomId: string,
-    listenerId: string,
-    options?: CallOptions,
-  ): Promise<readonly Untold[]> {
+  untold(roomId: string, listenerId: string, options?: CallOptions): Promise<readonly Untold[]> {
     const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/untold`;
-    return (await this.http.get<{ untold: Untold[] }>(path, options)).untold;
+    return this.http.list(path, "untold", options);
   }
 
   /** Tells a program once more what it did not hear within a day. */
@@ -55,9 +51,9 @@ export abstract class WebhookMethods extends ApiBase {
   }
 
   /** Addresses at which programs write into a room; for its owner and admins. */
-  async webhooks(roomId: string, options?: CallOptions): Promise<readonly Webhook[]> {
+  webhooks(roomId: string, options?: CallOptions): Promise<readonly Webhook[]> {
     const path = `${roomPath(roomId)}/webhooks`;
-    return (await this.http.get<{ webhooks: Webhook[] }>(path, options)).webhooks;
+    return this.http.list(path, "webhooks", options);
   }
 
   /** Whatever writes to Slack can write to its address. With a `url`, which is called for them, it may give buttons. */

@@ -18,8 +18,8 @@ export abstract class InvitationMethods extends ApiBase {
   }
 
   /** Those that are good, the newest first: the caller's own, for administrators everybody's. */
-  async invites(options?: CallOptions): Promise<readonly Invite[]> {
-    return (await this.http.get<{ invites: Invite[] }>("/invites", options)).invites;
+  invites(options?: CallOptions): Promise<readonly Invite[]> {
+    return this.http.list("/invites", "invites", options);
   }
 
   endInvite(inviteId: string, options?: CallOptions): Promise<void> {

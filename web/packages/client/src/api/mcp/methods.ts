@@ -5,9 +5,8 @@ import type { AddedAssistant, Assistant } from "./types.js";
 /** The `KodamaApi` methods for MCP (Model Context Protocol) clients. */
 export abstract class McpMethods extends ApiBase {
   /** Programs that ask in the caller's name. */
-  async assistants(options?: CallOptions): Promise<readonly Assistant[]> {
-    return (await this.http.get<{ assistants: Assistant[] }>("/auth/assistants", options))
-      .assistants;
+  assistants(options?: CallOptions): Promise<readonly Assistant[]> {
+    return this.http.list("/auth/assistants", "assistants", options);
   }
 
   addAssistant(name: string, options?: CallOptions): Promise<AddedAssistant> {

@@ -64,10 +64,9 @@ export class MessageChangesApi extends ApiBase {
   }
 
   /** Pinned last first. */
-  async pins(roomId: string, options?: CallOptions): Promise<readonly Message[]> {
+  pins(roomId: string, options?: CallOptions): Promise<readonly Message[]> {
     const path = `${roomPath(roomId)}/pins`;
-    const response = await this.http.get<{ messages: Message[] }>(path, options);
-    return response.messages;
+    return this.http.list(path, "messages", options);
   }
 
   /**

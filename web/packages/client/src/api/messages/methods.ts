@@ -61,10 +61,9 @@ export abstract class MessageMethods extends ApiBase {
     return this.http.get(withQuery("/mentions", { ...range }), options);
   }
 
-  async cursors(deviceId: string, options?: CallOptions): Promise<readonly DeviceCursor[]> {
+  cursors(deviceId: string, options?: CallOptions): Promise<readonly DeviceCursor[]> {
     const path = withQuery("/sync", { device_id: deviceId });
-    const response = await this.http.get<{ rooms: DeviceCursor[] }>(path, options);
-    return response.rooms;
+    return this.http.list(path, "rooms", options);
   }
 
   /** Acknowledges for a device, by room id. */

@@ -18,9 +18,8 @@ export abstract class NotificationMethods extends ApiBase {
   }
 
   /** Where the user is signed in or notified. */
-  async devices(options?: CallOptions): Promise<readonly Device[]> {
-    const response = await this.http.get<{ devices: Device[] }>("/devices", options);
-    return response.devices;
+  devices(options?: CallOptions): Promise<readonly Device[]> {
+    return this.http.list("/devices", "devices", options);
   }
 
   /** Has a device notified of what no device shows; until its sign-in ends. */

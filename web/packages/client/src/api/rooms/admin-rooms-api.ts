@@ -26,9 +26,9 @@ export class RoomCareApi extends ApiBase {
   }
 
   /** Who can be given a room, by any part of their names. */
-  async successors(roomId: string, text?: string, options?: CallOptions): Promise<readonly User[]> {
+  successors(roomId: string, text?: string, options?: CallOptions): Promise<readonly User[]> {
     const path = withQuery(`${adminRoomPath(roomId)}/successors`, { query: text });
-    return (await this.http.get<{ users: User[] }>(path, options)).users;
+    return this.http.list(path, "users", options);
   }
 }
 

@@ -50,10 +50,9 @@ export abstract class RoomMethods extends ApiBase {
   }
 
   /** Public channels with that anywhere in their name, best matches first; all without it. */
-  async channels(text?: string, options?: CallOptions): Promise<readonly Channel[]> {
+  channels(text?: string, options?: CallOptions): Promise<readonly Channel[]> {
     const path = withQuery("/channels", { query: text });
-    const response = await this.http.get<{ channels: Channel[] }>(path, options);
-    return response.channels;
+    return this.http.list(path, "channels", options);
   }
 
   join(roomId: string, options?: CallOptions): Promise<void> {

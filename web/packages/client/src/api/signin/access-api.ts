@@ -25,8 +25,8 @@ import type {
  */
 export class AccessApi extends ApiBase {
   /** Companies' providers at which people can sign in. */
-  async providers(options?: CallOptions): Promise<readonly Provider[]> {
-    return (await this.http.get<{ providers: Provider[] }>("/auth/providers", options)).providers;
+  providers(options?: CallOptions): Promise<readonly Provider[]> {
+    return this.http.list("/auth/providers", "providers", options);
   }
 
   /** The address of the provider's page, and a ticket for this browser to keep until it is back. */
@@ -55,9 +55,8 @@ export class AccessApi extends ApiBase {
   }
 
   /** What opens the caller's account, the oldest first. */
-  async identities(options?: CallOptions): Promise<readonly Identity[]> {
-    return (await this.http.get<{ identities: Identity[] }>("/auth/identities", options))
-      .identities;
+  identities(options?: CallOptions): Promise<readonly Identity[]> {
+    return this.http.list("/auth/identities", "identities", options);
   }
 
   /** Has it open the caller's account too. */
@@ -84,8 +83,8 @@ export class AccessApi extends ApiBase {
   }
 
   /** The caller's, the oldest first. */
-  async passkeys(options?: CallOptions): Promise<readonly Passkey[]> {
-    return (await this.http.get<{ passkeys: Passkey[] }>("/auth/passkeys", options)).passkeys;
+  passkeys(options?: CallOptions): Promise<readonly Passkey[]> {
+    return this.http.list("/auth/passkeys", "passkeys", options);
   }
 
   /** For a browser to make one. */

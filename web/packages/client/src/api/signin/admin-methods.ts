@@ -43,9 +43,9 @@ export abstract class AdminSignInMethods extends ApiBase {
   }
 
   /** Where somebody is signed in, the sign-in used last first. */
-  async signIns(userId: string, options?: CallOptions): Promise<readonly SignIn[]> {
+  signIns(userId: string, options?: CallOptions): Promise<readonly SignIn[]> {
     const path = `${adminUserPath(userId)}/sign-ins`;
-    return (await this.http.get<{ signIns: SignIn[] }>(path, options)).signIns;
+    return this.http.list(path, "signIns", options);
   }
 
   /** A page of a user's sessions, tokens, links and webhooks, without their secrets. */
@@ -68,10 +68,9 @@ export abstract class AdminSignInMethods extends ApiBase {
   }
 
   /** Which accounts at companies' providers open somebody's account. */
-  async identities(userId: string, options?: CallOptions): Promise<readonly Identity[]> {
+  identities(userId: string, options?: CallOptions): Promise<readonly Identity[]> {
     const path = identitiesPath(userId);
-    const response = await this.http.get<IdentityList>(path, options);
-    return response.identities;
+    return this.http.list(path, "identities", options);
   }
 
   /** Has the first who comes from there open somebody's account; the answer is all of theirs. */

@@ -61,8 +61,8 @@ export abstract class SignInMethods extends ApiBase {
   }
 
   /** Where the caller is signed in, the sign-in used last first. */
-  async signIns(options?: CallOptions): Promise<readonly SignIn[]> {
-    return (await this.http.get<{ signIns: SignIn[] }>("/auth/sign-ins", options)).signIns;
+  signIns(options?: CallOptions): Promise<readonly SignIn[]> {
+    return this.http.list("/auth/sign-ins", "signIns", options);
   }
 
   endSignIn(signInId: string, options?: CallOptions): Promise<void> {

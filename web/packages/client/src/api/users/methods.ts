@@ -32,12 +32,12 @@ export abstract class UserMethods extends ApiBase {
   }
 
   /** Users with that anywhere in their names, best matches first; `limit` 1 to 100, default 20. */
-  async findUsers(
+  findUsers(
     text: string,
     options: CallOptions & { readonly limit?: number | undefined } = {},
   ): Promise<readonly User[]> {
     const path = withQuery("/users", { query: text, limit: options.limit });
-    return (await this.http.get<{ users: User[] }>(path, options)).users;
+    return this.http.list(path, "users", options);
   }
 
   user(userId: string, options?: CallOptions): Promise<User> {
