@@ -1,5 +1,5 @@
 import type { ErrorCode } from "./connection/types.js";
-import type { FullQuota } from "./http/types.js";
+import type { ExceededQuota } from "./http/types.js";
 
 /** Why a call did not succeed. `name` is the class's name and survives minification. */
 export class KodamaError extends Error {
@@ -22,7 +22,7 @@ export class ProblemError extends KodamaError {
     /** With `second_step_required`: what lets the person go on with a code. */
     readonly ticket?: string | undefined,
     /** With `over_quota`. */
-    readonly quota?: FullQuota | undefined,
+    readonly quota?: ExceededQuota | undefined,
   ) {
     super(`${status} ${code}: ${detail}`);
   }

@@ -11,7 +11,7 @@ export type * from "./api/compliance/types.js";
 export { EmojiApi } from "./api/emoji/emoji-api.js";
 export type * from "./api/emoji/types.js";
 export type * from "./api/importexport/types.js";
-export { BotCareApi } from "./api/integrations/admin-bots-api.js";
+export { AdminBotsApi } from "./api/integrations/admin-bots-api.js";
 export { BotsApi } from "./api/integrations/bots-api.js";
 export type * from "./api/integrations/types.js";
 export type * from "./api/invitations/types.js";
@@ -22,7 +22,7 @@ export { isInRoom } from "./api/messages/placement.js";
 export { ThreadsApi } from "./api/messages/threads-api.js";
 export type * from "./api/messages/types.js";
 export type * from "./api/notifications/types.js";
-export { RoomCareApi } from "./api/rooms/admin-rooms-api.js";
+export { AdminRoomsApi } from "./api/rooms/admin-rooms-api.js";
 export type * from "./api/rooms/types.js";
 export type * from "./api/search/types.js";
 export { AccessApi } from "./api/signin/access-api.js";
@@ -38,6 +38,7 @@ export { withChanges } from "./changes/pending-change.js";
 export type * from "./changes/types.js";
 export { type ClientOptions, KodamaClient } from "./client.js";
 export type * from "./connection/types.js";
+export * from "./deprecated.js";
 export {
   ClosedError,
   KodamaError,
@@ -56,7 +57,7 @@ export type * from "./outbox/types.js";
 export { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
 export type * from "./runtime/types.js";
 export { randomUuid } from "./runtime/uuid.js";
-export { Database, done } from "./storage/database.js";
+export { Database, promisifyRequest } from "./storage/database.js";
 export { LeaseLocks, LocalLocks, WebLocks } from "./storage/locks.js";
 export type * from "./storage/types.js";
 export { MemoryCursors } from "./sync/memory-cursors.js";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import WebSocket from "ws";
 import { type ClientFrame, parseFrames, writeFrame } from "../src/connection/frames.js";
 import { fromWire } from "../src/http/json.js";
-import { KodamaApi, type PasskeyAnswer, ProblemError, type Proof } from "../src/index.js";
+import { KodamaApi, type PasskeyResponse, ProblemError, type Proof } from "../src/index.js";
 import {
   type Exchange,
   examples,
@@ -66,7 +66,7 @@ describe("the examples of docs/wire", () => {
   });
 });
 
-type ProofBody = PasskeyAnswer & { readonly password: string };
+type ProofBody = PasskeyResponse & { readonly password: string };
 const proofOf = ({ password, ticket, credential }: ProofBody): Proof =>
   password || { ticket, credential };
 
@@ -88,14 +88,14 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   registerByPasskey: (api, body) => api.access.registerByPasskey(body),
   addPasskey: (api, body) => api.access.addPasskey(body),
   signInBySecondStep: (api, { ticket, code }: Record<"ticket" | "code", string>) =>
-    api.access.signInBySecondStep(ticket, code),
-  getSecondStep: (api) => api.access.secondStep(),
+    api.access.signInByTwoFactor(ticket, code),
+  getSecondStep: (api) => api.access.twoFactor(),
   prepareSecondStep: (api, { password }: { password: string }) =>
-    api.access.prepareSecondStep(password),
+    api.access.prepareTwoFactor(password),
   turnSecondStepOn: (api, { ticket, code }: Record<"ticket" | "code", string>) =>
-    api.access.turnSecondStepOn(ticket, code),
+    api.access.enableTwoFactor(ticket, code),
   turnSecondStepOff: (api, { password }: { password: string }) =>
-    api.access.turnSecondStepOff(password),
+    api.access.disableTwoFactor(password),
   listProviders: (api) => api.access.providers(),
   leaveForProvider: (api) => api.access.leaveFor("company"),
   returnFromProvider: (api, body) => api.access.returnFrom("company", body),
@@ -117,8 +117,8 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   getPresence: (api) => api.presence("1"),
   askForReset: (api, { name }: { name: string }) => api.askForReset(name, "ja"),
   askToJoin: (api, { email }: { email: string }) => api.askToJoin(email, "ja"),
-  listAssistants: (api) => api.assistants(),
-  addAssistant: (api, { name }: { name: string }) => api.addAssistant(name),
+  listAssistants: (api) => api.mcpClients(),
+  addAssistant: (api, { name }: { name: string }) => api.addMcpClient(name),
   listWebhooks: (api) => api.webhooks("5"),
   makeWebhook: (api, { name, url }: { name: string; url: string }) =>
     api.makeWebhook("5", name, { url }),
@@ -131,9 +131,9 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
     api.bots.run("5", name, text),
   pressButton: (api) => api.bots.press("5", 12, "take"),
   listIntegrations: (api) => api.integrations("5"),
-  listListeners: (api) => api.listeners("5"),
-  addListener: (api, { url }: { url: string }) => api.addListener("5", url),
-  listUntold: (api) => api.untold("5", "1"),
+  listListeners: (api) => api.outgoingWebhooks("5"),
+  addListener: (api, { url }: { url: string }) => api.addOutgoingWebhook("5", url),
+  listUntold: (api) => api.failedDeliveries("5", "1"),
   beginExport: (api) => api.admin.beginExport("kodama"),
   getExport: (api) => api.admin.export("1"),
   beginImport: (api) => api.admin.beginImport(new Blob(["[LINE]"]), { dryRun: true }),

@@ -1,5 +1,5 @@
 import { Listeners } from "../runtime/readable.js";
-import { type Database, done } from "../storage/database.js";
+import { type Database, promisifyRequest } from "../storage/database.js";
 import type { StoredSession, TokenStore } from "./types.js";
 
 /** Forgets with the process. Several `Session`s that share one are as several tabs. */
@@ -34,7 +34,9 @@ export class IndexedDbTokenStore implements TokenStore {
   }
 
   load(): Promise<StoredSession | undefined> {
-    return this.database.run("session", "readonly", (store) => done(store.get(this.key)));
+    return this.database.run("session", "readonly", (store) =>
+      promisifyRequest(store.get(this.key)),
+    );
   }
 
   async save(session: StoredSession | undefined): Promise<void> {
@@ -43,7 +45,9 @@ export class IndexedDbTokenStore implements TokenStore {
       "session",
       "readwrite",
       async (store) => {
-        await (session ? done(store.put(session, this.key)) : done(store.delete(this.key)));
+        await (session
+          ? promisifyRequest(store.put(session, this.key))
+          : promisifyRequest(store.delete(this.key)));
       },
       "strict",
     );

@@ -11,7 +11,13 @@ import type { Readable } from "../runtime/types.js";
 import { randomUuid } from "../runtime/uuid.js";
 import { isApplied, isPrivate, supersedes } from "./pending-change.js";
 import { type ChangeApi, sendChange } from "./send-change.js";
-import type { ChangeRefusal, Deed, MessagePlace, PendingChange, StoredChange } from "./types.js";
+import type {
+  ChangeRefusal,
+  MessageAction,
+  MessageRef,
+  PendingChange,
+  StoredChange,
+} from "./types.js";
 
 /**
  * Changes of messages that are made here. Each shows at once in every timeline, is kept over a reload,
@@ -24,19 +30,19 @@ export interface LocalChanges {
   /** Writes one's own message anew, as it is given here; without content nothing but its files is left. */
   edit(message: Message, content: string): PendingChange;
   /** For everybody. It can be taken back with `discard` for so long. */
-  delete(message: MessagePlace, undoMs?: number): PendingChange;
-  react(message: MessagePlace, reaction: string): PendingChange;
-  unreact(message: MessagePlace, reaction: string): PendingChange;
-  pin(message: MessagePlace): PendingChange;
-  unpin(message: MessagePlace): PendingChange;
+  delete(message: MessageRef, undoMs?: number): PendingChange;
+  react(message: MessageRef, reaction: string): PendingChange;
+  unreact(message: MessageRef, reaction: string): PendingChange;
+  pin(message: MessageRef): PendingChange;
+  unpin(message: MessageRef): PendingChange;
   /** Keeps a message for later, seen by this user alone. */
   save(message: SavedMessageRef): PendingChange;
   unsave(message: SavedMessageRef): PendingChange;
   /** The thread that the message begins. */
-  follow(message: MessagePlace): PendingChange;
-  unfollow(message: MessagePlace): PendingChange;
+  follow(message: MessageRef): PendingChange;
+  unfollow(message: MessageRef): PendingChange;
   /** Moves the read marker back before a message; `unread` is how many that makes, as far as is known here. */
-  markUnread(message: MessagePlace, unread: number): PendingChange;
+  markUnread(message: MessageRef, unread: number): PendingChange;
   /** Gives up a change that is not on its way yet, or an edit that was refused; else false. */
   discard(clientId: string): boolean;
   /** Sends what could still be taken back; resolves when it is there, or cannot be for now. */
@@ -110,23 +116,23 @@ export class ChangeOutbox implements LocalChanges {
     return this.#add(message, { kind: "edit", content, rev, ...(editedAt && { editedAt }) });
   }
 
-  delete(message: MessagePlace, undoMs = 0): PendingChange {
+  delete(message: MessageRef, undoMs = 0): PendingChange {
     return this.#add(message, { kind: "delete" }, undoMs);
   }
 
-  react(message: MessagePlace, reaction: string): PendingChange {
+  react(message: MessageRef, reaction: string): PendingChange {
     return this.#add(message, { kind: "react", reaction });
   }
 
-  unreact(message: MessagePlace, reaction: string): PendingChange {
+  unreact(message: MessageRef, reaction: string): PendingChange {
     return this.#add(message, { kind: "unreact", reaction });
   }
 
-  pin(message: MessagePlace): PendingChange {
+  pin(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "pin" });
   }
 
-  unpin(message: MessagePlace): PendingChange {
+  unpin(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "unpin" });
   }
 
@@ -138,15 +144,15 @@ export class ChangeOutbox implements LocalChanges {
     return this.#add(message, { kind: "unsave", messageId: message.messageId });
   }
 
-  follow(message: MessagePlace): PendingChange {
+  follow(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "follow" });
   }
 
-  unfollow(message: MessagePlace): PendingChange {
+  unfollow(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "unfollow" });
   }
 
-  markUnread(message: MessagePlace, unread: number): PendingChange {
+  markUnread(message: MessageRef, unread: number): PendingChange {
     const change = this.#add(message, { kind: "markUnread" });
     this.#options.onUnread({ roomId: message.roomId, readSeq: message.seq - 1, unread });
     return change;
@@ -243,7 +249,7 @@ export class ChangeOutbox implements LocalChanges {
   // -------------------------------------------------------------------------------------------
   // Items
 
-  #add({ roomId, seq }: MessagePlace, deed: Deed, undoMs = 0): PendingChange {
+  #add({ roomId, seq }: MessageRef, deed: MessageAction, undoMs = 0): PendingChange {
     if (this.#isClosed) {
       throw new ClosedError("client closed");
     }
@@ -420,7 +426,10 @@ function isUndoable({ state, dueAtMs }: PendingChange): boolean {
 }
 
 /** An edit goes on from what another one of the same message has begun with, or has made of it. */
-function rebase(deed: Deed, before: { readonly deed: Deed; readonly now?: Message }): Deed {
+function rebase(
+  deed: MessageAction,
+  before: { readonly deed: MessageAction; readonly now?: Message },
+): MessageAction {
   if (deed.kind !== "edit" || before.deed.kind !== "edit") {
     return deed;
   }

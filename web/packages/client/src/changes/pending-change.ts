@@ -1,9 +1,9 @@
 import { placementOf } from "../api/messages/placement.js";
 import type { Message, Reaction } from "../api/messages/types.js";
-import type { Deed, PendingChange, PrivateDeed } from "./types.js";
+import type { MessageAction, PendingChange, PrivateMessageAction } from "./types.js";
 
 /** Whether it leaves the message as it is, so that the server tells of no change. */
-export function isPrivate(deed: Deed): deed is PrivateDeed {
+export function isPrivate(deed: MessageAction): deed is PrivateMessageAction {
   return /^(?:(?:un)?(?:save|follow)|markUnread)$/.test(deed.kind);
 }
 
@@ -63,7 +63,10 @@ function leavesOnlyFiles({ files }: Message, content: string): boolean {
 }
 
 /** Whether a message is already as a change would have it. */
-export function isApplied(message: Message, deed: Exclude<Deed, PrivateDeed>): boolean {
+export function isApplied(
+  message: Message,
+  deed: Exclude<MessageAction, PrivateMessageAction>,
+): boolean {
   const known = "reaction" in deed && message.reactions?.find((one) => isSameReaction(one, deed));
   switch (deed.kind) {
     case "edit":
@@ -85,7 +88,7 @@ export function isApplied(message: Message, deed: Exclude<Deed, PrivateDeed>): b
 }
 
 /** Whether the later of two changes of one message leaves nothing of the earlier. */
-export function supersedes(later: Deed, earlier: Deed): boolean {
+export function supersedes(later: MessageAction, earlier: MessageAction): boolean {
   if (isPrivate(later) || isPrivate(earlier)) {
     return later.kind.replace(/^un/, "") === earlier.kind.replace(/^un/, "");
   }
@@ -95,7 +98,7 @@ export function supersedes(later: Deed, earlier: Deed): boolean {
   if ("reaction" in later && "reaction" in earlier) {
     return isSameReaction(later, earlier);
   }
-  const isPin = (deed: Deed) => deed.kind === "pin" || deed.kind === "unpin";
+  const isPin = (deed: MessageAction) => deed.kind === "pin" || deed.kind === "unpin";
   return later.kind === earlier.kind || (isPin(later) && isPin(earlier));
 }
 
@@ -115,7 +118,7 @@ function toTombstone(message: Message): Message {
 
 function applyReaction(
   reactions: readonly Reaction[],
-  deed: Extract<Deed, { reaction: string }>,
+  deed: Extract<MessageAction, { reaction: string }>,
   selfId: string,
 ): readonly Reaction[] {
   const known = reactions.find((one) => isSameReaction(one, deed));

@@ -3,7 +3,7 @@ import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { Message } from "../api/messages/types.js";
 import { ProblemError } from "../errors.js";
 import { isApplied } from "./pending-change.js";
-import type { Deed, PendingChange } from "./types.js";
+import type { MessageAction, PendingChange } from "./types.js";
 
 /** The calls of the HTTP API that change a message, or what somebody keeps of it. */
 export type ChangeApi = Pick<
@@ -47,7 +47,7 @@ export async function sendChange(
 async function edit(
   api: MessageChangesApi,
   { roomId, seq }: Pick<PendingChange, "roomId" | "seq">,
-  { content, rev, editedAt }: Extract<Deed, { kind: "edit" }>,
+  { content, rev, editedAt }: Extract<MessageAction, { kind: "edit" }>,
   signal: AbortSignal,
 ): Promise<Message> {
   for (let baseRev = rev; ; ) {

@@ -2,10 +2,10 @@ import type { Message } from "../api/messages/types.js";
 import type { StoredItem } from "../outbox/types.js";
 
 /** A message by its place. */
-export type MessagePlace = Pick<Message, "roomId" | "seq">;
+export type MessageRef = Pick<Message, "roomId" | "seq">;
 
 /** What somebody does to a message after it was sent. */
-export type Deed =
+export type MessageAction =
   | {
       readonly kind: "edit";
       readonly content: string;
@@ -15,10 +15,10 @@ export type Deed =
     }
   | { readonly kind: "react" | "unreact"; readonly reaction: string }
   | { readonly kind: "delete" | "pin" | "unpin" }
-  | PrivateDeed;
+  | PrivateMessageAction;
 
 /** What a person keeps of a message for themselves; nobody else is told, and the message stays as it is. */
-export type PrivateDeed =
+export type PrivateMessageAction =
   | { readonly kind: "save" | "unsave"; readonly messageId: string }
   /** The thread that the message begins. */
   | { readonly kind: "follow" | "unfollow" }
@@ -26,10 +26,10 @@ export type PrivateDeed =
   | { readonly kind: "markUnread" };
 
 /** A change of a message that was made here and is not seen in what the server tells of it yet. */
-export interface PendingChange extends MessagePlace {
+export interface PendingChange extends MessageRef {
   /** A UUID. */
   readonly clientId: string;
-  readonly deed: Deed;
+  readonly deed: MessageAction;
   /** When it was made, in milliseconds since the epoch. */
   readonly createdAtMs: number;
   /** Until then it is not sent, so that it can be taken back. */

@@ -1,7 +1,7 @@
 import type { TokenSource } from "../auth/types.js";
 import { NetworkError, ProblemError } from "../errors.js";
 import { fromWire } from "./json.js";
-import type { CallOptions, DownloadOptions, FullQuota, UploadOptions } from "./types.js";
+import type { CallOptions, DownloadOptions, ExceededQuota, UploadOptions } from "./types.js";
 import { upload } from "./upload.js";
 
 /** Whoever has no patience ends it themselves. */
@@ -236,7 +236,7 @@ function toProblemError(response: Response, text: string): ProblemError {
   const code = typeof document.code === "string" ? document.code : "";
   const detail = document.detail ?? document.title ?? response.statusText;
   const ticket = typeof document.ticket === "string" ? document.ticket : undefined;
-  const quota = code === "over_quota" ? (document.quota as FullQuota | undefined) : undefined;
+  const quota = code === "over_quota" ? (document.quota as ExceededQuota | undefined) : undefined;
   return new ProblemError(response.status, code, String(detail), retryAfterMs, ticket, quota);
 }
 

@@ -1,5 +1,5 @@
 /** What a file does not fit in: all that the server keeps, or what its sender may. */
-export interface FullQuota {
+export interface ExceededQuota {
   readonly of: "server" | "person";
   readonly bytes: number;
   readonly left: number;

@@ -1,4 +1,4 @@
-import { type Database, done, OUTBOX_BY_OWNER } from "../storage/database.js";
+import { type Database, OUTBOX_BY_OWNER, promisifyRequest } from "../storage/database.js";
 import type { OutboxStore, StoredEntry, StoredItem } from "./types.js";
 
 /** Forgets with the process. */
@@ -54,18 +54,20 @@ export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
   }
 
   async put(entry: Item): Promise<void> {
-    await this.database.run("outbox", "readwrite", (store) => done(store.put(this.#toRow(entry))));
+    await this.database.run("outbox", "readwrite", (store) =>
+      promisifyRequest(store.put(this.#toRow(entry))),
+    );
   }
 
   async remove(clientId: string): Promise<void> {
     await this.database.run("outbox", "readwrite", (store) =>
-      done(store.delete([this.userId, clientId])),
+      promisifyRequest(store.delete([this.userId, clientId])),
     );
   }
 
   owners(): Promise<readonly string[]> {
     return this.database.run("outbox", "readonly", async (store) => {
-      const rows = await done<Item[]>(
+      const rows = await promisifyRequest<Item[]>(
         store.index(OUTBOX_BY_OWNER).getAll(this.#range([this.userId])),
       );
       return [...new Set(rows.map((row) => row.owner))];
@@ -76,20 +78,22 @@ export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
     return this.database.run("outbox", "readwrite", async (store) => {
       const rows = await this.#loadOwner(store, from);
       const adopted = rows.map((row, index) => ({ ...row, owner: to, order: firstOrder + index }));
-      await Promise.all(adopted.map((row) => done(store.put(this.#toRow(row)))));
+      await Promise.all(adopted.map((row) => promisifyRequest(store.put(this.#toRow(row)))));
       return adopted;
     });
   }
 
   async clear(): Promise<void> {
     await this.database.run("outbox", "readwrite", async (store) => {
-      const keys = await done(store.index(OUTBOX_BY_OWNER).getAllKeys(this.#range([this.userId])));
-      await Promise.all(keys.map((key) => done(store.delete(key))));
+      const keys = await promisifyRequest(
+        store.index(OUTBOX_BY_OWNER).getAllKeys(this.#range([this.userId])),
+      );
+      await Promise.all(keys.map((key) => promisifyRequest(store.delete(key))));
     });
   }
 
   #loadOwner(store: IDBObjectStore, owner: string): Promise<Item[]> {
-    return done(store.index(OUTBOX_BY_OWNER).getAll(this.#range([this.userId, owner])));
+    return promisifyRequest(store.index(OUTBOX_BY_OWNER).getAll(this.#range([this.userId, owner])));
   }
 
   #toRow(entry: Item): object {

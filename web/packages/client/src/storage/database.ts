@@ -117,7 +117,7 @@ function createSchema(database: IDBDatabase): void {
 }
 
 /** The outcome of one request. */
-export function done<T>(request: IDBRequest<T>): Promise<T> {
+export function promisifyRequest<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);
     request.onerror = () => reject(request.error);

@@ -1,6 +1,6 @@
 import { sleep, Timer } from "../runtime/timing.js";
 import { randomUuid } from "../runtime/uuid.js";
-import { type Database, done } from "./database.js";
+import { type Database, promisifyRequest } from "./database.js";
 import type { Locks } from "./types.js";
 
 /** The Web Locks API: across tabs, and free by itself when a tab is gone. */
@@ -163,11 +163,13 @@ export class LeaseLocks implements Locks {
   /** Takes or renews; false when somebody else has it. */
   #tryAcquire(name: string, holder: string, leaseMs: number): Promise<boolean> {
     return this.database.run("leases", "readwrite", async (store) => {
-      const lease = await done<Lease | undefined>(store.get(name));
+      const lease = await promisifyRequest<Lease | undefined>(store.get(name));
       if (lease && lease.holder !== holder && isHeld(name, lease)) {
         return false;
       }
-      await done(store.put({ holder, untilMs: Date.now() + leaseMs } satisfies Lease, name));
+      await promisifyRequest(
+        store.put({ holder, untilMs: Date.now() + leaseMs } satisfies Lease, name),
+      );
       if (lease?.holder !== holder) {
         clearReleased(name);
       }
@@ -179,8 +181,8 @@ export class LeaseLocks implements Locks {
   #sweep(): Promise<void> {
     return this.database.run("leases", "readwrite", async (store) => {
       const [names, leases] = await Promise.all([
-        done(store.getAllKeys()),
-        done<Lease[]>(store.getAll()),
+        promisifyRequest(store.getAllKeys()),
+        promisifyRequest<Lease[]>(store.getAll()),
       ]);
       for (const [index, name] of names.entries()) {
         const lease = leases[index];
@@ -195,9 +197,9 @@ export class LeaseLocks implements Locks {
   async #release(name: string, holder: string | undefined): Promise<void> {
     try {
       await this.database.run("leases", "readwrite", async (store) => {
-        const lease = await done<Lease | undefined>(store.get(name));
+        const lease = await promisifyRequest<Lease | undefined>(store.get(name));
         if (lease?.holder === holder) {
-          await done(store.delete(name));
+          await promisifyRequest(store.delete(name));
         }
       });
     } catch {

@@ -6,13 +6,13 @@ import { ApiBase, applyMixins } from "../api-base.js";
 import type { StoredFiles } from "../attachments/types.js";
 import { AdminComplianceMethods } from "../compliance/admin-methods.js";
 import { AdminImportExportMethods } from "../importexport/admin-methods.js";
-import { BotCareApi } from "../integrations/admin-bots-api.js";
+import { AdminBotsApi } from "../integrations/admin-bots-api.js";
 import { AdminInvitationMethods } from "../invitations/admin-methods.js";
-import { RoomCareApi } from "../rooms/admin-rooms-api.js";
+import { AdminRoomsApi } from "../rooms/admin-rooms-api.js";
 import type { NewRoom } from "../rooms/types.js";
 import { AdminSignInMethods } from "../signin/admin-methods.js";
 import { AdminUserMethods } from "../users/admin-methods.js";
-import type { AuditPage, AuditRange, Metrics, ServerSettings, SettingsChoice } from "./types.js";
+import type { AuditPage, AuditRange, EditableSettings, Metrics, ServerSettings } from "./types.js";
 
 export interface AdminApi
   extends AdminUserMethods,
@@ -24,15 +24,15 @@ export interface AdminApi
 /** The calls for an application's own backend that embeds chat, and for administrators. */
 export class AdminApi extends ApiBase {
   /** Channels and groups, whoever is in them. */
-  readonly rooms: RoomCareApi;
+  readonly rooms: AdminRoomsApi;
   /** Accounts of programs. */
-  readonly bots: BotCareApi;
+  readonly bots: AdminBotsApi;
 
   /** @internal */
   constructor(http: HttpClient) {
     super(http);
-    this.rooms = new RoomCareApi(http);
-    this.bots = new BotCareApi(http);
+    this.rooms = new AdminRoomsApi(http);
+    this.bots = new AdminBotsApi(http);
   }
 
   /** How much room all files take. */
@@ -45,7 +45,10 @@ export class AdminApi extends ApiBase {
   }
 
   /** What is absent stays as it is; the answer is what holds then. */
-  changeSettings(change: Partial<SettingsChoice>, options?: CallOptions): Promise<ServerSettings> {
+  changeSettings(
+    change: Partial<EditableSettings>,
+    options?: CallOptions,
+  ): Promise<ServerSettings> {
     return this.http.patch("/admin/settings", toWire(change), options);
   }
 

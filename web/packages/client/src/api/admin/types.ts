@@ -1,7 +1,7 @@
 import type { PageRange } from "../../http/types.js";
 
 /** What administrators choose for everybody on a server. */
-export interface SettingsChoice {
+export interface EditableSettings {
   /** What the server is called in invitations. */
   readonly name: string;
   /** Who may make an account; `closed` is nobody, not with an invitation either. */
@@ -24,7 +24,7 @@ export interface SettingsChoice {
   readonly fileQuotaPerPerson: number;
 }
 
-export interface ServerSettings extends SettingsChoice {
+export interface ServerSettings extends EditableSettings {
   /** Those that only the server's file or environment changes, as the wire spells them. */
   readonly fixed?: readonly string[];
 }
@@ -135,10 +135,10 @@ export interface MetricsSample {
   /** Durable, not yet stored. */
   readonly queueDepth: number;
   readonly queueOldestMs: number;
-  readonly ingestToAck: HopTimes | null;
-  readonly ackToCommit: HopTimes | null;
-  readonly commitToDelivery: HopTimes | null;
-  readonly commit: HopTimes | null;
+  readonly ingestToAck: LatencyPercentiles | null;
+  readonly ackToCommit: LatencyPercentiles | null;
+  readonly commitToDelivery: LatencyPercentiles | null;
+  readonly commit: LatencyPercentiles | null;
   /** Messages in one transaction. */
   readonly batchMean: number;
   /** Messages in one frame of the ingest log. */
@@ -146,7 +146,7 @@ export interface MetricsSample {
 }
 
 /** How long one step took; null where nothing was measured. */
-export interface HopTimes {
+export interface LatencyPercentiles {
   readonly count: number;
   readonly p50Ms: number;
   readonly p95Ms: number;

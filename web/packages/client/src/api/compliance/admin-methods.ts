@@ -2,7 +2,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
-import type { Hold } from "./types.js";
+import type { LegalHold } from "./types.js";
 
 /** The `AdminApi` methods for legal holds and data archives. */
 export abstract class AdminComplianceMethods extends ApiBase {
@@ -12,7 +12,7 @@ export abstract class AdminComplianceMethods extends ApiBase {
   }
 
   /** The legal holds that stand, the newest first. */
-  holds(options?: CallOptions): Promise<readonly Hold[]> {
+  holds(options?: CallOptions): Promise<readonly LegalHold[]> {
     return this.http.list("/admin/holds", "holds", options);
   }
 
@@ -22,7 +22,7 @@ export abstract class AdminComplianceMethods extends ApiBase {
       readonly reason: string;
     },
     options?: CallOptions,
-  ): Promise<Hold> {
+  ): Promise<LegalHold> {
     return this.http.post("/admin/holds", toWire(subject), options);
   }
 

@@ -1,5 +1,5 @@
 /** A legal hold, of a room or of what a person writes. */
-export interface Hold {
+export interface LegalHold {
   readonly holdId: string;
   readonly roomId?: string;
   readonly userId?: string;

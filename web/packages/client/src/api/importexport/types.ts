@@ -7,7 +7,7 @@ export interface Import {
   /** Empty until it is done. */
   readonly report: {
     /** What was read is all the others together. */
-    readonly counted?: Readonly<Record<string, Counted>>;
+    readonly counted?: Readonly<Record<string, ImportCounts>>;
     /** The first that were left out or failed, with their place and why. */
     readonly named?: readonly string[];
   };
@@ -25,7 +25,7 @@ export interface Export {
   readonly url?: string;
 }
 
-export interface Counted {
+export interface ImportCounts {
   readonly read: number;
   readonly imported: number;
   readonly thereAlready: number;

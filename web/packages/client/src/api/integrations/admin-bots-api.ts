@@ -4,7 +4,7 @@ import { ApiBase } from "../api-base.js";
 import type { Bot, BotChange, BotKeys, NewBot } from "./types.js";
 
 /** Accounts of programs, for administrators. */
-export class BotCareApi extends ApiBase {
+export class AdminBotsApi extends ApiBase {
   list(options?: CallOptions): Promise<readonly Bot[]> {
     return this.http.list("/admin/bots", "bots", options);
   }

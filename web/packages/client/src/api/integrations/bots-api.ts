@@ -1,7 +1,7 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath, roomPath } from "../paths.js";
-import type { BotAnswer, RoomCommand } from "./types.js";
+import type { BotResponse, RoomCommand } from "./types.js";
 
 /**
  * What people have programs do. The server asks the program and answers with what that says; one that does
@@ -15,12 +15,12 @@ export class BotsApi extends ApiBase {
   }
 
   /** Runs a command; `text` is what stands behind its name. */
-  run(roomId: string, name: string, text: string, options?: CallOptions): Promise<BotAnswer> {
+  run(roomId: string, name: string, text: string, options?: CallOptions): Promise<BotResponse> {
     return this.http.post(`${roomPath(roomId)}/commands`, { name, text }, options);
   }
 
   /** Presses a button of a message; pressing it again is a new call. */
-  press(roomId: string, seq: number, id: string, options?: CallOptions): Promise<BotAnswer> {
+  press(roomId: string, seq: number, id: string, options?: CallOptions): Promise<BotResponse> {
     const path = `${messagePath(roomId, seq)}/buttons/${encodeURIComponent(id)}`;
     return this.http.post(path, undefined, options);
   }

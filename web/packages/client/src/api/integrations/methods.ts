@@ -2,12 +2,12 @@ import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
 import type {
-  AddedListener,
-  AddedWebhook,
+  CreatedIncomingWebhook,
+  CreatedOutgoingWebhook,
+  FailedDelivery,
+  IncomingWebhook,
   Integrations,
-  Listener,
-  Untold,
-  Webhook,
+  OutgoingWebhook,
 } from "./types.js";
 
 /** The `KodamaApi` methods for incoming and outgoing webhooks. */
@@ -18,40 +18,48 @@ export abstract class WebhookMethods extends ApiBase {
   }
 
   /** Programs that hear what is said in a room; for its owner and admins. */
-  listeners(roomId: string, options?: CallOptions): Promise<readonly Listener[]> {
+  outgoingWebhooks(roomId: string, options?: CallOptions): Promise<readonly OutgoingWebhook[]> {
     const path = `${roomPath(roomId)}/listeners`;
     return this.http.list(path, "listeners", options);
   }
 
-  addListener(roomId: string, url: string, options?: CallOptions): Promise<AddedListener> {
+  addOutgoingWebhook(
+    roomId: string,
+    url: string,
+    options?: CallOptions,
+  ): Promise<CreatedOutgoingWebhook> {
     return this.http.post(`${roomPath(roomId)}/listeners`, { url }, options);
   }
 
   /** Takes over an outgoing webhook. A paused one resumes, and receives the messages it missed. */
-  confirmListener(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+  confirmOutgoingWebhook(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
     const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/confirm`;
     return this.http.post(path, undefined, options);
   }
 
-  removeListener(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+  removeOutgoingWebhook(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
     const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}`;
     return this.http.delete(path, options);
   }
 
   /** What a program did not hear within a day. */
-  untold(roomId: string, listenerId: string, options?: CallOptions): Promise<readonly Untold[]> {
+  failedDeliveries(
+    roomId: string,
+    listenerId: string,
+    options?: CallOptions,
+  ): Promise<readonly FailedDelivery[]> {
     const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/untold`;
     return this.http.list(path, "untold", options);
   }
 
   /** Tells a program once more what it did not hear within a day. */
-  tellAgain(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+  retryFailedDeliveries(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
     const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/untold`;
     return this.http.post(path, undefined, options);
   }
 
   /** Addresses at which programs write into a room; for its owner and admins. */
-  webhooks(roomId: string, options?: CallOptions): Promise<readonly Webhook[]> {
+  webhooks(roomId: string, options?: CallOptions): Promise<readonly IncomingWebhook[]> {
     const path = `${roomPath(roomId)}/webhooks`;
     return this.http.list(path, "webhooks", options);
   }
@@ -61,7 +69,7 @@ export abstract class WebhookMethods extends ApiBase {
     roomId: string,
     name: string,
     options: CallOptions & { readonly url?: string | undefined } = {},
-  ): Promise<AddedWebhook> {
+  ): Promise<CreatedIncomingWebhook> {
     const { url } = options;
     return this.http.post(`${roomPath(roomId)}/webhooks`, { name, url }, options);
   }
@@ -69,5 +77,41 @@ export abstract class WebhookMethods extends ApiBase {
   endWebhook(roomId: string, webhookId: string, options?: CallOptions): Promise<void> {
     const path = `${roomPath(roomId)}/webhooks/${encodeURIComponent(webhookId)}`;
     return this.http.delete(path, options);
+  }
+
+  /** @deprecated Use {@link outgoingWebhooks}. */
+  listeners(
+    ...args: Parameters<WebhookMethods["outgoingWebhooks"]>
+  ): Promise<readonly OutgoingWebhook[]> {
+    return this.outgoingWebhooks(...args);
+  }
+
+  /** @deprecated Use {@link addOutgoingWebhook}. */
+  addListener(
+    ...args: Parameters<WebhookMethods["addOutgoingWebhook"]>
+  ): Promise<CreatedOutgoingWebhook> {
+    return this.addOutgoingWebhook(...args);
+  }
+
+  /** @deprecated Use {@link confirmOutgoingWebhook}. */
+  confirmListener(...args: Parameters<WebhookMethods["confirmOutgoingWebhook"]>): Promise<void> {
+    return this.confirmOutgoingWebhook(...args);
+  }
+
+  /** @deprecated Use {@link removeOutgoingWebhook}. */
+  removeListener(...args: Parameters<WebhookMethods["removeOutgoingWebhook"]>): Promise<void> {
+    return this.removeOutgoingWebhook(...args);
+  }
+
+  /** @deprecated Use {@link failedDeliveries}. */
+  untold(
+    ...args: Parameters<WebhookMethods["failedDeliveries"]>
+  ): Promise<readonly FailedDelivery[]> {
+    return this.failedDeliveries(...args);
+  }
+
+  /** @deprecated Use {@link retryFailedDeliveries}. */
+  tellAgain(...args: Parameters<WebhookMethods["retryFailedDeliveries"]>): Promise<void> {
+    return this.retryFailedDeliveries(...args);
   }
 }

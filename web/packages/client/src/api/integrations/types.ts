@@ -1,5 +1,5 @@
 /** What a program did not hear within a day; `rev` is 0 for a new message. */
-export interface Untold {
+export interface FailedDelivery {
   readonly seq: number;
   readonly rev: number;
   readonly givenUpAt: string;
@@ -8,7 +8,7 @@ export interface Untold {
 }
 
 /** What every member of a room can see of an outgoing webhook. */
-export interface ListenerSummary {
+export interface OutgoingWebhookSummary {
   readonly listenerId: string;
   /** The owner, who created the webhook or last confirmed it. */
   readonly userId: string;
@@ -22,11 +22,11 @@ export interface ListenerSummary {
 
 /** The integrations of a room, as every member can see them. */
 export interface Integrations {
-  readonly outgoingWebhooks: readonly ListenerSummary[];
+  readonly outgoingWebhooks: readonly OutgoingWebhookSummary[];
 }
 
 /** An outgoing webhook, as room admins see it. */
-export interface Listener extends ListenerSummary {
+export interface OutgoingWebhook extends OutgoingWebhookSummary {
   readonly url: string;
   /** Why the last delivery failed; absent after a success. */
   readonly error?: string;
@@ -35,12 +35,12 @@ export interface Listener extends ListenerSummary {
 }
 
 /** A new one; the secret with which calls are signed is told this once. */
-export interface AddedListener extends Listener {
+export interface CreatedOutgoingWebhook extends OutgoingWebhook {
   readonly secret: string;
 }
 
 /** An address at which a program writes into a room. */
-export interface Webhook {
+export interface IncomingWebhook {
   readonly webhookId: string;
   readonly name: string;
   /** Where it is told of buttons of its messages that people press. */
@@ -53,7 +53,7 @@ export interface Webhook {
 }
 
 /** A new one; its address is told this once. */
-export interface AddedWebhook extends Webhook {
+export interface CreatedIncomingWebhook extends IncomingWebhook {
   readonly url: string;
   /** With which those calls are signed. */
   readonly secret?: string;
@@ -75,7 +75,7 @@ export interface RoomCommand extends BotCommand {
 }
 
 /** What a program answered to who ran a command or pressed a button; nobody else is told. */
-export interface BotAnswer {
+export interface BotResponse {
   readonly text?: string;
 }
 
@@ -86,21 +86,21 @@ export interface Bot {
   readonly displayName: string;
   /** Where it is told of commands and buttons. */
   readonly url?: string;
-  readonly rights: readonly BotRight[];
+  readonly rights: readonly BotPermission[];
   readonly commands: readonly BotCommand[];
   readonly createdAt: string;
   /** Absent for never. */
   readonly usedAt?: string;
 }
 
-export type BotRight = "read" | "write";
+export type BotPermission = "read" | "write";
 
 export interface NewBot {
   readonly username: string;
   readonly displayName: string;
   readonly url?: string | undefined;
   /** Both unless said. */
-  readonly rights?: readonly BotRight[] | undefined;
+  readonly rights?: readonly BotPermission[] | undefined;
   readonly commands?: readonly BotCommand[] | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ListEncoding, PeoplePreview } from "./types.js";
+import type { ListEncoding, UserListPreview } from "./types.js";
 
 /** The `AdminApi` methods for bulk invitations. */
 export abstract class AdminInvitationMethods extends ApiBase {
@@ -9,7 +9,7 @@ export abstract class AdminInvitationMethods extends ApiBase {
   previewPeople(
     list: Blob,
     options: CallOptions & { readonly encoding?: ListEncoding | undefined } = {},
-  ): Promise<PeoplePreview> {
+  ): Promise<UserListPreview> {
     const path = withQuery("/admin/people/preview", { encoding: options.encoding });
     return this.http.post(path, list, options);
   }

@@ -1,7 +1,7 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Invitation, Invite, InviteRequest, LetterRequest, NewInvite } from "./types.js";
+import type { EmailInviteRequest, Invitation, Invite, InviteRequest, NewInvite } from "./types.js";
 
 /** The `KodamaApi` methods for invitations. */
 export abstract class InvitationMethods extends ApiBase {
@@ -11,7 +11,10 @@ export abstract class InvitationMethods extends ApiBase {
   }
 
   /** The codes are in the letters alone. */
-  async sendInvites(request: LetterRequest, options?: CallOptions): Promise<readonly Invite[]> {
+  async sendInvites(
+    request: EmailInviteRequest,
+    options?: CallOptions,
+  ): Promise<readonly Invite[]> {
     const path = "/invites/letters";
     const body = toWire(request);
     return (await this.http.post<{ invites: Invite[] }>(path, body, options)).invites;

@@ -25,7 +25,7 @@ export interface Invite {
 }
 
 /** Invitations that go by e-mail, each for one person. */
-export interface LetterRequest {
+export interface EmailInviteRequest {
   /** Up to 200 addresses. */
   readonly emails: readonly string[];
   readonly language?: "en" | "ja" | undefined;
@@ -54,15 +54,15 @@ export interface Invitation {
 }
 
 /** Who stands in a list, before anybody is invited. */
-export interface PeoplePreview {
+export interface UserListPreview {
   /** Names that look wrong mean that it is another. */
   readonly encoding: ListEncoding;
-  readonly people: readonly ListedPerson[];
+  readonly people: readonly UserListEntry[];
 }
 
 export type ListEncoding = "utf_8" | "utf_16le" | "utf_16be" | "cp932" | "cp1252";
 
-export interface ListedPerson {
+export interface UserListEntry {
   /** Of the file, from 1. */
   readonly line: number;
   readonly name: string;

@@ -1,20 +1,35 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { AddedAssistant, Assistant } from "./types.js";
+import type { CreatedMcpClient, McpClient } from "./types.js";
 
 /** The `KodamaApi` methods for MCP (Model Context Protocol) clients. */
 export abstract class McpMethods extends ApiBase {
   /** Programs that ask in the caller's name. */
-  assistants(options?: CallOptions): Promise<readonly Assistant[]> {
+  mcpClients(options?: CallOptions): Promise<readonly McpClient[]> {
     return this.http.list("/auth/assistants", "assistants", options);
   }
 
-  addAssistant(name: string, options?: CallOptions): Promise<AddedAssistant> {
+  addMcpClient(name: string, options?: CallOptions): Promise<CreatedMcpClient> {
     return this.http.post("/auth/assistants", { name }, options);
   }
 
-  removeAssistant(assistantId: string, options?: CallOptions): Promise<void> {
+  removeMcpClient(assistantId: string, options?: CallOptions): Promise<void> {
     const path = `/auth/assistants/${encodeURIComponent(assistantId)}`;
     return this.http.delete(path, options);
+  }
+
+  /** @deprecated Use {@link mcpClients}. */
+  assistants(...args: Parameters<McpMethods["mcpClients"]>): Promise<readonly McpClient[]> {
+    return this.mcpClients(...args);
+  }
+
+  /** @deprecated Use {@link addMcpClient}. */
+  addAssistant(...args: Parameters<McpMethods["addMcpClient"]>): Promise<CreatedMcpClient> {
+    return this.addMcpClient(...args);
+  }
+
+  /** @deprecated Use {@link removeMcpClient}. */
+  removeAssistant(...args: Parameters<McpMethods["removeMcpClient"]>): Promise<void> {
+    return this.removeMcpClient(...args);
   }
 }

@@ -1,5 +1,5 @@
 /** A program that asks in the person's name. */
-export interface Assistant {
+export interface McpClient {
   readonly assistantId: string;
   readonly name: string;
   readonly createdAt: string;
@@ -10,7 +10,7 @@ export interface Assistant {
 }
 
 /** A new one; its token is told this once. */
-export interface AddedAssistant extends Assistant {
+export interface CreatedMcpClient extends McpClient {
   readonly token: string;
   readonly url: string;
 }

@@ -5,7 +5,7 @@ import { roomPath } from "../paths.js";
 import type {
   Device,
   NotificationSettings,
-  PushOffer,
+  PushCapabilities,
   PushRequest,
   RoomNotificationSettings,
 } from "./types.js";
@@ -13,7 +13,7 @@ import type {
 /** The `KodamaApi` methods for push notifications. */
 export abstract class NotificationMethods extends ApiBase {
   /** How this server can notify, and its key for browsers. */
-  pushOffer(options?: CallOptions): Promise<PushOffer> {
+  pushOffer(options?: CallOptions): Promise<PushCapabilities> {
     return this.http.get("/push", options);
   }
 

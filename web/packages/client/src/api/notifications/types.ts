@@ -1,7 +1,7 @@
 /** How a notification reaches a device. */
 export type PushKind = "webpush" | "fcm" | "apns" | "webhook" | "log";
 
-export interface PushOffer {
+export interface PushCapabilities {
   readonly kinds: readonly PushKind[];
   /** The `applicationServerKey` of `PushManager.subscribe`. */
   readonly vapidPublicKey: string;
@@ -29,10 +29,10 @@ export interface PushRequest {
 }
 
 /** `mentions` is direct messages, and those that name the user as `@username`. */
-export type Notify = "all" | "mentions" | "none";
+export type NotificationLevel = "all" | "mentions" | "none";
 
 export interface NotificationSettings {
-  readonly level: Notify;
+  readonly level: NotificationLevel;
   /** Times such as `22:30`, by the clock of the time zone; `days`, 1 for Monday, are quiet as a whole. */
   readonly quietHours?:
     | {
@@ -47,6 +47,6 @@ export interface NotificationSettings {
 
 export interface RoomNotificationSettings {
   /** `null` for what the user wants in general. */
-  readonly level?: Notify | null | undefined;
+  readonly level?: NotificationLevel | null | undefined;
   readonly mutedUntil?: string | null | undefined;
 }

@@ -112,7 +112,7 @@ export interface EventRange {
 }
 
 /** A channel or group as administrators of the server see it. */
-export interface KeptRoom {
+export interface AdminRoom {
   readonly roomId: string;
   readonly roomType: "group" | "channel";
   /** Absent for a group that was given none. */
@@ -130,13 +130,13 @@ export interface KeptRoom {
 }
 
 /** `nextCursor` is absent on the last page. */
-export interface KeptRoomPage {
-  readonly rooms: readonly KeptRoom[];
+export interface AdminRoomPage {
+  readonly rooms: readonly AdminRoom[];
   readonly nextCursor?: string;
 }
 
 /** Which rooms are wanted; all unless said. `ownerless`: also where the owner is deactivated. */
-export interface KeptRoomRange extends PageRange {
+export interface AdminRoomRange extends PageRange {
   readonly query?: string | undefined;
   readonly state?: "live" | "archived" | "ownerless" | undefined;
   /** `largest`: those first whose files take most room; else the newest. */
@@ -144,7 +144,7 @@ export interface KeptRoomRange extends PageRange {
 }
 
 /** What is absent stays as it is. */
-export interface KeptRoomChange {
+export interface AdminRoomChange {
   /** Somebody who is in the room, as long as anybody is. */
   readonly ownerId?: string | undefined;
   readonly archived?: boolean | undefined;

@@ -1,6 +1,6 @@
 import { withQuery } from "../../http/http-client.js";
 import { ApiBase } from "../api-base.js";
-import type { FoundMessages, SearchOptions } from "./types.js";
+import type { SearchOptions, SearchResultPage } from "./types.js";
 
 /** The `KodamaApi` methods for message search. */
 export abstract class SearchMethods extends ApiBase {
@@ -8,7 +8,7 @@ export abstract class SearchMethods extends ApiBase {
    * Messages of the caller's rooms by what they say: words, `"as it stands"`, `-without`, and filters such as
    * `from:ann in:"spring party" after:2026-12-01 has:file`. `limit` 1 to 200, default 50.
    */
-  search(text: string, options: SearchOptions = {}): Promise<FoundMessages> {
+  search(text: string, options: SearchOptions = {}): Promise<SearchResultPage> {
     const { sort, timeZone, limit, cursor } = options;
     const path = withQuery("/search", { q: text, sort, time_zone: timeZone, limit, cursor });
     return this.http.get(path, options);

@@ -2,7 +2,7 @@ import type { CallOptions, PageRange } from "../../http/types.js";
 import type { Message } from "../messages/types.js";
 
 /** A message that says what was looked for. */
-export interface FoundMessage extends Message {
+export interface SearchResult extends Message {
   /**
    * Where its text says so, in Unicode code points: from the first to before the last, ascending, not
    * overlapping. Absent where only the name of a file does.
@@ -11,8 +11,8 @@ export interface FoundMessage extends Message {
 }
 
 /** `nextCursor` is absent on the last page. */
-export interface FoundMessages {
-  readonly messages: readonly FoundMessage[];
+export interface SearchResultPage {
+  readonly messages: readonly SearchResult[];
   readonly nextCursor?: string;
   /** The server is still building its search index, so messages may be missing. */
   readonly incomplete?: boolean;

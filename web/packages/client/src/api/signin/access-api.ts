@@ -5,18 +5,18 @@ import type {
   ConfirmedIdentity,
   Grant,
   Identity,
+  IdentityProvider,
   IdentityRegistration,
   Passkey,
-  PasskeyAnswer,
   PasskeyOptions,
-  PasskeyPerson,
   PasskeyRegistration,
+  PasskeyResponse,
+  PasskeyUser,
   Proof,
-  Provider,
-  ProviderAnswer,
-  SecondStep,
-  SecondStepSetup,
-  WayToProvider,
+  ProviderCallback,
+  ProviderRedirect,
+  TwoFactorSetup,
+  TwoFactorStatus,
 } from "./types.js";
 
 /**
@@ -25,19 +25,19 @@ import type {
  */
 export class AccessApi extends ApiBase {
   /** Companies' providers at which people can sign in. */
-  providers(options?: CallOptions): Promise<readonly Provider[]> {
+  providers(options?: CallOptions): Promise<readonly IdentityProvider[]> {
     return this.http.list("/auth/providers", "providers", options);
   }
 
   /** The address of the provider's page, and a ticket for this browser to keep until it is back. */
-  leaveFor(providerId: string, options?: CallOptions): Promise<WayToProvider> {
+  leaveFor(providerId: string, options?: CallOptions): Promise<ProviderRedirect> {
     return this.http.post(providerPath(providerId), undefined, options);
   }
 
   /** Finds out who somebody is there. */
   returnFrom(
     providerId: string,
-    response: ProviderAnswer,
+    response: ProviderCallback,
     options?: CallOptions,
   ): Promise<ConfirmedIdentity> {
     const path = `${providerPath(providerId)}/identity`;
@@ -76,7 +76,7 @@ export class AccessApi extends ApiBase {
   }
 
   signInByPasskey(
-    response: PasskeyAnswer & { readonly deviceId?: string | undefined },
+    response: PasskeyResponse & { readonly deviceId?: string | undefined },
     options?: CallOptions,
   ): Promise<Grant> {
     return this.http.post("/auth/passkeys/sign-in", toWire(response), options);
@@ -93,7 +93,7 @@ export class AccessApi extends ApiBase {
   }
 
   /** For a browser to make one with which somebody signs up. */
-  preparePasskeyAccount(user: PasskeyPerson, options?: CallOptions): Promise<PasskeyOptions> {
+  preparePasskeyAccount(user: PasskeyUser, options?: CallOptions): Promise<PasskeyOptions> {
     return this.http.post("/auth/passkeys/account/new", toWire(user), options);
   }
 
@@ -102,7 +102,7 @@ export class AccessApi extends ApiBase {
     return this.http.post("/auth/passkeys/account", toWire(account), options);
   }
 
-  addPasskey(response: PasskeyAnswer, options?: CallOptions): Promise<void> {
+  addPasskey(response: PasskeyResponse, options?: CallOptions): Promise<void> {
     return this.http.post("/auth/passkeys", toWire(response), options);
   }
 
@@ -115,21 +115,21 @@ export class AccessApi extends ApiBase {
    * Goes on after the password, by the `ticket` of the `ProblemError` with the code
    * `second_step_required`, and a code of the authenticator app or for recovery.
    */
-  signInBySecondStep(ticket: string, code: string, options?: CallOptions): Promise<Grant> {
+  signInByTwoFactor(ticket: string, code: string, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/second-step/sign-in", { ticket, code }, options);
   }
 
-  secondStep(options?: CallOptions): Promise<SecondStep> {
+  twoFactor(options?: CallOptions): Promise<TwoFactorStatus> {
     return this.http.get("/auth/second-step", options);
   }
 
   /** Begins to set up an authenticator app. */
-  prepareSecondStep(password: string, options?: CallOptions): Promise<SecondStepSetup> {
+  prepareTwoFactor(password: string, options?: CallOptions): Promise<TwoFactorSetup> {
     return this.http.post("/auth/second-step", { password }, options);
   }
 
   /** Asks for codes from now on; the answer is the recovery codes, told this once. */
-  async turnSecondStepOn(
+  async enableTwoFactor(
     ticket: string,
     code: string,
     options?: CallOptions,
@@ -139,8 +139,33 @@ export class AccessApi extends ApiBase {
     return (await this.http.put<{ recoveryCodes: string[] }>(path, body, options)).recoveryCodes;
   }
 
-  turnSecondStepOff(password: string, options?: CallOptions): Promise<void> {
+  disableTwoFactor(password: string, options?: CallOptions): Promise<void> {
     return this.http.post("/auth/second-step/end", { password }, options);
+  }
+
+  /** @deprecated Use {@link signInByTwoFactor}. */
+  signInBySecondStep(...args: Parameters<AccessApi["signInByTwoFactor"]>): Promise<Grant> {
+    return this.signInByTwoFactor(...args);
+  }
+
+  /** @deprecated Use {@link twoFactor}. */
+  secondStep(...args: Parameters<AccessApi["twoFactor"]>): Promise<TwoFactorStatus> {
+    return this.twoFactor(...args);
+  }
+
+  /** @deprecated Use {@link prepareTwoFactor}. */
+  prepareSecondStep(...args: Parameters<AccessApi["prepareTwoFactor"]>): Promise<TwoFactorSetup> {
+    return this.prepareTwoFactor(...args);
+  }
+
+  /** @deprecated Use {@link enableTwoFactor}. */
+  turnSecondStepOn(...args: Parameters<AccessApi["enableTwoFactor"]>): Promise<readonly string[]> {
+    return this.enableTwoFactor(...args);
+  }
+
+  /** @deprecated Use {@link disableTwoFactor}. */
+  turnSecondStepOff(...args: Parameters<AccessApi["disableTwoFactor"]>): Promise<void> {
+    return this.disableTwoFactor(...args);
   }
 }
 

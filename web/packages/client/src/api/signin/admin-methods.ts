@@ -3,7 +3,13 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
-import type { CredentialPage, ExpectedIdentity, Identity, ResetLink, SignIn } from "./types.js";
+import type {
+  CredentialPage,
+  ExpectedIdentity,
+  Identity,
+  ResetLink,
+  UserSession,
+} from "./types.js";
 
 /** The `AdminApi` methods for other users' credentials, sessions and external identities. */
 export abstract class AdminSignInMethods extends ApiBase {
@@ -37,13 +43,13 @@ export abstract class AdminSignInMethods extends ApiBase {
   }
 
   /** Asks somebody for the password alone again, who has lost their authenticator app. */
-  takeSecondStepAway(userId: string, options?: CallOptions): Promise<void> {
+  disableTwoFactor(userId: string, options?: CallOptions): Promise<void> {
     const path = `${adminUserPath(userId)}/second-step`;
     return this.http.delete(path, options);
   }
 
   /** Where somebody is signed in, the sign-in used last first. */
-  signIns(userId: string, options?: CallOptions): Promise<readonly SignIn[]> {
+  signIns(userId: string, options?: CallOptions): Promise<readonly UserSession[]> {
     const path = `${adminUserPath(userId)}/sign-ins`;
     return this.http.list(path, "signIns", options);
   }
@@ -87,6 +93,11 @@ export abstract class AdminSignInMethods extends ApiBase {
   endIdentity(userId: string, identityId: string, options?: CallOptions): Promise<void> {
     const path = `${identitiesPath(userId)}/${encodeURIComponent(identityId)}`;
     return this.http.delete(path, options);
+  }
+
+  /** @deprecated Use {@link disableTwoFactor}. */
+  takeSecondStepAway(...args: Parameters<AdminSignInMethods["disableTwoFactor"]>): Promise<void> {
+    return this.disableTwoFactor(...args);
   }
 }
 

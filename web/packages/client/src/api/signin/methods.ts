@@ -9,14 +9,14 @@ import type {
   PasswordReset,
   Proof,
   Registration,
-  ServerDoor,
-  SignIn,
+  ServerInfo,
+  UserSession,
 } from "./types.js";
 
 /** The `KodamaApi` methods for sign-in, registration and sessions. */
 export abstract class SignInMethods extends ApiBase {
   /** What the server is called and who may come; needs no token. */
-  server(options?: CallOptions): Promise<ServerDoor> {
+  server(options?: CallOptions): Promise<ServerInfo> {
     return this.http.get("/server", options);
   }
 
@@ -61,7 +61,7 @@ export abstract class SignInMethods extends ApiBase {
   }
 
   /** Where the caller is signed in, the sign-in used last first. */
-  signIns(options?: CallOptions): Promise<readonly SignIn[]> {
+  signIns(options?: CallOptions): Promise<readonly UserSession[]> {
     return this.http.list("/auth/sign-ins", "signIns", options);
   }
 

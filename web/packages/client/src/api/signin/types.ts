@@ -54,7 +54,7 @@ export interface FirstAccount extends Credentials {
 }
 
 /** What everybody may know of a server before they have an account. */
-export interface ServerDoor extends Pick<ServerSettings, "name" | "registration" | "fixed"> {
+export interface ServerInfo extends Pick<ServerSettings, "name" | "registration" | "fixed"> {
   /** Nobody administers it yet: whoever comes does. */
   readonly first?: boolean;
   /** Links go by e-mail, to who forgot their password for one. */
@@ -71,24 +71,24 @@ export interface PasskeyOptions {
 }
 
 /** A passkey as the browser gave it. */
-export interface PasskeyAnswer {
+export interface PasskeyResponse {
   readonly ticket: string;
   /** `JSON.stringify(credential.toJSON())` */
   readonly credential: string;
 }
 
 /** That the caller is who is signed in: their password, or a passkey where they have none; empty where they have neither. */
-export type Proof = string | PasskeyAnswer;
+export type Proof = string | PasskeyResponse;
 
 /** Who wants an account that a passkey opens. */
-export interface PasskeyPerson {
+export interface PasskeyUser {
   readonly username: string;
   readonly displayName?: string | undefined;
   /** The code of an invitation. */
   readonly invite?: string | undefined;
 }
 
-export interface PasskeyRegistration extends PasskeyAnswer {
+export interface PasskeyRegistration extends PasskeyResponse {
   readonly deviceId?: string | undefined;
   readonly invite?: string | undefined;
 }
@@ -102,7 +102,7 @@ export interface Passkey {
 }
 
 /** Whether a code is asked for after the password. */
-export interface SecondStep {
+export interface TwoFactorStatus {
   readonly on: boolean;
   /** How many recovery codes are left. */
   readonly recoveryCodes: number;
@@ -111,7 +111,7 @@ export interface SecondStep {
 }
 
 /** What an authenticator app needs. */
-export interface SecondStepSetup {
+export interface TwoFactorSetup {
   /** For people to type. */
   readonly secret: string;
   /** For a QR code. */
@@ -120,20 +120,20 @@ export interface SecondStepSetup {
 }
 
 /** A company's own sign-in. */
-export interface Provider {
+export interface IdentityProvider {
   readonly providerId: string;
   /** What people know it by. */
   readonly name: string;
 }
 
-export interface WayToProvider {
+export interface ProviderRedirect {
   readonly url: string;
   /** Good for ten minutes; whoever comes back without it is not let in. */
   readonly ticket: string;
 }
 
 /** What a browser brings back from a provider. */
-export interface ProviderAnswer {
+export interface ProviderCallback {
   readonly ticket: string;
   readonly state: string;
   readonly code: string;
@@ -182,7 +182,7 @@ export interface ExpectedIdentity {
 }
 
 /** A device, browser or program that somebody is signed in on. */
-export interface SignIn {
+export interface UserSession {
   readonly signInId: string;
   readonly deviceId: string;
   /** What it said it was, as browsers do in `User-Agent`; may be empty. */

@@ -3,7 +3,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
-import type { Person, PersonChange, PersonPage } from "./types.js";
+import type { UserAccount, UserAccountChange, UserAccountPage } from "./types.js";
 
 /** The `AdminApi` methods for user management. */
 export abstract class AdminUserMethods extends ApiBase {
@@ -46,12 +46,16 @@ export abstract class AdminUserMethods extends ApiBase {
   people(
     range: PageRange & { readonly query?: string | undefined } = {},
     options?: CallOptions,
-  ): Promise<PersonPage> {
+  ): Promise<UserAccountPage> {
     return this.http.get(withQuery("/admin/users", { ...range }), options);
   }
 
   /** Who is deactivated is signed out everywhere within a second. */
-  changePerson(userId: string, change: PersonChange, options?: CallOptions): Promise<Person> {
+  changePerson(
+    userId: string,
+    change: UserAccountChange,
+    options?: CallOptions,
+  ): Promise<UserAccount> {
     const path = adminUserPath(userId);
     return this.http.patch(path, toWire(change), options);
   }

@@ -61,7 +61,7 @@ export interface UserPresence {
 }
 
 /** A user as administrators see them. */
-export interface Person extends User {
+export interface UserAccount extends User {
   readonly email?: string;
   readonly admin: boolean;
   /** Whether they are kept out. */
@@ -72,13 +72,13 @@ export interface Person extends User {
 }
 
 /** The newest first; `nextCursor` is absent on the last page. */
-export interface PersonPage {
-  readonly users: readonly Person[];
+export interface UserAccountPage {
+  readonly users: readonly UserAccount[];
   readonly nextCursor?: string;
 }
 
 /** What is absent stays as it is. */
-export interface PersonChange {
+export interface UserAccountChange {
   readonly displayName?: string | undefined;
   /** Empty for none. */
   readonly email?: string | undefined;
