@@ -4,7 +4,7 @@ import { defineConfig } from "vite";
 import { compressed } from "./build/compressed.ts";
 import { early } from "./build/early.ts";
 import { emoji } from "./build/emoji.ts";
-import { firstTexts } from "./build/initial-texts.ts";
+import { checkInitialTexts } from "./build/initial-texts.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
 
@@ -18,7 +18,7 @@ export default defineConfig({
     tailwindcss(),
     emoji(),
     early(),
-    firstTexts(),
+    checkInitialTexts(),
     selectors(),
     shellPrecache(),
     compressed(),

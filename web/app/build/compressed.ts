@@ -3,9 +3,9 @@ import { join, resolve } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import type { Plugin } from "vite";
 
-const TEXT = /\.(html|js|css|svg|webmanifest)$/;
+const TEXT_FILE = /\.(html|js|css|svg|webmanifest)$/;
 /** Below that, compressing saves nothing that anybody would notice. */
-const WORTHWHILE_BYTES = 1024;
+const MIN_BYTES = 1024;
 
 /** Writes `x.gz` and `x.br` beside each text `x` of the build: the server need not compress anything. */
 export function compressed(): Plugin {
@@ -19,7 +19,7 @@ export function compressed(): Plugin {
     closeBundle() {
       for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
         const file = join(folder, name);
-        if (TEXT.test(name) && statSync(file).size >= WORTHWHILE_BYTES) {
+        if (TEXT_FILE.test(name) && statSync(file).size >= MIN_BYTES) {
           const content = readFileSync(file);
           writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));
           writeFileSync(`${file}.br`, brotliCompressSync(content));

@@ -1,14 +1,14 @@
 import { createRequire } from "node:module";
 import type { Plugin } from "vite";
-import { romaji } from "../src/text/romaji.ts";
+import { toRomaji } from "../src/text/romaji.ts";
 import { READINGS } from "./readings.ts";
 
-const NAME = "virtual:emoji";
+const MODULE_ID = "virtual:emoji";
 /** Parts of other emoji, such as tones of skin. */
 const COMPONENTS = 2;
 
 /** What people look for at work and emojibase does not know. */
-const MORE: Readonly<Record<string, string>> = {
+const EXTRA_KEYWORDS: Readonly<Record<string, string>> = {
   "🙏": "感謝,thank you",
   "🎉": "おめでとう,congrats,congratulations",
   "💪": "がんばれ,がんばろう,頑張れ,頑張ろう,ファイト",
@@ -39,15 +39,16 @@ type Shortcodes = Readonly<Record<string, string | readonly string[]>>;
 export function emoji(): Plugin {
   return {
     name: "kodama-emoji",
-    resolveId: (id) => (id === NAME ? `\0${NAME}` : undefined),
-    load: (id) => (id === `\0${NAME}` ? `export default ${JSON.stringify(lines())};` : undefined),
+    resolveId: (id) => (id === MODULE_ID ? `\0${MODULE_ID}` : undefined),
+    load: (id) =>
+      id === `\0${MODULE_ID}` ? `export default ${JSON.stringify(lines())};` : undefined,
   };
 }
 
 function lines(): string {
   const read = createRequire(import.meta.url);
   const data = <T>(path: string) => read(`emojibase-data/${path}.json`) as T;
-  const english = new Map(data<Emoji[]>("en/compact").map((one) => [one.hexcode, one]));
+  const english = new Map(data<Emoji[]>("en/compact").map((emoji) => [emoji.hexcode, emoji]));
   const names = ["en/shortcodes/github", "en/shortcodes/emojibase"].map(data<Shortcodes>);
   const sounds = data<Shortcodes>("ja/shortcodes/cldr");
   return data<Emoji[]>("ja/compact")
@@ -55,11 +56,11 @@ function lines(): string {
     .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .map(({ hexcode, unicode, label, tags = [] }) => {
       const other = english.get(hexcode);
-      const more = MORE[unicode.replace("\ufe0f", "")]?.split(",") ?? [];
+      const more = EXTRA_KEYWORDS[unicode.replace("\ufe0f", "")]?.split(",") ?? [];
       const own = [label, ...tags, ...more];
-      const said = own.map((word) => READINGS.get(word) ?? "");
-      const words = [...own, ...said, other?.label ?? "", ...(other?.tags ?? [])];
-      const sound = romaji([sounds[hexcode] ?? ""].flat().join(" ").replaceAll("_", " "));
+      const text = own.map((word) => READINGS.get(word) ?? "");
+      const words = [...own, ...text, other?.label ?? "", ...(other?.tags ?? [])];
+      const sound = toRomaji([sounds[hexcode] ?? ""].flat().join(" ").replaceAll("_", " "));
       return [
         unicode,
         [...new Set(names.flatMap((codes) => codes[hexcode] ?? []))].join(" "),

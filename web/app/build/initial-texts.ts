@@ -3,13 +3,13 @@ import { join } from "node:path";
 import type { Plugin } from "vite";
 
 /** What the page begins with; `signin` is the way in. */
-const FIRST = ["index", "early", "shared", "chat", "signin"];
+const INITIAL_CHUNKS = ["index", "early", "shared", "chat", "signin"];
 
 /**
  * Sees to it that what the page begins with uses no text of `enMore.ts`, which comes later, and that the
  * chat does not bring the way in along.
  */
-export function firstTexts(): Plugin {
+export function checkInitialTexts(): Plugin {
   let root = "";
   return {
     name: "kodama-first-texts",
@@ -23,10 +23,12 @@ export function firstTexts(): Plugin {
         .filter((file) => file.endsWith(".en.ts"))
         .map((file) => readFileSync(join(folder, file), "utf8"))
         .join("\n");
-      const later = [...source.matchAll(/^ {2}"([\w.]+)":/gm)].map(([, key = ""]) => key);
+      const lazyKeys = [...source.matchAll(/^ {2}"([\w.]+)":/gm)].map(([, key = ""]) => key);
       const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
-      for (const { name, code, imports } of chunks.filter((chunk) => FIRST.includes(chunk.name))) {
-        const used = later.filter((key) => new RegExp(`["'\`]${key}["'\`]`).test(code));
+      for (const { name, code, imports } of chunks.filter((chunk) =>
+        INITIAL_CHUNKS.includes(chunk.name),
+      )) {
+        const used = lazyKeys.filter((key) => new RegExp(`["'\`]${key}["'\`]`).test(code));
         if (used.length > 0) {
           this.error(`${name} begins the page, and these texts come later: ${used.join(", ")}`);
         }
@@ -34,7 +36,7 @@ export function firstTexts(): Plugin {
           this.error("the chat loads the way in: `early.ts` has what both use");
         }
       }
-      if (later.length === 0 || chunks.length < FIRST.length) {
+      if (lazyKeys.length === 0 || chunks.length < INITIAL_CHUNKS.length) {
         this.error("there is nothing to compare");
       }
     },

@@ -7,7 +7,7 @@ const NESTED = /:where\((\.[^\s>()]+)>(:not\(:last-child\))\)/g;
  * Writes rules about children so that browsers try them on those children alone. Else each element that
  * comes onto the page is tried against each of them, which takes as long as all other rules together.
  */
-export function quickSelectors(css: string): string {
+export function optimizeSelectors(css: string): string {
   return css.replace(NESTED, ":where($1)>:where($2)");
 }
 
@@ -18,7 +18,7 @@ export function selectors(): Plugin {
     generateBundle(_options, bundle) {
       for (const file of Object.values(bundle)) {
         if (file.type === "asset" && file.fileName.endsWith(".css")) {
-          file.source = quickSelectors(String(file.source));
+          file.source = optimizeSelectors(String(file.source));
         }
       }
     },

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import type { Plugin } from "vite";
 
 /** Files of `public/` that belong to the shell. */
-const FIXED = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
+const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 
 /** What `src/early.ts` asks for (the texts, the chat and the way in); with what uploads and the settings need offline. */
-const BEGIN_WITH = [
+const PRECACHED_CHUNKS = [
   "en",
   "enLazy",
   "ja",
@@ -36,7 +36,7 @@ export function shellPrecache(): Plugin {
       root = config.root;
     },
     generateBundle(_options, bundle) {
-      const shell = new Set(FIXED);
+      const shell = new Set(PUBLIC_FILES);
       const digest = createHash("sha256");
       const addWithImports = (fileName: string): void => {
         const file = bundle[fileName];
@@ -47,7 +47,7 @@ export function shellPrecache(): Plugin {
       };
       for (const file of Object.values(bundle)) {
         digest.update(file.fileName);
-        if (file.type === "chunk" && (file.isEntry || BEGIN_WITH.includes(file.name))) {
+        if (file.type === "chunk" && (file.isEntry || PRECACHED_CHUNKS.includes(file.name))) {
           addWithImports(file.fileName);
         } else if (file.type === "asset" && file.fileName.endsWith(".css")) {
           shell.add(`/${file.fileName}`);
@@ -58,7 +58,7 @@ export function shellPrecache(): Plugin {
         .filter((path) => path.endsWith(".js") && !shell.has(path));
       const source = readFileSync(join(root, "src/sw.js"), "utf8");
       digest.update(source);
-      for (const name of FIXED.slice(1)) {
+      for (const name of PUBLIC_FILES.slice(1)) {
         digest.update(readFileSync(join(root, "public", name)));
       }
       this.emitFile({

@@ -1,40 +1,40 @@
 import { firstPage, KodamaApi, Session } from "@kodama/client";
 import { SERVER } from "./browser/base";
-import { fetchAhead, fetchOrTake } from "./browser/prefetch";
+import { fetchOrUsePrefetched, prefetch } from "./browser/prefetch";
 import { parseRoute } from "./browser/router";
-import { LAST_VISIT, remembered } from "./browser/storage";
+import { readStorage, SNAPSHOT_KEY } from "./browser/storage";
 
 /*
  * A small script of its own, which runs while the page's other scripts are still on their way: it reads
  * who is signed in, and asks for what the page will want first.
  */
 
-export const session = new Session({ baseUrl: SERVER, fetch: fetchOrTake });
+export const session = new Session({ baseUrl: SERVER, fetch: fetchOrUsePrefetched });
 
-async function begin(): Promise<void> {
+async function prefetchChat(): Promise<void> {
   void import("./app/ChatPage");
-  const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: fetchAhead });
+  const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: prefetch });
   const route = parseRoute(location.pathname);
-  const asked: Promise<unknown>[] = [api.rooms(), api.me()];
+  const requested: Promise<unknown>[] = [api.rooms(), api.me()];
   if (route.page === "room") {
     const { roomId, seq } = route;
-    asked.push(
+    requested.push(
       api.messages(roomId, firstPage(seq)),
-      seq === undefined ? unreadIn(roomId, api) : api.room(roomId),
+      seq === undefined ? prefetchUnread(roomId, api) : api.room(roomId),
     );
   }
-  await Promise.allSettled(asked);
+  await Promise.allSettled(requested);
 }
 
 /** What who signs in is asked, and how they may. */
-async function welcome(): Promise<void> {
+async function prefetchSignIn(): Promise<void> {
   void import("./features/signin/AuthPage");
-  const api = new KodamaApi({ baseUrl: SERVER, fetch: fetchAhead });
+  const api = new KodamaApi({ baseUrl: SERVER, fetch: prefetch });
   await Promise.allSettled([api.server(), api.access.providers()]);
 }
 
 /** A room opens where something is unread. */
-async function unreadIn(roomId: string, api: KodamaApi): Promise<void> {
+async function prefetchUnread(roomId: string, api: KodamaApi): Promise<void> {
   const { unread, readSeq } = await api.room(roomId);
   if (unread > 0) {
     await api.messages(roomId, firstPage(readSeq + 1));
@@ -44,10 +44,10 @@ async function unreadIn(roomId: string, api: KodamaApi): Promise<void> {
 // The page hears next who is signed in, and finds these on their way.
 const unwatch = session.state.subscribe(() => {
   unwatch();
-  void (session.user === undefined ? welcome() : begin());
+  void (session.user === undefined ? prefetchSignIn() : prefetchChat());
 });
 void session.restore();
-if (remembered(LAST_VISIT) !== null) {
+if (readStorage(SNAPSHOT_KEY) !== null) {
   void import("./app/ChatPage"); // It is sure enough that somebody is.
 }
 // The texts too; `boot.js` knows in which language.

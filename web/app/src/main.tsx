@@ -3,15 +3,15 @@ import { createRoot } from "react-dom/client";
 import { App } from "./app/App";
 import { CrashScreen } from "./app/CrashScreen";
 import { BASE } from "./browser/base";
-import { followPreferences } from "./browser/preferences";
-import { keepShared } from "./browser/shareTarget";
-import { forgetLastVisit } from "./chat/store/snapshot";
+import { syncPreferences } from "./browser/preferences";
+import { storeSharedText } from "./browser/shareTarget";
+import { clearSnapshot } from "./chat/store/snapshot";
 import { session } from "./early";
-import { followNotifications } from "./features/notifications/push";
-import { followLanguage, LanguageProvider, learn, useLanguage } from "./i18n/i18n";
-import { copyAsTyped } from "./markdown/copy";
-import { followTheme } from "./theme/theme";
-import { recallHues } from "./ui/userColor";
+import { handleNotificationClicks } from "./features/notifications/push";
+import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "./i18n/i18n";
+import { installCopyHandler } from "./markdown/copy";
+import { syncTheme } from "./theme/theme";
+import { restoreHues } from "./ui/userColor";
 import "./styles.css";
 
 const root = document.getElementById("root");
@@ -19,24 +19,24 @@ if (root === null) {
   throw new Error("the page has no #root");
 }
 
-keepShared();
-followTheme();
-followLanguage();
-followPreferences();
-followNotifications();
-copyAsTyped();
-recallHues();
+storeSharedText();
+syncTheme();
+syncLanguage();
+syncPreferences();
+handleNotificationClicks();
+installCopyHandler();
+restoreHues();
 
-const forgetWhoLeft = () => {
+const clearSignedOutUser = () => {
   if (session.state.get().status === "signed_out") {
-    forgetLastVisit();
+    clearSnapshot();
   }
 };
-session.state.subscribe(forgetWhoLeft);
-forgetWhoLeft();
+session.state.subscribe(clearSignedOutUser);
+clearSignedOutUser();
 
 const page = createRoot(root);
-void learn(useLanguage.getState().language).then(() =>
+void loadLanguage(useLanguage.getState().language).then(() =>
   page.render(
     <StrictMode>
       <LanguageProvider>

@@ -16,12 +16,12 @@ declare global {
  *
  * @param aloud also says it as an error on the console
  */
-export function watchForBareText(aloud = false): void {
+export function watchForBareText(spoken = false): void {
   const found: string[] = [];
   globalThis.bareText = found;
-  const look = (node: Node): void => {
+  const visit = (node: Node): void => {
     if (node.nodeType !== Node.TEXT_NODE) {
-      node.childNodes.forEach(look);
+      node.childNodes.forEach(visit);
       return;
     }
     const parent = node.parentElement;
@@ -29,7 +29,7 @@ export function watchForBareText(aloud = false): void {
     if (sought && !parent?.closest("[data-prose], [aria-live=assertive]")) {
       const text = `"${node.nodeValue}" in ${parent?.outerHTML.slice(0, 200)}`;
       found.push(text);
-      if (aloud) {
+      if (spoken) {
         // biome-ignore lint/suspicious/noConsole: where tests in a browser listen
         console.error(`Text without an element of its own: ${text}`);
       }
@@ -37,7 +37,7 @@ export function watchForBareText(aloud = false): void {
   };
   new MutationObserver((changes) => {
     for (const change of changes) {
-      change.addedNodes.forEach(look);
+      change.addedNodes.forEach(visit);
     }
   }).observe(document, { childList: true, subtree: true });
 }

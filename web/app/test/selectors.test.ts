@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { quickSelectors } from "../build/selectors";
+import { optimizeSelectors } from "../build/selectors";
 
 test("rules about children are found by whose children they are", () => {
-  expect(quickSelectors(":where(.divide-y>:not(:last-child)){border:1px}.a>b{color:red}")).toBe(
+  expect(optimizeSelectors(":where(.divide-y>:not(:last-child)){border:1px}.a>b{color:red}")).toBe(
     ":where(.divide-y)>:where(:not(:last-child)){border:1px}.a>b{color:red}",
   );
 });

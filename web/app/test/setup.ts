@@ -1,13 +1,13 @@
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import { afterAll, afterEach, expect, vi } from "vitest";
-import { learn, learnMore } from "../src/i18n/i18n";
-import { loadReader } from "../src/markdown/parse";
+import { loadLanguage, loadLazyTexts } from "../src/i18n/i18n";
+import { loadParser } from "../src/markdown/parse";
 import { watchForBareText } from "./bare-text";
 
 // Tests read texts at once; the page waits for the parser.
-await Promise.all([loadReader(), learnMore()]);
-await Promise.all([learn("en"), learn("ja")]);
+await Promise.all([loadParser(), loadLazyTexts()]);
+await Promise.all([loadLanguage("en"), loadLanguage("ja")]);
 
 // What jsdom does not have and the app asks for; no stubs of vi's, which tests take away with their own.
 Object.assign(globalThis, {

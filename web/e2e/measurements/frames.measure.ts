@@ -1,7 +1,7 @@
 import type { Browser, CDPSession, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { type Account, account, pour } from "../src/accounts.js";
-import { composer, launchWhole, message, Visitor } from "../src/browser.js";
+import { type Account, account, sendMany } from "../src/accounts.js";
+import { composer, launchFullBrowser, message, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const COUNT = Number(process.env["COUNT"] ?? 100_000);
@@ -14,7 +14,7 @@ const TEXT = "The quick brown fox jumps. ".repeat(3);
 let browser: Browser;
 
 beforeAll(async () => {
-  browser = await launchWhole();
+  browser = await launchFullBrowser();
 });
 afterAll(() => browser.close());
 
@@ -77,7 +77,7 @@ async function roomOf(ann: Account, ken: Account): Promise<string> {
     ...{ roomType: "group", name: "Long", memberIds: [ken.userId] },
   });
   const contents = Array.from({ length: COUNT }, (_, i) => `h${i + 1} ${"word ".repeat(i % 23)}`);
-  await pour(url, ann, roomId, contents);
+  await sendMany(url, ann, roomId, contents);
   await expect
     .poll(async () => (await ann.api.room(roomId)).lastSeq, { timeout: 120_000 })
     .toBe(COUNT);
@@ -118,7 +118,7 @@ test("what frames and a day of messages cost in a long room", async () => {
       { length: DAY / 5 },
       (_, i) => `d${sent + i + 1} ${"word ".repeat(i % 23)}`,
     );
-    await pour(url, ann, roomId, contents);
+    await sendMany(url, ann, roomId, contents);
     await message(page, `d${sent + DAY / 5}`).waitFor({ timeout: 120_000 });
     heaps.push(await heapMb(devtools));
   }

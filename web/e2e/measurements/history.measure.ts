@@ -1,7 +1,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { account, direct, pour } from "../src/accounts.js";
-import { launchWhole, message, Visitor } from "../src/browser.js";
+import { account, direct, sendMany } from "../src/accounts.js";
+import { launchFullBrowser, message, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const COUNT = Number(process.env["COUNT"] ?? 100_000);
@@ -9,7 +9,7 @@ const STEP = COUNT / 10;
 let browser: Browser;
 
 beforeAll(async () => {
-  browser = await launchWhole();
+  browser = await launchFullBrowser();
 });
 afterAll(() => browser.close());
 
@@ -21,7 +21,7 @@ interface Step {
 }
 
 /** Scrolls to the top again and again until that many older messages are there, or none is left. */
-function climb(page: Page, until: number): Promise<Step> {
+function scrollUp(page: Page, until: number): Promise<Step> {
   return page.getByRole("log").evaluate(async (log, until) => {
     const oldest = () => {
       const first = log.querySelector("article")?.textContent ?? "";
@@ -53,7 +53,7 @@ function climb(page: Page, until: number): Promise<Step> {
 }
 
 /** The longest pause between two frames while somebody turns the wheel at full speed. */
-function whirl(page: Page): Promise<number> {
+function scrollFast(page: Page): Promise<number> {
   return page.getByRole("log").evaluate(async (log) => {
     let worst = 0;
     let at = performance.now();
@@ -77,7 +77,7 @@ test("what a page of older messages costs, the further up the more", async () =>
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
   const contents = Array.from({ length: COUNT }, (_, i) => `h${i + 1} ${"word ".repeat(i % 23)}`);
-  await pour(url, ann, roomId, contents);
+  await sendMany(url, ann, roomId, contents);
   await expect
     .poll(async () => (await ann.api.room(roomId)).lastSeq, { timeout: 60_000 })
     .toBe(COUNT);
@@ -91,14 +91,15 @@ test("what a page of older messages costs, the further up the more", async () =>
   await devtools.send("Performance.enable");
   const busy = async () => {
     const { metrics } = await devtools.send("Performance.getMetrics");
-    const value = (name: string) => metrics.find((one) => one.name === name)?.value ?? Number.NaN;
+    const value = (name: string) =>
+      metrics.find((metric) => metric.name === name)?.value ?? Number.NaN;
     return { seconds: value("TaskDuration"), heap: value("JSHeapUsedSize") };
   };
 
   const rows = [];
   for (let until = COUNT - STEP; until >= 0; until -= STEP) {
     const before = await busy();
-    const step = await climb(page, Math.max(1, until));
+    const step = await scrollUp(page, Math.max(1, until));
     const after = await busy();
     rows.push({
       "down to": until,
@@ -107,7 +108,7 @@ test("what a page of older messages costs, the further up the more", async () =>
       "page max ms": Math.round(Math.max(...step.pageMs)),
       "CPU ms/page": Math.round((1000 * (after.seconds - before.seconds)) / step.pageMs.length),
       "CPU s": Math.round(10 * (after.seconds - before.seconds)) / 10,
-      "scroll max ms": Math.round(await whirl(page)),
+      "scroll max ms": Math.round(await scrollFast(page)),
       "heap MB": Math.round(after.heap / 1e6),
     });
   }

@@ -1,7 +1,7 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, inject, test } from "vitest";
-import { account, direct, pour } from "../src/accounts.js";
-import { launchWhole, Visitor } from "../src/browser.js";
+import { account, direct, sendMany } from "../src/accounts.js";
+import { launchFullBrowser, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const TRIES = 5;
@@ -15,7 +15,7 @@ const SLOW_4G = {
 let browser: Browser;
 
 beforeAll(async () => {
-  browser = await launchWhole();
+  browser = await launchFullBrowser();
 });
 afterAll(() => browser.close());
 
@@ -31,18 +31,18 @@ async function open(visitor: Visitor, path: string, ready: string, cached = fals
     await devtools.send("Network.clearBrowserCache");
   }
   await devtools.send("Network.emulateNetworkConditions", SLOW_4G);
-  await page.addInitScript((wanted) => {
+  await page.addInitScript((requested) => {
     new PerformanceObserver((list) => {
       document.documentElement.dataset["largest"] = String(list.getEntries().at(-1)?.startTime);
     }).observe({ type: "largest-contentful-paint", buffered: true });
-    const look = () => {
-      if (document.querySelector(wanted)) {
+    const check = () => {
+      if (document.querySelector(requested)) {
         document.documentElement.dataset["usable"] = String(performance.now());
       } else {
-        requestAnimationFrame(look);
+        requestAnimationFrame(check);
       }
     };
-    look();
+    check();
   }, ready);
   await page.goto(path);
   // The browser tells of paints when it has time, and what is still on its way may be larger.
@@ -65,7 +65,7 @@ async function row(what: string, once: () => ReturnType<typeof open>) {
     tries.push(await once());
   }
   const median = (name: "first" | "largest" | "usable") =>
-    Math.round(tries.map((one) => one[name]).sort((a, b) => a - b)[TRIES >> 1] ?? Number.NaN);
+    Math.round(tries.map((item) => item[name]).sort((a, b) => a - b)[TRIES >> 1] ?? Number.NaN);
   return {
     what,
     "first paint ms": median("first"),
@@ -77,7 +77,7 @@ async function row(what: string, once: () => ReturnType<typeof open>) {
 test("how long the page takes to open at slow 4G", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
-  await pour(
+  await sendMany(
     url,
     ann,
     roomId,

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { KodamaApi, MemoryTokenStore, type Room, Session } from "@kodama/client";
 import { type Browser, devices, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { account, pour } from "../src/accounts.js";
-import { launchWhole, Visitor } from "../src/browser.js";
+import { account, sendMany } from "../src/accounts.js";
+import { launchFullBrowser, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 const FOLDER = join(import.meta.dirname, "../../../docs/screenshots");
@@ -16,7 +16,7 @@ let rooms: readonly Room[];
 
 beforeAll(async () => {
   mkdirSync(FOLDER, { recursive: true });
-  [server, browser] = await Promise.all([KodamaServer.start("--demo"), launchWhole()]);
+  [server, browser] = await Promise.all([KodamaServer.start("--demo"), launchFullBrowser()]);
   const session = new Session({ baseUrl: server.url, store: new MemoryTokenStore() });
   // The server is ready before the demo is complete.
   await vi.waitFor(
@@ -33,7 +33,7 @@ beforeAll(async () => {
   if (general === undefined) {
     throw new Error("the demo has no channel");
   }
-  await pour(server.url, { token: haru.accessToken }, general.roomId, [
+  await sendMany(server.url, { token: haru.accessToken }, general.roomId, [
     "**木曜のデモ**の手順です。\n\n```\n./kodama run --demo\n```\n\n1. 二つのブラウザーで開く\n2. 片方で送る\n3. もう片方で*すぐに*見える",
   ]);
 }, 180_000);
@@ -54,7 +54,7 @@ async function traffic(): Promise<void> {
   const until = Date.now() + 7_000;
   for (let n = 1; Date.now() < until; n++) {
     const burst = Array.from({ length: 120 + 80 * (n % 3) }, (_, i) => `${n}.${i}`);
-    await pour(server.url, writer, roomId, burst);
+    await sendMany(server.url, writer, roomId, burst);
     await new Promise((resolve) => setTimeout(resolve, 400));
   }
 }
@@ -63,7 +63,7 @@ describe.each(["en", "ja"])("in %s", (language) => {
   test.each(["light", "dark"] as const)(
     "in %s colours",
     async (colorScheme) => {
-      const look = { locale: language === "ja" ? "ja-JP" : "en-GB", colorScheme };
+      const layout = { locale: language === "ja" ? "ja-JP" : "en-GB", colorScheme };
       const shoot = async (page: Page, screen: string) => {
         await page.waitForLoadState("networkidle");
         await page.screenshot({
@@ -72,8 +72,8 @@ describe.each(["en", "ja"])("in %s", (language) => {
           caret: "hide",
         });
       };
-      const desk = await Visitor.open(browser, server.url, look);
-      const { page } = desk;
+      const context = await Visitor.open(browser, server.url, layout);
+      const { page } = context;
       await page.goto("/");
       await page.locator("input[name=username]").waitFor();
       await shoot(page, "sign-in");
@@ -81,7 +81,7 @@ describe.each(["en", "ja"])("in %s", (language) => {
       await page.locator("input[name=displayName]").waitFor();
       await shoot(page, "register");
 
-      await desk.signIn(AIKO);
+      await context.signIn(AIKO);
       await page.locator("a[href^='/r/']").first().waitFor();
       await shoot(page, "home");
       for (const [screen, type] of [
@@ -132,7 +132,7 @@ describe.each(["en", "ja"])("in %s", (language) => {
       await page.context().close();
 
       const phone = await Visitor.open(browser, server.url, {
-        ...look,
+        ...layout,
         userAgent: devices["Pixel 7"]?.userAgent ?? "",
         viewport: { width: 390, height: 844 },
         isMobile: true,

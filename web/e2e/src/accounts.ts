@@ -21,7 +21,7 @@ export async function account(url: string, displayName: string): Promise<Account
 }
 
 /** Somebody who has made an account on the page. */
-export async function madeByHand(url: string, username: string): Promise<Account> {
+export async function registeredInBrowser(url: string, username: string): Promise<Account> {
   return signedIn(
     url,
     await new KodamaApi({ baseUrl: url }).login({ username, password: PASSWORD }),
@@ -44,7 +44,7 @@ export function direct(from: Account, to: Account): Promise<Room> {
 }
 
 /** Sends many messages, in order, many on their way at a time; returns when all are acked. */
-export function pour(
+export function sendMany(
   url: string,
   from: { readonly token: string },
   roomId: string,

@@ -18,8 +18,10 @@ export async function violations(page: Page, screen: string): Promise<string[]> 
     await page.evaluate(() => {
       const passing = document
         .getAnimations()
-        .filter((one) => one.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY);
-      return Promise.all(passing.map((one) => one.finished.catch(() => undefined)));
+        .filter(
+          (animation) => animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY,
+        );
+      return Promise.all(passing.map((animation) => animation.finished.catch(() => undefined)));
     });
     // What is in order is not described, and stays there.
     const violations = await page.evaluate<AxeResults["violations"]>(

@@ -8,7 +8,7 @@ import {
 import { watchForBareText } from "../../app/test/bare-text.js";
 import { PASSWORD } from "./accounts.js";
 import { chromiumPath, headlessShellPath } from "./executables.js";
-import { keepSignIn, type SignsIn, signInOf } from "./sessions.js";
+import { type Credentials, createSession, storeSession } from "./sessions.js";
 
 const ARGS = [
   "--headless=new",
@@ -27,16 +27,18 @@ const TIMEOUT_MS = 60_000;
 /** Starts Chromium with a fresh profile, preferring the headless shell. */
 export function launch(): Promise<Browser> {
   const executablePath = headlessShellPath();
-  return executablePath ? chromium.launch({ executablePath, args: ARGS.slice(1) }) : launchWhole();
+  return executablePath
+    ? chromium.launch({ executablePath, args: ARGS.slice(1) })
+    : launchFullBrowser();
 }
 
 /** The one that people use, which shows notifications too. */
-export function launchWhole(): Promise<Browser> {
+export function launchFullBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: chromiumPath(), args: ARGS });
 }
 
 /** The same with the profile, and so the settings, in a folder. */
-export async function launchWith(profile: string): Promise<BrowserContext> {
+export async function launchWithProfile(profile: string): Promise<BrowserContext> {
   const options = { executablePath: chromiumPath(), args: ARGS, locale: "en-GB" };
   const context = await chromium.launchPersistentContext(profile, options);
   context.setDefaultTimeout(TIMEOUT_MS);
@@ -49,18 +51,18 @@ export class Visitor {
   /** Every address that a page of this window asked for, its socket's too. */
   readonly requested: readonly string[];
   /** What the browser complained of: failures of scripts, and what the security policy forbade. */
-  readonly complaints: readonly string[];
+  readonly consoleErrors: readonly string[];
   readonly #url: string;
 
   private constructor(
     page: Page,
     url: string,
     requested: readonly string[],
-    complaints: readonly string[],
+    errors: readonly string[],
   ) {
     this.page = page;
     this.requested = requested;
-    this.complaints = complaints;
+    this.consoleErrors = errors;
     this.#url = url;
   }
 
@@ -82,15 +84,15 @@ export class Visitor {
     const requested: string[] = [];
     context.on("request", (request) => requested.push(request.url()));
     context.on("page", (page) => page.on("websocket", (socket) => requested.push(socket.url())));
-    const complaints: string[] = [];
-    context.on("weberror", (error) => complaints.push(String(error.error())));
+    const errors: string[] = [];
+    context.on("weberror", (error) => errors.push(String(error.error())));
     context.on("console", (line) => {
       // An answer of the server that is a refusal is told there too.
       if (line.type() === "error" && !line.text().startsWith("Failed to load resource")) {
-        complaints.push(line.text());
+        errors.push(line.text());
       }
     });
-    return new Visitor(await context.newPage(), url, requested, complaints);
+    return new Visitor(await context.newPage(), url, requested, errors);
   }
 
   /** Another tab of the same window. */
@@ -118,7 +120,7 @@ export class Visitor {
     await sidebar(this.page).waitFor();
   }
 
-  async signIn(account: SignsIn, path = "/"): Promise<void> {
+  async signIn(account: Credentials, path = "/"): Promise<void> {
     await this.page.goto(path);
     await this.page.locator("input[name=username]").fill(account.username);
     await this.page.locator("input[name=password]").fill(account.password ?? PASSWORD);
@@ -128,17 +130,20 @@ export class Visitor {
   }
 
   /** Opens the page as somebody who signed in the last time. */
-  async comeBack(account: SignsIn, path = "/"): Promise<void> {
-    await this.remember(account);
+  async openSignedIn(account: Credentials, path = "/"): Promise<void> {
+    await this.storeSession(account);
     await this.page.goto(path);
     await this.page.getByRole("main").first().waitFor();
   }
 
   /** Leaves a sign-in in this window, for whichever address is opened next. */
-  async remember(account: SignsIn): Promise<void> {
+  async storeSession(account: Credentials): Promise<void> {
     // Any file of the server will do: what is kept belongs to its origin.
-    const [signIn] = await Promise.all([signInOf(this.#url, account), this.page.goto("/boot.js")]);
-    await this.page.evaluate(keepSignIn, signIn);
+    const [signIn] = await Promise.all([
+      createSession(this.#url, account),
+      this.page.goto("/boot.js"),
+    ]);
+    await this.page.evaluate(storeSession, signIn);
   }
 }
 
@@ -203,7 +208,7 @@ export function connectNow(page: Page): Promise<void> {
 }
 
 /** Writes a message and sends it, on phones too, where Enter alone breaks the line. */
-export async function say(page: Page, text: string): Promise<void> {
+export async function sendMessage(page: Page, text: string): Promise<void> {
   await composer(page).fill(text);
   await composer(page).press("Control+Enter");
 }

@@ -10,7 +10,7 @@ import { JAR, java, LIMITS, NO_DRAIN } from "./server.js";
 const LAUNCHER = join(import.meta.dirname, "../../../deploy/local/target/kodama-local.jar");
 /** Always the same, so that what a run that was killed has left is found and stopped by the next. */
 const FOLDER = join(import.meta.dirname, "../target/cluster");
-const UP_MS = 300_000;
+const START_TIMEOUT_MS = 300_000;
 /** For all processes, which live for minutes: code is compiled once in them, not for months. */
 const ENVIRONMENT = {
   ...process.env,
@@ -18,9 +18,9 @@ const ENVIRONMENT = {
 };
 /** What a cluster takes from its base on, other than the two ports that are the base and the next. */
 const PORTS = [0, 1, 10, 11, 30, 50, 70, 71, 72, 80, 90];
-const TRIES = 50;
+const MAX_ATTEMPTS = 50;
 
-interface Part {
+interface ClusterNode {
   readonly name: string;
   readonly pid: number | null;
   readonly ready: boolean;
@@ -28,7 +28,7 @@ interface Part {
 
 interface Status {
   readonly ui: string;
-  readonly parts: readonly Part[];
+  readonly parts: readonly ClusterNode[];
 }
 
 /**
@@ -49,7 +49,7 @@ export class KodamaCluster {
         throw new Error(`${jar} is missing: run ./kodama build first`);
       }
     }
-    await takeDown();
+    await stopCluster();
     await mkdir(FOLDER, { recursive: true });
     const base = await freeBase();
     const sizes = ["--gateways=2", "--workers=1", "--apis=1"];
@@ -58,8 +58,8 @@ export class KodamaCluster {
       await command("up", `--port-base=${base}`, ...sizes, ...settings);
       return new KodamaCluster((await status()).ui);
     } catch (error) {
-      const silent = await stacks();
-      await takeDown();
+      const silent = await threadDumps();
+      await stopCluster();
       throw new Error(`The cluster did not come up. ${silent}`, { cause: error });
     }
   }
@@ -80,11 +80,11 @@ export class KodamaCluster {
 
   /** Stops everything and removes its data. */
   async close(): Promise<void> {
-    await takeDown();
+    await stopCluster();
   }
 }
 
-async function takeDown(): Promise<void> {
+async function stopCluster(): Promise<void> {
   if (existsSync(join(FOLDER, "plan.json"))) {
     await command("down");
   }
@@ -96,10 +96,10 @@ async function command(...words: readonly string[]): Promise<void> {
   const file = join(FOLDER, "command.log");
   const log = await open(file, "w");
   // To a file: what it starts outlives it, and would keep a pipe open.
-  const running = spawn(java(), ["-jar", LAUNCHER, "cluster", ...words, ...PLACE], {
+  const running = spawn(java(), ["-jar", LAUNCHER, "cluster", ...words, ...LOCATION_ARGS], {
     stdio: ["ignore", log.fd, log.fd],
     env: ENVIRONMENT,
-    timeout: UP_MS,
+    timeout: START_TIMEOUT_MS,
   });
   await log.close();
   const code = await new Promise<number | null>((resolve, reject) => {
@@ -112,7 +112,7 @@ async function command(...words: readonly string[]): Promise<void> {
 }
 
 /** Where each process that runs and does not answer stands: what its main thread is doing. */
-async function stacks(): Promise<string> {
+async function threadDumps(): Promise<string> {
   const silent = (await status()).parts.filter((part) => part.pid !== null && !part.ready);
   for (const { pid } of silent) {
     process.kill(pid as number, "SIGQUIT"); // A JVM writes its threads into its log, and goes on.
@@ -126,10 +126,10 @@ async function stacks(): Promise<string> {
   return (await Promise.all(logs)).join("\n");
 }
 
-const PLACE = [`--data=${FOLDER}`, `--jar=${JAR}`];
+const LOCATION_ARGS = [`--data=${FOLDER}`, `--jar=${JAR}`];
 
 async function status(): Promise<Status> {
-  const words = ["-jar", LAUNCHER, "cluster", "status", "--json", ...PLACE];
+  const words = ["-jar", LAUNCHER, "cluster", "status", "--json", ...LOCATION_ARGS];
   // It ends with 1 while something is down, and says what.
   const { stdout } = await promisify(execFile)(java(), words, { env: ENVIRONMENT }).catch(
     (error: { readonly stdout: string }) => error,
@@ -139,7 +139,7 @@ async function status(): Promise<Status> {
 
 /** A base with all the ports free that a cluster takes; below those of outgoing connections. */
 async function freeBase(): Promise<number> {
-  for (let i = 0; i < TRIES; i++) {
+  for (let i = 0; i < MAX_ATTEMPTS; i++) {
     const base = 20_000 + 100 * Math.floor(Math.random() * 120);
     const free = await Promise.all(PORTS.map((offset) => isFree(base + offset)));
     if (!free.includes(false)) {

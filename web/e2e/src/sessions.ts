@@ -1,16 +1,16 @@
 import { LocalLocks, MemoryTokenStore, Session, type StoredSession } from "@kodama/client";
 import { PASSWORD } from "./accounts.js";
 
-export interface SignsIn {
+export interface Credentials {
   readonly username: string;
   /** Default: that of all accounts that tests make. */
   readonly password?: string;
 }
 
 /** What a page keeps of somebody who has signed in: each time a sign-in of its own. */
-export async function signInOf(
+export async function createSession(
   baseUrl: string,
-  { username, password = PASSWORD }: SignsIn,
+  { username, password = PASSWORD }: Credentials,
 ): Promise<StoredSession> {
   const store = new MemoryTokenStore();
   const session = new Session({ baseUrl, store, locks: new LocalLocks() });
@@ -20,7 +20,7 @@ export async function signInOf(
 }
 
 /** Keeps it as release 1 of the page did. Runs in the page, and refers to nothing outside itself. */
-export function keepSignIn(signIn: StoredSession): Promise<void> {
+export function storeSession(signIn: StoredSession): Promise<void> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open("kodama", 1);
     opening.onerror = () => reject(opening.error);

@@ -5,10 +5,10 @@
  * itself.
  */
 export function translate(): void {
-  const made = new WeakSet<Node>();
+  const created = new WeakSet<Node>();
   const replace = (text: Node): void => {
     const parent = text.parentElement;
-    if (!parent || made.has(text) || !text.nodeValue?.trim()) {
+    if (!parent || created.has(text) || !text.nodeValue?.trim()) {
       return;
     }
     if (parent.closest("[translate=no], script, style, textarea, svg")) {
@@ -16,10 +16,10 @@ export function translate(): void {
     }
     const font = document.createElement("font");
     const inner = font.appendChild(document.createElement("font"));
-    made.add(inner.appendChild(document.createTextNode(`‹${text.nodeValue}›`)));
+    created.add(inner.appendChild(document.createTextNode(`‹${text.nodeValue}›`)));
     text.parentNode?.replaceChild(font, text);
   };
-  const look = (node: Node): void => {
+  const visit = (node: Node): void => {
     const texts = document.createTreeWalker(node, NodeFilter.SHOW_TEXT);
     const found: Node[] = node.nodeType === Node.TEXT_NODE ? [node] : [];
     while (texts.nextNode()) {
@@ -28,14 +28,14 @@ export function translate(): void {
     found.forEach(replace);
   };
   const begin = () => {
-    look(document.body);
+    visit(document.body);
     new MutationObserver((changes) => {
       for (const { type, target, addedNodes } of changes) {
         if (type === "characterData") {
-          made.delete(target);
+          created.delete(target);
           replace(target);
         }
-        addedNodes.forEach(look);
+        addedNodes.forEach(visit);
       }
     }).observe(document.body, { childList: true, characterData: true, subtree: true });
   };

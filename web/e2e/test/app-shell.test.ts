@@ -1,7 +1,15 @@
 import type { Browser, Request } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, delivery, launch, message, say, sidebar, Visitor } from "../src/browser.js";
+import {
+  composer,
+  delivery,
+  launch,
+  message,
+  sendMessage,
+  sidebar,
+  Visitor,
+} from "../src/browser.js";
 
 const url = inject("url");
 /** Of compressed JavaScript, before the first conversation is usable. */
@@ -20,8 +28,8 @@ async function conversation(options = {}) {
   const { roomId } = await direct(ann, ken);
   const path = `/r/${roomId}`;
   const visitor = await Visitor.open(browser, url, options);
-  await visitor.comeBack(ann, path);
-  await say(visitor.page, "Here we are");
+  await visitor.openSignedIn(ann, path);
+  await sendMessage(visitor.page, "Here we are");
   await delivery(visitor.page, "Here we are", "acked").waitFor();
   return { visitor, page: visitor.page, path };
 }
@@ -65,10 +73,10 @@ test("should weigh at most 180 KB of scripts until a conversation is usable", as
 test("should ask the server for nothing twice until it is connected", async () => {
   // The scripts are known already, so that all of them run before it is known who is signed in.
   const { page } = await conversation({ serviceWorkers: "block" });
-  const asked: string[] = [];
+  const requested: string[] = [];
   const note = (request: Request) => {
     if (request.url().includes("/api/")) {
-      asked.push(`${request.method()} ${request.url()}`);
+      requested.push(`${request.method()} ${request.url()}`);
     }
   };
   page.on("request", note);
@@ -76,8 +84,8 @@ test("should ask the server for nothing twice until it is connected", async () =
   page.once("websocket", () => page.off("request", note));
   await page.reload();
   await message(page, "Here we are").waitFor();
-  expect(asked).toContain(`GET ${url}/api/v1/rooms`);
-  expect(asked).toEqual([...new Set(asked)]);
+  expect(requested).toContain(`GET ${url}/api/v1/rooms`);
+  expect(requested).toEqual([...new Set(requested)]);
   await page.context().close();
 });
 
@@ -109,24 +117,24 @@ test("should open without a network, and be the chat again when there is one", a
 
 test("should keep with each script whatever that cannot run without", async () => {
   const textOf = async (path: string) => (await fetch(url + path)).text();
-  const kept = (await textOf("/sw.js")).match(/\/assets\/[\w-]+\.js/g) ?? [];
-  const sources = await Promise.all(kept.map(textOf));
+  const stored = (await textOf("/sw.js")).match(/\/assets\/[\w-]+\.js/g) ?? [];
+  const sources = await Promise.all(stored.map(textOf));
   const imports = sources.flatMap((source) => [
     ...source.matchAll(/\b(?:from|import)\s*["'`]\.\/([\w-]+\.js)["'`]/g),
   ]);
   expect(imports).not.toEqual([]);
-  expect(kept).toEqual(expect.arrayContaining(imports.map(([, name]) => `/assets/${name}`)));
+  expect(stored).toEqual(expect.arrayContaining(imports.map(([, name]) => `/assets/${name}`)));
 });
 
 test("should keep no answer of the server where the next person finds it", async () => {
   const { page } = await conversation();
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-  const kept = await page.evaluate(async () => {
+  const stored = await page.evaluate(async () => {
     const caches_ = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
     const requests = await Promise.all(caches_.map((cache) => cache.keys()));
     return requests.flat().map((request) => new URL(request.url).pathname);
   });
-  expect(kept).toContain("/");
-  expect(kept.filter((path) => /^\/(api|ws|metrics|health)/.test(path))).toEqual([]);
+  expect(stored).toContain("/");
+  expect(stored.filter((path) => /^\/(api|ws|metrics|health)/.test(path))).toEqual([]);
   await page.context().close();
 });

@@ -8,7 +8,7 @@ import {
   message,
   messageToolsReady,
   openDetails,
-  say,
+  sendMessage,
   Visitor,
 } from "../src/browser.js";
 
@@ -26,17 +26,20 @@ test("should bring a picture and a document to the other one, and take them back
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   const [here, there] = [await Visitor.open(browser, url), await Visitor.open(browser, url)];
-  await Promise.all([here.comeBack(ann, `/r/${roomId}`), there.comeBack(ken, `/r/${roomId}`)]);
+  await Promise.all([
+    here.openSignedIn(ann, `/r/${roomId}`),
+    there.openSignedIn(ken, `/r/${roomId}`),
+  ]);
   const { page } = here;
   await composer(page).waitFor();
 
-  const picture = await page.screenshot();
+  const image = await page.screenshot();
   await page.locator("[data-composer] input[type=file]").setInputFiles([
-    { name: "花見.png", mimeType: "image/png", buffer: picture },
+    { name: "花見.png", mimeType: "image/png", buffer: image },
     { name: "plan.txt", mimeType: "text/plain", buffer: Buffer.from("Meet at ten.") },
   ]);
   await page.getByText("12 bytes").waitFor();
-  await say(page, "From the park");
+  await sendMessage(page, "From the park");
 
   const came = message(there.page, "From the park");
   const shown = came.getByRole("button", { name: "Enlarge 花見.png" });
@@ -62,9 +65,9 @@ test("should bring a picture and a document to the other one, and take them back
   expect(download.suggestedFilename()).toBe("plan.txt");
 
   await openDetails(there.page);
-  const kept = details(there.page).getByRole("region", { name: "Files and pictures" });
-  await kept.getByRole("link", { name: "花見.png", exact: true }).waitFor();
-  await kept.getByRole("link", { name: "plan.txt", exact: true }).waitFor();
+  const stored = details(there.page).getByRole("region", { name: "Files and pictures" });
+  await stored.getByRole("link", { name: "花見.png", exact: true }).waitFor();
+  await stored.getByRole("link", { name: "plan.txt", exact: true }).waitFor();
 
   await messageToolsReady(page);
   await composer(page).press("ArrowUp");
@@ -75,10 +78,10 @@ test("should bring a picture and a document to the other one, and take them back
 
   await ann.api.changes.delete(roomId, 1);
   await shown.waitFor({ state: "detached" });
-  await kept.waitFor({ state: "detached" });
+  await stored.waitFor({ state: "detached" });
   expect((await ken.api.files.list(roomId)).files).toEqual([]);
-  expect([...here.complaints, ...there.complaints]).toEqual([]);
-  await Promise.all([here, there].map((one) => one.page.context().close()));
+  expect([...here.consoleErrors, ...there.consoleErrors]).toEqual([]);
+  await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
 });
 
 const focused = (page: Page) => page.locator(":focus");
@@ -98,13 +101,13 @@ test("should show the first page of a document", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await composer(page).waitFor();
   await page
     .locator("[data-composer] input[type=file]")
     .setInputFiles([{ name: "案内.pdf", mimeType: "application/pdf", buffer: Buffer.from(PDF) }]);
-  await say(page, "The plan");
+  await sendMessage(page, "The plan");
 
   const shown = message(page, "The plan").getByRole("link", { name: "Open 案内.pdf" });
   const first = shown.locator("img");
@@ -114,7 +117,7 @@ test("should show the first page of a document", async () => {
   const opened = await page.request.get((await shown.getAttribute("href")) ?? "");
   expect(opened.headers()["content-type"]).toBe("application/pdf");
   expect(opened.headers()["content-disposition"]).toMatch(/^inline/);
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });
 
@@ -123,7 +126,7 @@ async function slow(bytesPerSecond: number) {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await composer(page).waitFor();
   const network = await page.context().newCDPSession(page);
@@ -137,18 +140,18 @@ async function slow(bytesPerSecond: number) {
 }
 
 /** Bytes per second at which the upload cannot finish before the test lifts the limit. */
-const CRAWL = 10_000;
+const SLOW_NETWORK = 10_000;
 
-const film = "花見 🌸.mp4";
+const video = "花見 🌸.mp4";
 
 /** Adds a film of 6 MB; made in the page, as the way there is slow too. */
-async function addFilm(page: Page): Promise<void> {
+async function addVideo(page: Page): Promise<void> {
   await page.locator("[data-composer] input[type=file]").evaluate((input, name) => {
     const chosen = new DataTransfer();
     chosen.items.add(new File([new Uint8Array(6_000_000)], name));
     (input as HTMLInputElement).files = chosen.files;
     input.dispatchEvent(new Event("change", { bubbles: true }));
-  }, film);
+  }, video);
 }
 
 async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
@@ -178,37 +181,37 @@ test("should go on after a reload where a file had stopped, and send its message
     }
     await route.continue();
   });
-  await addFilm(page);
-  await say(page, "From the park");
+  await addVideo(page);
+  await sendMessage(page, "From the park");
   await page.getByText("Goes as soon as the files have arrived").waitFor();
   await expect.poll(() => percent(page)).toBeGreaterThan(50);
   await expect.poll(() => offsets).toEqual([3_600_000]);
 
   await page.reload();
-  await page.getByText(film).waitFor();
+  await page.getByText(video).waitFor();
   await expect.poll(() => percent(page)).toBeGreaterThan(30);
   await expect.poll(() => offsets).toEqual([3_600_000, 3_600_000]);
   release();
 
   await message(page, "From the park").waitFor();
-  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${film}`]);
+  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.getByText("Goes as soon as the files have arrived").waitFor({ state: "detached" });
   expect(await composer(page).inputValue()).toBe("");
   await visitor.page.context().close();
 });
 
 test("should send a message when its files have arrived, whatever is open", async () => {
-  const { ann, ken, roomId, page, limit } = await slow(CRAWL);
+  const { ann, ken, roomId, page, limit } = await slow(SLOW_NETWORK);
   const other = await direct(ann, await account(url, "Mia"));
-  await addFilm(page);
-  await say(page, "From the park");
+  await addVideo(page);
+  await sendMessage(page, "From the park");
   await page.getByText("Goes as soon as the files have arrived").waitFor();
   await page.getByRole("link", { name: /Mia/ }).click();
   await page.waitForURL(`**/r/${other.roomId}`);
   expect(await sent(ken, roomId)).toEqual([]);
   await limit(-1);
 
-  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${film}`]);
+  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.goBack();
   await message(page, "From the park").waitFor();
   expect(await composer(page).inputValue()).toBe("");

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
 import { account, direct, PASSWORD } from "../src/accounts.js";
-import { composer, delivery, launchWith, say } from "../src/browser.js";
+import { composer, delivery, launchWithProfile, sendMessage } from "../src/browser.js";
 
 const url = inject("url");
 
@@ -15,7 +15,7 @@ test("should sign in and chat in a browser that is set to block cookies", async 
   // 2: block, for cookies and everything else that a page could keep.
   const preferences = { profile: { default_content_setting_values: { cookies: 2 } } };
   await writeFile(join(profile, "Default/Preferences"), JSON.stringify(preferences));
-  const context = await launchWith(profile);
+  const context = await launchWithProfile(profile);
   try {
     const page = await context.newPage();
     await page.goto(`${url}/r/${roomId}`);
@@ -28,7 +28,7 @@ test("should sign in and chat in a browser that is set to block cookies", async 
     await page.locator("input[name=password]").fill(PASSWORD);
     await page.locator("button[type=submit]").click();
     await composer(page).waitFor();
-    await say(page, "Without a cookie");
+    await sendMessage(page, "Without a cookie");
     await delivery(page, "Without a cookie", "acked").waitFor();
   } finally {
     await context.close();

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
-import { madeByHand } from "../src/accounts.js";
+import { registeredInBrowser } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { composer, launch, message, Visitor } from "../src/browser.js";
 
@@ -21,7 +21,7 @@ interface Call {
 }
 
 /** What the program says to a call; undefined where it fails. */
-function answerTo({ type, data }: Call): object | undefined {
+function responseTo({ type, data }: Call): object | undefined {
   if (type === "button") {
     return { text: "Thank *you*", message: { content: "Deployed to staging" } };
   }
@@ -41,9 +41,9 @@ function answerTo({ type, data }: Call): object | undefined {
 }
 
 /** A program that people call from the chat; its address. */
-async function program(): Promise<string> {
+async function startBot(): Promise<string> {
   const server = createServer(async (request, response) => {
-    const answer = answerTo(JSON.parse(Buffer.concat(await request.toArray()).toString()));
+    const answer = responseTo(JSON.parse(Buffer.concat(await request.toArray()).toString()));
     response.writeHead(answer ? 200 : 500).end(JSON.stringify(answer));
   }).listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
@@ -52,16 +52,16 @@ async function program(): Promise<string> {
 }
 
 test("should have a bot do what people write and press", async () => {
-  const admin = await madeByHand(url, inject("admin"));
+  const admin = await registeredInBrowser(url, inject("admin"));
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
-  await visitor.comeBack(admin, "/manage");
+  await visitor.openSignedIn(admin, "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();
   await page.getByRole("button", { name: "Add a bot" }).click();
   await dialog.getByLabel("Display name").fill("Builds");
   await dialog.getByLabel("Username").fill("builds");
-  await dialog.getByLabel("Address of the program").fill(await program());
+  await dialog.getByLabel("Address of the program").fill(await startBot());
   await dialog.getByRole("button", { name: "Add a command" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("deploy");
   await dialog.getByLabel("What follows it").fill("[where]");
@@ -86,10 +86,10 @@ test("should have a bot do what people write and press", async () => {
 
   await field.fill("/deploy staging");
   await field.press("Enter");
-  const asked = message(page, "Deploy to staging?");
-  await asked.getByText("Bot", { exact: true }).waitFor();
+  const requested = message(page, "Deploy to staging?");
+  await requested.getByText("Bot", { exact: true }).waitFor();
   found.push(...(await violations(page, "buttons")));
-  await asked.getByRole("button", { name: "Go ahead" }).press("Enter");
+  await requested.getByRole("button", { name: "Go ahead" }).press("Enter");
   const done = message(page, "Deployed to staging");
   await done.getByRole("status").getByText("Thank you").waitFor();
   expect(await done.getByRole("group", { name: "Buttons of this message" }).count()).toBe(0);
@@ -108,6 +108,6 @@ test("should have a bot do what people write and press", async () => {
   await done.waitFor();
   expect(await log.getByText("Where to?").count()).toBe(0);
   expect(found).toEqual([]);
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });

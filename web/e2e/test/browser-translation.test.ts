@@ -7,7 +7,7 @@ import {
   message,
   messages,
   openDetails,
-  say,
+  sendMessage,
   sidebar,
   Visitor,
 } from "../src/browser.js";
@@ -47,10 +47,10 @@ test("should live on, and stay right, while the browser translates it", async ()
       { interval: 250 },
     )
     .toBeGreaterThan(0);
-  await say(there.page, "Tea at four, in `room-7`?");
+  await sendMessage(there.page, "Tea at four, in `room-7`?");
   await message(page, "‹Tea at four, in ›room-7‹?›").waitFor();
   await page.getByText(/is writing/).waitFor({ state: "detached" });
-  await say(page, "Gladly");
+  await sendMessage(page, "Gladly");
   await message(page, "Gladly").locator("[data-delivery=read]").waitFor();
 
   // Rooms come, change their names and members, and go.
@@ -67,7 +67,7 @@ test("should live on, and stay right, while the browser translates it", async ()
   await ken.api.updateRoom(group.roomId, { name: "Coffee" });
   await page.getByRole("heading", { name: "Coffee", level: 1 }).waitFor();
   await page.getByText("‹Private group · 3 members›").waitFor();
-  await say(page, "A first word");
+  await sendMessage(page, "A first word");
   await message(page, "A first word").waitFor();
   await ken.api.deleteRoom(group.roomId);
   await composer(page).waitFor({ state: "detached" });
@@ -78,6 +78,6 @@ test("should live on, and stay right, while the browser translates it", async ()
   await header.getByText(/^‹(Offline|Last seen)/).waitFor();
   expect(await messages(page).count()).toBe(2);
   expect(await page.getByText("Something went wrong").count()).toBe(0);
-  expect(here.complaints).toEqual([]);
+  expect(here.consoleErrors).toEqual([]);
   await page.context().close();
 });

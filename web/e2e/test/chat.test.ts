@@ -10,7 +10,7 @@ import {
   launch,
   message,
   messages,
-  say,
+  sendMessage,
   sidebar,
   signOut,
   startDirect,
@@ -33,7 +33,7 @@ test("should let two people register, find each other and talk", { tags: "journe
   await ken.register(`ken-${run}`, `健 ${run}`);
 
   await startDirect(ann.page, `ken-${run}`);
-  await say(ann.page, "Good morning!");
+  await sendMessage(ann.page, "Good morning!");
   await delivery(ann.page, "Good morning!", "acked").waitFor();
 
   // Nobody has read it yet, and the other one sees that there is something to read.
@@ -47,13 +47,13 @@ test("should let two people register, find each other and talk", { tags: "journe
   await delivery(ann.page, "Good morning!", "read").waitFor();
   await item.getByText("1 unread message").waitFor({ state: "detached" });
 
-  await say(ken.page, "おはようございます。今日もよろしくお願いします🌿");
+  await sendMessage(ken.page, "おはようございます。今日もよろしくお願いします🌿");
   await message(ann.page, "おはようございます。今日もよろしくお願いします🌿").waitFor();
   await delivery(ken.page, "おはようございます", "read").waitFor();
 
   // Each sees both, in one order, on their own side.
   const names = (visitor: Visitor) =>
-    messages(visitor.page).evaluateAll((all) => all.map((one) => one.getAttribute("aria-label")));
+    messages(visitor.page).evaluateAll((all) => all.map((item) => item.getAttribute("aria-label")));
   expect(await names(ann)).toEqual([`Ann ${run}`, `健 ${run}`]);
   expect(await names(ken)).toEqual([`Ann ${run}`, `健 ${run}`]);
   await Promise.all([ann.page.context().close(), ken.page.context().close()]);
@@ -65,7 +65,7 @@ test("should stay at the end of a room in which much is said at once", async () 
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(page).waitFor();
 
   // A few at a time, closer together than the page draws them.
@@ -89,8 +89,8 @@ test("should tell who is typing", async () => {
   const room = await direct(ann, ken);
   const here = await Visitor.open(browser, url);
   const there = await Visitor.open(browser, url);
-  await here.comeBack(ann, `/r/${room.roomId}`);
-  await there.comeBack(ken, `/r/${room.roomId}`);
+  await here.openSignedIn(ann, `/r/${room.roomId}`);
+  await there.openSignedIn(ken, `/r/${room.roomId}`);
   await composer(here.page).waitFor();
 
   // Typing is of the moment: what is typed before the connection stands is not told later.
@@ -114,22 +114,22 @@ test("should keep three tabs of one person together", async () => {
   const room = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
   const path = `/r/${room.roomId}`;
-  await visitor.comeBack(ann, path);
+  await visitor.openSignedIn(ann, path);
   const first = visitor.page;
   const second = await visitor.tab(path);
   const third = await visitor.tab("/");
   await Promise.all([composer(first).waitFor(), composer(second).waitFor()]);
 
   // What one tab sends is in the others.
-  await say(first, "From the first tab");
+  await sendMessage(first, "From the first tab");
   await message(second, "From the first tab").waitFor();
   await sidebar(third).getByRole("link", { name: "Ken" }).click();
   await message(third, "From the first tab").waitFor();
   await third.goto("/");
-  await say(second, "And from the second");
+  await sendMessage(second, "And from the second");
   await message(first, "And from the second").waitFor();
   const contents = async () =>
-    (await ann.api.messages(room.roomId)).messages.map((one) => one.content);
+    (await ann.api.messages(room.roomId)).messages.map((message) => message.content);
   expect(await contents()).toEqual(["From the first tab", "And from the second"]);
   expect(await messages(first).count()).toBe(2);
   expect(await messages(second).count()).toBe(2);
@@ -163,7 +163,7 @@ test("should renew the sign-in of three tabs at the same moment and stay signed 
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
   const path = `/r/${roomId}`;
-  await visitor.comeBack(ann, path);
+  await visitor.openSignedIn(ann, path);
   const tabs = [visitor.page, await visitor.tab(path), await visitor.tab(path)];
   await Promise.all(tabs.map((tab) => composer(tab).waitFor()));
 
@@ -173,7 +173,7 @@ test("should renew the sign-in of three tabs at the same moment and stay signed 
     const before = visitor.requested.filter((address) => address.endsWith("/refresh")).length;
     await Promise.all(tabs.map((tab) => tab.reload()));
     await Promise.all(tabs.map((tab) => composer(tab).waitFor()));
-    await Promise.all(tabs.map((tab, i) => say(tab, `tab ${round}.${i}`)));
+    await Promise.all(tabs.map((tab, i) => sendMessage(tab, `tab ${round}.${i}`)));
     for (const [i, tab] of tabs.entries()) {
       await delivery(tab, `tab ${round}.${i}`, "acked").waitFor();
     }
@@ -188,7 +188,7 @@ test("should stay signed in when the answer to a refresh is lost, or a proxy ans
   const { roomId } = await direct(ann, await account(url, "Ken"));
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(page).waitFor();
   const body = "<html>Sign in to the hotel's network</html>";
   const answers = [
@@ -208,7 +208,7 @@ test("should stay signed in when the answer to a refresh is lost, or a proxy ans
   await page.reload();
 
   await composer(page).waitFor();
-  await say(page, "Still here");
+  await sendMessage(page, "Still here");
   await delivery(page, "Still here", "acked").waitFor();
   expect(answers).toHaveLength(0);
   await page.context().close();
@@ -222,12 +222,12 @@ test("should say that one device too many is connected, and connect when one has
   );
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
 
   await page.getByTestId("connection").getByText("Close one").waitFor();
   devices[0]?.close();
   await page.getByTestId("connection").waitFor({ state: "detached" });
-  await say(page, "In at last");
+  await sendMessage(page, "In at last");
   await delivery(page, "In at last", "acked").waitFor();
 
   for (const device of devices) {

@@ -1,7 +1,15 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, expect, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
-import { connectNow, delivery, launch, message, messages, say, Visitor } from "../src/browser.js";
+import {
+  connectNow,
+  delivery,
+  launch,
+  message,
+  messages,
+  sendMessage,
+  Visitor,
+} from "../src/browser.js";
 import { KodamaCluster } from "../src/cluster.js";
 import { skipIfMissing } from "../src/executables.js";
 
@@ -36,9 +44,9 @@ class Watched {
     );
   }
 
-  static async open(person: Account, path: string): Promise<Watched> {
+  static async open(user: Account, path: string): Promise<Watched> {
     const watched = new Watched(await Visitor.open(browser, cluster.url));
-    await watched.visitor.comeBack(person, path);
+    await watched.visitor.openSignedIn(user, path);
     await expect.poll(() => watched.gateways.length).toBeGreaterThan(0);
     return watched;
   }
@@ -69,7 +77,7 @@ class Watched {
 }
 
 async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
-  return (await reader.api.messages(roomId)).messages.map((one) => one.content);
+  return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
 /** Everything is read by the other one, and all see the same, in which each one's order is kept. */
@@ -107,18 +115,18 @@ test("should carry a conversation over the death of each gateway, once and in or
   const onServer = () => stored(ann, roomId);
 
   // Through Nginx, each at a gateway of their own.
-  await say(here.page, "ann1");
+  await sendMessage(here.page, "ann1");
   await message(there.page, "ann1").waitFor();
-  await say(there.page, "ken1");
+  await sendMessage(there.page, "ken1");
   await message(here.page, "ken1").waitFor();
 
   // One gateway dies in the middle of a sentence. Who is at the other one notices nothing.
   const [first, second] = [here.gateway, there.gateway];
-  await say(here.page, "ann2");
+  await sendMessage(here.page, "ann2");
   await cluster.kill(first);
-  await say(here.page, "ann3");
-  await say(there.page, "ken2");
-  await say(here.page, "ann4");
+  await sendMessage(here.page, "ann3");
+  await sendMessage(there.page, "ken2");
+  await sendMessage(here.page, "ann4");
   const sent = [
     ["ann1", "ann2", "ann3", "ann4"],
     ["ken1", "ken2"],
@@ -133,10 +141,10 @@ test("should carry a conversation over the death of each gateway, once and in or
   await cluster.kill(second);
   await Promise.all(both.map(({ banner }) => banner.filter({ hasText: LOST }).waitFor()));
   for (const text of ["ann5", "ann6", "ann7"]) {
-    await say(here.page, text);
+    await sendMessage(here.page, text);
   }
   for (const text of ["ken3", "ken4"]) {
-    await say(there.page, text);
+    await sendMessage(there.page, text);
   }
   for (const text of ["ann5", "ann6", "ann7"]) {
     await delivery(here.page, text, "queued").waitFor();

@@ -6,7 +6,7 @@ import {
   delivery,
   launch,
   messages,
-  say,
+  sendMessage,
   sidebar,
   signOut,
   Visitor,
@@ -26,13 +26,13 @@ async function conversation() {
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   return { visitor, page: visitor.page, stored: () => stored(ann, roomId) };
 }
 
 async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
-  return (await reader.api.messages(roomId)).messages.map((one) => one.content);
+  return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
 test("should not send at the Enter that commits a composition, and send at the next", async () => {
@@ -92,7 +92,7 @@ test("should break the line at Shift+Enter and send nothing empty", async () => 
 test("should show what is written as text, never as markup", async () => {
   const { visitor, page } = await conversation();
 
-  await say(
+  await sendMessage(
     page,
     "<img src=x onerror=\"document.title='owned'\"> **bold** [x](javascript:alert(1))",
   );
@@ -195,8 +195,8 @@ test("should leave nothing that was written behind when somebody signs out", asy
   await Promise.all([page, other].map((tab) => tab.locator("input[name=password]").waitFor()));
 
   for (const tab of [page, other]) {
-    const kept = await tab.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
-    expect(kept).not.toMatch(/For nobody|And neither/);
+    const stored = await tab.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+    expect(stored).not.toMatch(/For nobody|And neither/);
   }
   await visitor.page.context().close();
 });

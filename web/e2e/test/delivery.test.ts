@@ -8,7 +8,7 @@ import {
   launch,
   message,
   messages,
-  say,
+  sendMessage,
   Visitor,
 } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
-  return (await reader.api.messages(roomId)).messages.map((one) => one.content);
+  return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
 /** What the list shows of messages like `m12`, from top to bottom. */
@@ -49,10 +49,10 @@ for (const lost of ["send", "ack"] as const) {
       socket.onMessage((frame) => held(frame) || server.send(frame));
       server.onMessage((frame) => held(frame) || socket.send(frame));
     });
-    await visitor.comeBack(ann, `/r/${roomId}`);
+    await visitor.openSignedIn(ann, `/r/${roomId}`);
     const texts = ["m1", "m2", "m3"];
     for (const text of texts) {
-      await say(page, text);
+      await sendMessage(page, text);
       await delivery(page, text, "queued").waitFor();
     }
     if (lost === "ack") {
@@ -82,19 +82,19 @@ test("should send what was written while the server was dead, once and in order"
     const { roomId } = await direct(ann, ken);
     const here = await Visitor.open(browser, server.url);
     const there = await Visitor.open(browser, server.url);
-    await here.comeBack(ann, `/r/${roomId}`);
-    await there.comeBack(ken, `/r/${roomId}`);
-    await say(here.page, "m1");
+    await here.openSignedIn(ann, `/r/${roomId}`);
+    await there.openSignedIn(ken, `/r/${roomId}`);
+    await sendMessage(here.page, "m1");
     await message(there.page, "m1").waitFor();
 
     // In the middle of a sentence: nobody knows whether these have arrived.
-    await say(here.page, "m2");
-    await say(here.page, "m3");
+    await sendMessage(here.page, "m2");
+    await sendMessage(here.page, "m3");
     await server.kill();
     const banner = here.page.getByTestId("connection");
     await banner.filter({ hasText: "Connection lost" }).waitFor();
     for (const text of ["m4", "m5", "m6"]) {
-      await say(here.page, text);
+      await sendMessage(here.page, text);
       await delivery(here.page, text, "queued").waitFor();
     }
     expect(await composer(here.page).inputValue()).toBe("");

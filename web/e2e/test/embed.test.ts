@@ -58,7 +58,7 @@ test("should let two people talk in the pages of an application", async () => {
   if (process.env["PICTURES"]) {
     await seller.page.screenshot({ path: join(process.env["PICTURES"], "widget.png") });
   }
-  expect([...seller.complaints, ...customer.complaints]).toEqual([]);
+  expect([...seller.consoleErrors, ...customer.consoleErrors]).toEqual([]);
 });
 
 test("should show in the README what the example runs", () => {

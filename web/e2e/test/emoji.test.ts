@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, launch, message, say, Visitor } from "../src/browser.js";
+import { composer, launch, message, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -17,7 +17,7 @@ test("should bring a new emoji to who is there already, until it is removed", as
   const { roomId } = await direct(ann, ken);
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Ready?" });
   const [here, there] = [await Visitor.open(browser, url), await Visitor.open(browser, url)];
-  await Promise.all([here.comeBack(ann, "/settings"), there.comeBack(ken, `/r/${roomId}`)]);
+  await Promise.all([here.openSignedIn(ann, "/settings"), there.openSignedIn(ken, `/r/${roomId}`)]);
   const { page } = here;
   await composer(there.page).waitFor();
   const name = `了解です${Date.now()}`;
@@ -33,9 +33,9 @@ test("should bring a new emoji to who is there already, until it is removed", as
   await dialog.getByRole("button", { name: "Add", exact: true }).click();
   await dialog.getByText(`:${name}:`).waitFor();
 
-  await here.comeBack(ann, `/r/${roomId}`);
+  await here.openSignedIn(ann, `/r/${roomId}`);
   await composer(page).waitFor();
-  await say(page, `はい:${name}:`);
+  await sendMessage(page, `はい:${name}:`);
   const shown = message(there.page, "はい").locator(`[title=":${name}:"] img`);
   await expect.poll(() => shown.evaluate((img: HTMLImageElement) => img.naturalWidth)).toBe(80);
 
@@ -52,6 +52,6 @@ test("should bring a new emoji to who is there already, until it is removed", as
   await there.page.reload();
   await message(there.page, `はい:${name}:`).waitFor();
   await shown.waitFor({ state: "detached" });
-  expect([...here.complaints, ...there.complaints]).toEqual([]);
-  await Promise.all([here, there].map((one) => one.page.context().close()));
+  expect([...here.consoleErrors, ...there.consoleErrors]).toEqual([]);
+  await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
 });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, launch, message, say, Visitor } from "../src/browser.js";
+import { composer, launch, message, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -18,12 +18,12 @@ async function openRoom(): Promise<Page> {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   // The composer takes the focus after it has installed its drop listener.
   await composer(visitor.page).and(visitor.page.locator(":focus")).waitFor();
   onTestFinished(async () => {
     await visitor.page.context().close();
-    expect(visitor.complaints).toEqual([]);
+    expect(visitor.consoleErrors).toEqual([]);
   });
   return visitor.page;
 }
@@ -34,7 +34,7 @@ async function send(page: Page, files: Record<string, Buffer>): Promise<Locator>
   await chooser(page).setInputFiles(
     Object.entries(files).map(([name, buffer]) => ({ name, mimeType: "", buffer })),
   );
-  await say(page, "Attached");
+  await sendMessage(page, "Attached");
   return message(page, "Attached");
 }
 
@@ -137,7 +137,7 @@ test("a folder and a deleted file are left out with an error", async () => {
   await writeFile(path, "soon deleted");
   await page.route("**/files?name=*", (route) => route.abort());
   await chooser(page).setInputFiles(path);
-  await say(page, "Still sent");
+  await sendMessage(page, "Still sent");
   await page.getByText("Goes as soon as the files have arrived").waitFor();
   await rm(path);
 

@@ -1,13 +1,13 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Account, account, pour } from "../src/accounts.js";
+import { type Account, account, sendMany } from "../src/accounts.js";
 import { launch, message, messages, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 /** Messages that the reader knows already. */
 const READ = 200;
 /** Pixels by which what is read may move. */
-const STILL = 2;
+const TOLERANCE = 2;
 /** "Slow 4G", as the browser's own tools have it. */
 const SLOW = {
   offline: false,
@@ -39,7 +39,7 @@ async function roomWith(unread: number): Promise<string> {
   });
   const words = (i: number) => (i % 3 === 0 ? "また明日。" : "word ").repeat((i * 7919) % 41);
   const contents = Array.from({ length: READ + unread }, (_, i) => `h${i + 1} ${words(i)}`.trim());
-  await pour(url, ann, roomId, contents);
+  await sendMany(url, ann, roomId, contents);
   await expect.poll(async () => (await ann.api.room(roomId)).lastSeq).toBe(READ + unread);
   await ken.api.markRead(roomId, READ);
   return roomId;
@@ -54,16 +54,16 @@ interface Line {
 }
 
 /** On the page: notes for each frame where the line is when it is drawn, which only these observers are told. */
-function watchTheLine(): void {
+function watchUnreadDivider(): void {
   const lines: Line[] = [];
   Object.assign(window, { lines });
-  const look = () => {
+  const check = () => {
     const log = document.querySelector("[role=log][aria-busy=false]");
     const line = log?.querySelector("[data-testid=new-line]");
     if (log && line) {
       const observer = new IntersectionObserver((seen) => {
-        const boxOf = (one: Element) =>
-          seen.find((entry) => entry.target === one)?.boundingClientRect;
+        const boxOf = (element: Element) =>
+          seen.find((entry) => entry.target === element)?.boundingClientRect;
         const [box, around] = [boxOf(line), boxOf(log)];
         if (box && around) {
           lines.push({ top: box.top, part: (box.top - around.top) / around.height });
@@ -73,9 +73,9 @@ function watchTheLine(): void {
       observer.observe(line);
       observer.observe(log);
     }
-    requestAnimationFrame(look);
+    requestAnimationFrame(check);
   };
-  look();
+  check();
 }
 
 interface Seen {
@@ -125,8 +125,8 @@ for (const [unread, network] of [
     const roomId = await roomWith(unread);
     const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
     const { page } = visitor;
-    await visitor.comeBack(ken);
-    await page.addInitScript(watchTheLine);
+    await visitor.openSignedIn(ken);
+    await page.addInitScript(watchUnreadDivider);
     if (network === "slow") {
       const devtools = await page.context().newCDPSession(page);
       await devtools.send("Network.enable");
@@ -137,7 +137,7 @@ for (const [unread, network] of [
 
     const { first, moved, places } = await seen(page);
 
-    expect(moved, places).toBeLessThanOrEqual(STILL);
+    expect(moved, places).toBeLessThanOrEqual(TOLERANCE);
     if (unread === 3) {
       // All of it fits, so the list is at its end.
       expect(first.part).toBeGreaterThan(0);
@@ -156,8 +156,8 @@ test("should keep the first unread message in its place whatever happens around 
   const roomId = await roomWith(300);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ken);
-  await page.addInitScript(watchTheLine);
+  await visitor.openSignedIn(ken);
+  await page.addInitScript(watchUnreadDivider);
   await page.goto(`/r/${roomId}`);
   await message(page, `h${READ + 1}`).waitFor();
   const { top } = (await seen(page)).last;
@@ -166,18 +166,18 @@ test("should keep the first unread message in its place whatever happens around 
   await page.getByRole("log").evaluate((log) => {
     log.style.fontFamily = "monospace";
   });
-  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(STILL);
+  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
   await page.setViewportSize({ width: 900, height: 800 });
-  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(STILL);
+  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
   await messages(page)
     .filter({ hasText: `h${READ - 1}` })
     .evaluate((article) => {
       article.style.paddingBottom = "300px";
     });
-  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(STILL);
+  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
   // A keyboard that opens takes height away.
   await page.setViewportSize({ width: 900, height: 500 });
-  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(STILL);
+  expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
   await page.context().close();
 });
 
@@ -185,13 +185,13 @@ test("should open at the top on a phone", async () => {
   const roomId = await roomWith(30);
   const visitor = await Visitor.open(browser, url, { viewport: { width: 390, height: 780 } });
   const { page } = visitor;
-  await visitor.comeBack(ken);
-  await page.addInitScript(watchTheLine);
+  await visitor.openSignedIn(ken);
+  await page.addInitScript(watchUnreadDivider);
   await page.goto(`/r/${roomId}`);
   await message(page, `h${READ + 1}`).waitFor();
   const { first, moved, places } = await seen(page);
   expect(first.part).toBeLessThan(0.08);
-  expect(moved, places).toBeLessThanOrEqual(STILL);
+  expect(moved, places).toBeLessThanOrEqual(TOLERANCE);
   await page.context().close();
 });
 
@@ -199,7 +199,7 @@ test("should count as read only what stood in a focused window, and keep the lin
   const roomId = await roomWith(30);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ken);
+  await visitor.openSignedIn(ken);
   await page.addInitScript(() => {
     document.hasFocus = () => document.documentElement.dataset["focus"] === "yes";
   });

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { type Account, account, direct, pour } from "../src/accounts.js";
-import { delivery, jump, launch, message, messages, say, Visitor } from "../src/browser.js";
+import { type Account, account, direct, sendMany } from "../src/accounts.js";
+import { delivery, jump, launch, message, messages, sendMessage, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 const COUNT = 10_000;
@@ -23,7 +23,7 @@ beforeAll(async () => {
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   ({ roomId } = await direct(ann, ken));
   const contents = Array.from({ length: COUNT }, (_, i) => content(i + 1));
-  await pour(url, ann, roomId, contents);
+  await sendMany(url, ann, roomId, contents);
   await vi.waitFor(async () => expect((await ann.api.room(roomId)).lastSeq).toBe(COUNT), {
     timeout: 120_000,
     interval: 100,
@@ -39,21 +39,21 @@ function content(n: number): string {
   return `h${n} ${word.repeat((n * 7919) % 41)}`.trim();
 }
 
-interface Place {
+interface Position {
   readonly name: string;
   readonly top: number;
   readonly scrollTop: number;
 }
 
 /** Waits until the list stands still; then, where the message named so (or one in the middle) is. */
-function settled(page: Page, name?: string): Promise<Place> {
-  return page.getByRole("log").evaluate(async (log, wanted) => {
-    const look = () => {
+function settled(page: Page, name?: string): Promise<Position> {
+  return page.getByRole("log").evaluate(async (log, requested) => {
+    const measure = () => {
       const box = log.getBoundingClientRect();
       for (const article of log.querySelectorAll("article")) {
         const named = /h\d+/.exec(article.textContent ?? "")?.[0];
         const { top } = article.getBoundingClientRect();
-        const fits = wanted === undefined ? top - box.top >= 60 : named === wanted;
+        const fits = requested === undefined ? top - box.top >= 60 : named === requested;
         if (named !== undefined && fits) {
           return { name: named, top: top - box.top, scrollTop: log.scrollTop };
         }
@@ -63,13 +63,13 @@ function settled(page: Page, name?: string): Promise<Place> {
     let before = "";
     for (let same = 0; same < 5; ) {
       await new Promise(requestAnimationFrame);
-      const now = JSON.stringify(look());
+      const now = JSON.stringify(measure());
       same = now === before ? same + 1 : 0;
       before = now;
     }
-    const place = look();
+    const place = measure();
     if (place === undefined) {
-      throw new Error(`${wanted ?? "every message"} is gone from the page`);
+      throw new Error(`${requested ?? "every message"} is gone from the page`);
     }
     return place;
   }, name);
@@ -94,7 +94,7 @@ function drag(page: Page, pixels: number): Promise<void> {
 test("should open at the first unread message and count as read only what was seen", async () => {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ken, `/r/${roomId}`);
+  await visitor.openSignedIn(ken, `/r/${roomId}`);
   await page.getByTestId("new-line").waitFor();
   expect((await numbers(page))[0]).toBe(1);
   const readSeq = async () => (await ken.api.room(roomId)).readSeq;
@@ -115,7 +115,7 @@ test("should open at the first unread message and count as read only what was se
 test("should scroll up through ten thousand messages without a jump", async () => {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, `h${COUNT}`).waitFor();
   await page.getByRole("log").hover();
 
@@ -141,7 +141,7 @@ test("should scroll up through ten thousand messages without a jump", async () =
 test("should go far up, back down and on, though it keeps only what is near", async () => {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, `h${COUNT}`).waitFor();
 
   let oldest = COUNT;
@@ -173,7 +173,7 @@ test("should go far up, back down and on, though it keeps only what is near", as
     await drag(page, -1_000_000);
     [oldest] = (await numbers(page)) as [number];
   } while (oldest > COUNT - 3_000);
-  await say(page, "and an answer");
+  await sendMessage(page, "and an answer");
   await delivery(page, "and an answer", "acked").waitFor();
   await message(page, `h${COUNT}`).waitFor();
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "at once" });

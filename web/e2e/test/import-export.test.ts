@@ -1,9 +1,9 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { madeByHand } from "../src/accounts.js";
+import { registeredInBrowser } from "../src/accounts.js";
 import { launch, Visitor } from "../src/browser.js";
 
-const TALK =
+const CONVERSATION =
   "[LINE] Chat history with Yuzu\n\nMon, 05/11/2026\n9:02PM\tYuzu\tHi\n9:03PM\tMaru\tHello\n";
 
 const url = inject("url");
@@ -17,7 +17,7 @@ afterAll(() => browser.close());
 test("should save all conversations, and say how far it is", async () => {
   const here = await Visitor.open(browser, url);
   const { page } = here;
-  await here.comeBack(await madeByHand(url, inject("admin")), "/manage");
+  await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();
   await page.getByRole("radio", { name: "Reading" }).click();
 
@@ -37,12 +37,12 @@ test("should save all conversations, and say how far it is", async () => {
 test("should show an administrator what an export would bring, and then bring it", async () => {
   const here = await Visitor.open(browser, url);
   const { page } = here;
-  await here.comeBack(await madeByHand(url, inject("admin")), "/manage");
+  await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();
 
   const choosing = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Choose a file" }).click();
-  const file = { name: "talk.txt", mimeType: "text/plain", buffer: Buffer.from(TALK) };
+  const file = { name: "talk.txt", mimeType: "text/plain", buffer: Buffer.from(CONVERSATION) };
   await (await choosing).setFiles(file);
   await page.getByText("This would come:").waitFor();
   await page.getByRole("row", { name: "Messages 2 2 0 0 0" }).waitFor();

@@ -189,7 +189,7 @@ test("should skip to the conversation, and let it be scrolled", async () => {
   }
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, "line 30").waitFor();
 
   await page.locator("body").evaluate(() => (document.activeElement as HTMLElement).blur());

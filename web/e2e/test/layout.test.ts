@@ -31,7 +31,7 @@ async function span(part: Locator): Promise<readonly [number, number]> {
 function listed(page: Page): Promise<readonly (string | null)[]> {
   return sidebar(page)
     .locator("a[href^='/r/'] bdi")
-    .evaluateAll((all) => all.map((one) => one.textContent));
+    .evaluateAll((all) => all.map((item) => item.textContent));
 }
 
 test("should show who is in a room beside it, and never over it", async () => {
@@ -39,7 +39,7 @@ test("should show who is in a room beside it, and never over it", async () => {
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Tea" });
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page);
 
   for (const [width, list] of [
@@ -66,7 +66,7 @@ test("should close one thing at a time with a phone's Back", async () => {
   const visitor = await Visitor.open(browser, url, PHONE);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
-  await visitor.comeBack(ann);
+  await visitor.openSignedIn(ann);
   await sidebar(page).getByRole("link", { name: "Tea" }).tap();
   await openDetails(page);
   await details(page).getByRole("button", { name: "Rename" }).tap();
@@ -93,7 +93,7 @@ test("should close one thing at a time with a phone's Back", async () => {
 test("should have unread rooms first, and move none while somebody looks", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
-  const talk = await direct(ann, ken);
+  const conversation = await direct(ann, ken);
   const create = (name: string) =>
     ken.api.createRoom({ roomType: "group", name, memberIds: [ann.userId] });
   const [alpha, zeta] = [await create("Alpha"), await create("Zeta")];
@@ -102,10 +102,10 @@ test("should have unread rooms first, and move none while somebody looks", async
     ken.api.sendMessage(roomId, { clientId: randomUUID(), content });
   await write(zeta.roomId, "Anybody?");
   await write(alpha.roomId, `@${ann.username} are you there?`);
-  await write(talk.roomId, "Hello");
+  await write(conversation.roomId, "Hello");
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann);
+  await visitor.openSignedIn(ann);
 
   // Who calls, then who talks to her alone, then the rest.
   await expect.poll(() => listed(page)).toEqual(["Alpha", "Ken", "Zeta", "Beta"]);

@@ -26,7 +26,7 @@ test("should send code and addresses as typed, and mention nobody in them", asyn
   const { ken, aiko, roomId } = await group();
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ken, `/r/${roomId}`);
+  await visitor.openSignedIn(ken, `/r/${roomId}`);
   const address = `https://x.test/@${aiko.username}/:smile:/a|b`;
   const typed = ` use std::thread::spawn \`@all :smile:\` ${address}`;
 
@@ -51,7 +51,7 @@ test("should show a mention with the display name in lists and search results", 
   await expect.poll(async () => (await aiko.api.search("acorns")).messages.length).toBe(1);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(aiko, `/r/${roomId}`);
+  await visitor.openSignedIn(aiko, `/r/${roomId}`);
   await message(page, shown).waitFor();
 
   await page.getByRole("link", { name: "For you" }).click();

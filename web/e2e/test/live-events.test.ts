@@ -50,33 +50,33 @@ async function visit(url: string): Promise<Page> {
 const visitTwice = (url: string) => Promise.all([visit(url), visit(url)]);
 
 test("should show a live room with a score, hearts and a chat", async () => {
-  const [one, other] = await visitTwice(await start("show", { GOAL_MS: "500" }));
+  const [page, other] = await visitTwice(await start("show", { GOAL_MS: "500" }));
   await other.getByText("2 watch").waitFor();
-  await one.getByRole("textbox").fill("What a goal!");
-  await one.getByRole("textbox").press("Enter");
+  await page.getByRole("textbox").fill("What a goal!");
+  await page.getByRole("textbox").press("Enter");
   await other.getByText("What a goal!").waitFor();
-  await one.getByRole("button").click();
+  await page.getByRole("button").click();
   await other.locator(".heart").waitFor();
   await expect.poll(() => other.locator("#score").textContent()).not.toBe("0 : 0");
 });
 
 test("should show 500 prices at once, and how they change", async () => {
-  const one = await visit(await start("prices"));
-  await expect.poll(() => one.locator("#count").textContent()).toBe("500");
-  await one.locator(".down").first().waitFor();
-  await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(0);
+  const page = await visit(await start("prices"));
+  await expect.poll(() => page.locator("#count").textContent()).toBe("500");
+  await page.locator(".down").first().waitFor();
+  await expect.poll(() => page.locator("#rate").textContent().then(Number)).toBeGreaterThan(0);
 });
 
 test("should show more than 100 price changes a second", { tags: "long" }, async () => {
-  const one = await visit(await start("prices"));
-  await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
+  const page = await visit(await start("prices"));
+  await expect.poll(() => page.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
 });
 
 test("should draw what sensors say by MQTT, and raise an alarm", async (context) => {
   skipIfMissing(context, "mosquitto");
-  const one = await visit(await start("sensors"));
-  await expect.poll(() => one.locator("polyline").count()).toBe(3);
-  await one
+  const page = await visit(await start("sensors"));
+  await expect.poll(() => page.locator("polyline").count()).toBe(3);
+  await page
     .getByText(/🔥 boiler-\d has 9\d\.\d °C/)
     .first()
     .waitFor();
@@ -92,8 +92,8 @@ async function openDocument(): Promise<readonly [Page, Page]> {
 }
 
 test("should let two people write in one document, also without a network", async () => {
-  const [one, other] = await openDocument();
-  await text(one).fill("桜\n満開");
+  const [page, other] = await openDocument();
+  await text(page).fill("桜\n満開");
   await expect.poll(() => text(other).inputValue()).toBe("桜\n満開");
   await other.getByText(/is in line 2/).waitFor();
 
@@ -101,23 +101,23 @@ test("should let two people write in one document, also without a network", asyn
   await other.context().setOffline(true);
   await other.reload();
   await text(other).fill("桜\n満開 at the river");
-  await text(one).fill("Notes: 桜\n満開");
+  await text(page).fill("Notes: 桜\n満開");
   await other.context().setOffline(false);
   const merged = "Notes: 桜\n満開 at the river";
-  await expect.poll(() => text(one).inputValue()).toBe(merged);
+  await expect.poll(() => text(page).inputValue()).toBe(merged);
   await expect.poll(() => text(other).inputValue()).toBe(merged);
 });
 
 test("should keep emoji of a document whole, and pack its old changes together", async () => {
-  const [one, other] = await openDocument();
+  const [page, other] = await openDocument();
   // The first two differ in their second half only, the last two in their first.
   for (const emoji of ["😀", "😁", "🈁"]) {
-    await text(one).fill(emoji);
+    await text(page).fill(emoji);
     await expect.poll(() => text(other).inputValue()).toBe(emoji);
   }
 
-  const pinned = one.waitForResponse(/\/messages\/\d+\/pin$/);
-  await text(one).evaluate((field: HTMLTextAreaElement) => {
+  const pinned = page.waitForResponse(/\/messages\/\d+\/pin$/);
+  await text(page).evaluate((field: HTMLTextAreaElement) => {
     for (let key = 0; key < 210; key++) {
       field.value += "a";
       field.dispatchEvent(new Event("input"));
@@ -125,9 +125,11 @@ test("should keep emoji of a document whole, and pack its old changes together",
   });
   await pinned;
 
-  const { page: late } = await Visitor.open(browser, one.url());
-  const asked = late.waitForRequest(/\/messages\?/);
+  const { page: late } = await Visitor.open(browser, page.url());
+  const requested = late.waitForRequest(/\/messages\?/);
   await late.goto("/");
-  expect(Number(new URL((await asked).url()).searchParams.get("after_seq"))).toBeGreaterThan(200);
+  expect(Number(new URL((await requested).url()).searchParams.get("after_seq"))).toBeGreaterThan(
+    200,
+  );
   await expect.poll(() => text(late).inputValue()).toBe(`🈁${"a".repeat(210)}`);
 });

@@ -16,7 +16,9 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 /** A room of both, with what each has said. */
-async function talk(...contents: readonly (readonly [Account, string])[]): Promise<string> {
+async function openConversation(
+  ...contents: readonly (readonly [Account, string])[]
+): Promise<string> {
   const { roomId } = await ann.api.createRoom({
     roomType: "group",
     name: "Talk",
@@ -29,12 +31,12 @@ async function talk(...contents: readonly (readonly [Account, string])[]): Promi
 }
 
 async function open(
-  person: Account,
+  user: Account,
   roomId: string,
   options: BrowserContextOptions = {},
 ): Promise<Page> {
   const visitor = await Visitor.open(browser, url, options);
-  await visitor.comeBack(person, `/r/${roomId}`);
+  await visitor.openSignedIn(user, `/r/${roomId}`);
   await messages(visitor.page).first().waitFor();
   await messageToolsReady(visitor.page);
   return visitor.page;
@@ -58,7 +60,7 @@ async function choose(page: Page, text: string, name: string): Promise<void> {
 test("should let people react with one tap, and show everybody who did", {
   tags: "journey",
 }, async () => {
-  const roomId = await talk([ken, "Lunch at noon?"]);
+  const roomId = await openConversation([ken, "Lunch at noon?"]);
   const [mine, theirs] = await both(roomId);
 
   await message(mine, "Lunch").hover();
@@ -76,7 +78,7 @@ test("should let people react with one tap, and show everybody who did", {
 });
 
 test("should show the actions of a message that was under the pointer before they loaded", async () => {
-  const roomId = await talk([ken, "Already here"]);
+  const roomId = await openConversation([ken, "Already here"]);
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
   const { page } = visitor;
   let release = () => {};
@@ -84,7 +86,7 @@ test("should show the actions of a message that was under the pointer before the
     release = resolve;
   });
   await page.route("**/MessageTools-*.js", (route) => released.then(() => route.continue()));
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
 
   await message(page, "Already here").hover();
   release();
@@ -96,7 +98,7 @@ test("should show the actions of a message that was under the pointer before the
 test("should let who wrote a message write it anew, while the next one waits", {
   tags: "journey",
 }, async () => {
-  const roomId = await talk([ken, "When?"], [ann, "At nine"]);
+  const roomId = await openConversation([ken, "When?"], [ann, "At nine"]);
   const [mine, theirs] = await both(roomId);
   const editor = mine.getByRole("textbox", { name: "Edit the message" });
 
@@ -119,7 +121,7 @@ test("should let who wrote a message write it anew, while the next one waits", {
 });
 
 test("should leave the files where the text beside them is taken away", async () => {
-  const roomId = await talk([ken, "The plan?"]);
+  const roomId = await openConversation([ken, "The plan?"]);
   const bytes = new Blob(["Meet at ten."], { type: "text/plain" });
   const { fileId } = await ann.api.files.send(roomId, bytes, { name: "plan.txt" });
   await ann.api.sendMessage(roomId, {
@@ -142,7 +144,7 @@ test("should leave the files where the text beside them is taken away", async ()
 });
 
 test("should delete a message for everybody, unless that is taken back", async () => {
-  const roomId = await talk([ann, "Too early"], [ann, "Not for here"]);
+  const roomId = await openConversation([ann, "Too early"], [ann, "Not for here"]);
   const [mine, theirs] = await both(roomId);
   await stopClock(mine);
 
@@ -162,7 +164,7 @@ test("should delete a message for everybody, unless that is taken back", async (
 });
 
 test("should show what is pinned below the title, and go there", async () => {
-  const roomId = await talk([ken, "The address"], [ken, "The menu"]);
+  const roomId = await openConversation([ken, "The address"], [ken, "The menu"]);
   const [mine, theirs] = await both(roomId);
   await choose(mine, "The address", "Pin");
   await theirs.getByRole("button", { name: "The address 1/1" }).waitFor();
@@ -176,7 +178,9 @@ test("should show what is pinned below the title, and go there", async () => {
   await theirs.getByRole("button", { name: "The address 2/2" }).click();
   await theirs.waitForFunction(() => {
     const all = [...document.querySelectorAll("[role=log] article")];
-    const box = all.find((one) => one.textContent?.includes("address"))?.getBoundingClientRect();
+    const box = all
+      .find((element) => element.textContent?.includes("address"))
+      ?.getBoundingClientRect();
     return box !== undefined && box.top > 0 && box.bottom < innerHeight;
   });
   await ann.api.changes.unpin(roomId, 2);
@@ -185,7 +189,7 @@ test("should show what is pinned below the title, and go there", async () => {
 });
 
 test("should do all of it by keyboard", async () => {
-  const roomId = await talk([ken, "By hand"], [ann, "Or by key"]);
+  const roomId = await openConversation([ken, "By hand"], [ann, "Or by key"]);
   const [mine, theirs] = await both(roomId);
 
   await message(mine, "By hand").focus();
@@ -207,7 +211,11 @@ test("should do all of it by keyboard", async () => {
 });
 
 test("should show what one does offline at once, and others when it is sent", async () => {
-  const roomId = await talk([ken, "Are you there?"], [ann, "On a trian"], [ann, "Never mind"]);
+  const roomId = await openConversation(
+    [ken, "Are you there?"],
+    [ann, "On a trian"],
+    [ann, "Never mind"],
+  );
   const [mine, theirs] = await both(roomId);
   await message(mine, "there").hover();
   await act(mine, "Got it").waitFor();
@@ -236,7 +244,7 @@ test("should show what one does offline at once, and others when it is sent", as
 });
 
 test("should offer it on a phone where a finger rests", async () => {
-  const roomId = await talk([ken, "A long press"]);
+  const roomId = await openConversation([ken, "A long press"]);
   const page = await open(ann, roomId, {
     viewport: { width: 390, height: 780 },
     hasTouch: true,

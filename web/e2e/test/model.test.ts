@@ -18,7 +18,7 @@ beforeAll(async () => {
     import("./model/device.js"),
     import("../../app/src/i18n/i18n.js"),
   ]);
-  await i18n.learn("en");
+  await i18n.loadLanguage("en");
   openDevice = (user) => new devices.Device(url, user);
 });
 afterAll(() => {

@@ -26,7 +26,7 @@ async function conversation(options: BrowserContextOptions = {}) {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url, options);
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   return { page: visitor.page, context: visitor.page.context() };
 }
@@ -85,7 +85,7 @@ test("should keep working if the script of the unsent text banner cannot be load
   const script = /\/assets\/recovery-/;
   await page.route(script, (route) => route.abort());
   const failed = page.waitForEvent("requestfailed", (request) => script.test(request.url()));
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await failed;
 
   // A draft makes the page render the banner.
@@ -96,6 +96,6 @@ test("should keep working if the script of the unsent text banner cannot be load
   await composer(page).press("Enter");
 
   await delivery(page, "Still here", "acked").waitFor();
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });

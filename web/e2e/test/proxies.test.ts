@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
-import { composer, launch, message, say, Visitor } from "../src/browser.js";
+import { composer, launch, message, sendMessage, Visitor } from "../src/browser.js";
 import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort, KodamaServer } from "../src/server.js";
 
@@ -35,7 +35,7 @@ afterAll(async () => {
 /** A block of the manual that has a text in it. */
 function copied(text: string): string {
   const blocks = [...MANUAL.matchAll(/```(?:nginx)?\n([^`]+)```/g)].map(([, block]) => block ?? "");
-  const block = blocks.find((one) => one.includes(text));
+  const block = blocks.find((item) => item.includes(text));
   expect(block, text).toBeDefined();
   return block as string;
 }
@@ -93,8 +93,8 @@ async function caddy(server: KodamaServer): Promise<string> {
 }
 
 /** A browser fetches no service worker by a certificate that nobody vouches for, whatever it was told. */
-function complaints(visitor: Visitor): string[] {
-  return visitor.complaints.filter((one) => !one.includes("SSL certificate error"));
+function errorsOf(visitor: Visitor): string[] {
+  return visitor.consoleErrors.filter((item) => !item.includes("SSL certificate error"));
 }
 
 const BEHIND = ["--http.trusted-proxies", "127.0.0.1"];
@@ -116,7 +116,7 @@ async function use(url: string, path = ""): Promise<void> {
   expect(link).toMatch(`${url}${path}/invite/`);
   await page.getByRole("button", { name: "To the conversation" }).click();
   await composer(page).waitFor();
-  await say(page, "Through the proxy");
+  await sendMessage(page, "Through the proxy");
   await message(page, "Through the proxy").waitFor();
   expect(new URL(page.url()).pathname).toMatch(`${path}/r/`);
 
@@ -127,7 +127,7 @@ async function use(url: string, path = ""): Promise<void> {
   expect(upload).toBe(200);
   await page.reload();
   await message(page, "Through the proxy").waitFor();
-  expect(complaints(visitor)).toEqual([]);
+  expect(errorsOf(visitor)).toEqual([]);
   await page.context().close();
 }
 
@@ -170,7 +170,7 @@ test("should serve people under a path, whether the proxy takes it off or leaves
     });
     await visitor.page.goto("/team/chat/settings");
     await visitor.page.getByLabel("Username").waitFor();
-    expect(complaints(visitor)).toEqual([]);
+    expect(errorsOf(visitor)).toEqual([]);
     await visitor.page.context().close();
   } finally {
     await server.close();

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, inject, test } from
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
-  launchWhole,
+  launchFullBrowser,
   message,
   openDetails,
   openSettings,
@@ -16,7 +16,7 @@ let browser: Browser;
 let service: PushService;
 
 beforeAll(async () => {
-  browser = await launchWhole();
+  browser = await launchFullBrowser();
 });
 afterAll(() => browser.close());
 beforeEach(async () => {
@@ -84,7 +84,7 @@ test("should show what was written while nobody looked, and open it", async () =
   });
   const { page } = visitor;
   await subscribeWith(page, service.subscription());
-  await visitor.comeBack(ann);
+  await visitor.openSignedIn(ann);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
 
   // Offered once, in the page's own words; from then on it is a setting.
@@ -135,7 +135,7 @@ test("should let a room be silent", async () => {
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page);
 
   await page.getByRole("radio", { name: "Nothing" }).click();

@@ -5,13 +5,13 @@ import { chat } from "../../../server/src/test/resources/releases/1/programs/cha
 import { helpDesk } from "../../../server/src/test/resources/releases/2/programs/help-desk.js";
 
 it("should run a program of release 1", async () => {
-  const said = await chat(
+  const text = await chat(
     inject("url"),
     WebSocket as unknown as typeof globalThis.WebSocket,
     randomUUID().slice(0, 8),
   );
 
-  expect(said).toEqual(["1 こんにちは", "2 Hello"]);
+  expect(text).toEqual(["1 こんにちは", "2 Hello"]);
 });
 
 it("should run a program of release 2", async () => {

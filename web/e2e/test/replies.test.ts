@@ -7,7 +7,7 @@ import {
   message,
   messages,
   messageToolsReady,
-  say,
+  sendMessage,
   sidebar,
   Visitor,
 } from "../src/browser.js";
@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-async function talk(...contents: readonly string[]): Promise<string> {
+async function openConversation(...contents: readonly string[]): Promise<string> {
   const { roomId } = await ann.api.createRoom({
     roomType: "group",
     name: "Talk",
@@ -48,16 +48,16 @@ test("should answer with a quote and in a thread by keyboard, and find again wha
   tags: "journey",
 }, async () => {
   const lines = Array.from({ length: 60 }, (_, i) => `Line ${i + 1}`);
-  const roomId = await talk("Who has the key?", ...lines);
+  const roomId = await openConversation("Who has the key?", ...lines);
   // The address of a message leads to it, also by way of signing in.
   const page = await open(`/r/${roomId}/1`);
   const question = message(page, "Who has the key?").first();
   await question.waitFor();
-  await expect.poll(() => question.evaluate((one) => one === document.activeElement)).toBe(true);
+  await expect.poll(() => question.evaluate((item) => item === document.activeElement)).toBe(true);
 
   await messageToolsReady(page);
   await page.keyboard.press("q");
-  await say(page, "I have it");
+  await sendMessage(page, "I have it");
   const quote = message(page, "I have it").getByRole("button", { name: "Who has the key?" });
   await ken.api.changes.edit(roomId, 1, "Who has the red key?");
   await message(page, "I have it").getByRole("button", { name: "red key" }).click();
@@ -84,7 +84,7 @@ test("should answer with a quote and in a thread by keyboard, and find again wha
 });
 
 test("should tell who is named or answered what is new, and show a thread as a phone's page", async () => {
-  const roomId = await talk("Lunch?");
+  const roomId = await openConversation("Lunch?");
   const send = (content: string, threadSeq?: number) =>
     ken.api.sendMessage(roomId, { clientId: randomUUID(), content, threadSeq });
   const page = await open(`/r/${roomId}`, {
@@ -92,7 +92,7 @@ test("should tell who is named or answered what is new, and show a thread as a p
     hasTouch: true,
     isMobile: true,
   });
-  await say(page, "At noon");
+  await sendMessage(page, "At noon");
   await message(page, "At noon").waitFor();
   await page.getByRole("link", { name: "Back" }).tap();
   await send("Where?", 2);

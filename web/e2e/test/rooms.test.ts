@@ -10,7 +10,7 @@ import {
   message,
   messages,
   openDetails,
-  say,
+  sendMessage,
   sidebar,
   Visitor,
 } from "../src/browser.js";
@@ -38,8 +38,8 @@ test("should let an owner run a group, and each member see it happen", async () 
   const there = await Visitor.open(browser, url);
   const { page } = here;
   const dialog = page.getByRole("dialog");
-  await here.comeBack(await account(url, "Ann"));
-  await there.comeBack(ken);
+  await here.openSignedIn(await account(url, "Ann"));
+  await there.openSignedIn(ken);
 
   // A group with Ken, who has it at once; then Mei is invited.
   await page.getByRole("button", { name: "New conversation" }).click();
@@ -60,7 +60,7 @@ test("should let an owner run a group, and each member see it happen", async () 
 
   // Who has read it is told.
   const { roomId } = (await mei.api.rooms()).rooms[0] ?? { roomId: "" };
-  await say(page, "Who is in?");
+  await sendMessage(page, "Who is in?");
   await message(there.page, "Who is in?").waitFor();
   const readers = message(page, "Who is in?").getByRole("button", { name: "read up to here" });
   await readers.filter({ hasText: "Ken has" }).waitFor();
@@ -87,7 +87,7 @@ test("should let an owner run a group, and each member see it happen", async () 
   await sidebar(there.page).getByRole("link", { name: "Coffee" }).waitFor({ state: "detached" });
   await composer(there.page).waitFor({ state: "detached" });
   await details(page).getByText(`@${ken.username}`).waitFor({ state: "detached" });
-  await say(page, "Only for two");
+  await sendMessage(page, "Only for two");
   await message(page, "Only for two").waitFor();
   expect(await messages(there.page).count()).toBe(0);
   await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
@@ -101,7 +101,7 @@ test("should let anybody find a channel, look at it, join it and leave", async (
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
-  await visitor.comeBack(await account(url, "Ann"), `/r/${roomId}`);
+  await visitor.openSignedIn(await account(url, "Ann"), `/r/${roomId}`);
 
   // By its address, before being in it.
   await page.getByRole("main").getByRole("button", { name: "Join" }).waitFor();
@@ -120,7 +120,7 @@ test("should let anybody find a channel, look at it, join it and leave", async (
   await dialog.getByRole("searchbox").fill(name);
   await dialog.getByRole("button", { name: `Join: ${name}` }).click();
   await message(page, "Welcome to all").waitFor();
-  await say(page, "Thank you");
+  await sendMessage(page, "Thank you");
   await delivery(page, "Thank you", "acked").waitFor();
   await sidebar(page).getByRole("link", { name }).waitFor();
 

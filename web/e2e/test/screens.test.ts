@@ -11,8 +11,8 @@ import {
   openMenu,
   openSearch,
   openSettings,
-  say,
   searchField,
+  sendMessage,
   sidebar,
   startDirect,
   Visitor,
@@ -49,14 +49,16 @@ function overflowing(page: Page): Promise<readonly string[]> {
       return false;
     };
     const wide = [...document.body.querySelectorAll("*")].filter(
-      (one) => one.getBoundingClientRect().right > window.innerWidth + 1 && !cut(one),
+      (element) => element.getBoundingClientRect().right > window.innerWidth + 1 && !cut(element),
     );
     const page = document.documentElement;
-    const broken = [...document.querySelectorAll("time")].filter((one) => one.offsetHeight > 24);
+    const broken = [...document.querySelectorAll("time")].filter(
+      (element) => element.offsetHeight > 24,
+    );
     return [
-      ...broken.map((one) => `a time on several lines: ${one.textContent}`),
+      ...broken.map((element) => `a time on several lines: ${element.textContent}`),
       ...(page.scrollWidth > page.clientWidth ? [`the page: ${page.scrollWidth}`] : []),
-      ...wide.map((one) => one.outerHTML.slice(0, 200)),
+      ...wide.map((element) => element.outerHTML.slice(0, 200)),
     ];
   });
 }
@@ -99,7 +101,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   yield "home";
   await startDirect(page, ken.username);
   for (const text of HARD) {
-    await say(page, text);
+    await sendMessage(page, text);
   }
   // Short ones of somebody else, one right after the other.
   const { roomId } = (await ken.api.rooms()).rooms[0] ?? { roomId: "" };
@@ -188,7 +190,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
 /** The same for what only administrators see. */
 async function* offices(visitor: Visitor): AsyncGenerator<string> {
   const { page } = visitor;
-  await visitor.comeBack(admin, "/ops");
+  await visitor.openSignedIn(admin, "/ops");
   await page.getByRole("figure").first().waitFor();
   yield "operations";
   await page.goto("/start");
@@ -226,7 +228,7 @@ test("should have nothing serious for axe to find, on any screen in any colours"
   }
 
   expect(found).toEqual([]);
-  expect([...visitor.complaints, ...operator.complaints]).toEqual([]);
+  expect([...visitor.consoleErrors, ...operator.consoleErrors]).toEqual([]);
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
@@ -256,11 +258,11 @@ test("should show the list or the conversation on a phone, not both", {
   const ken = await account(url, "Ken");
   const visitor = await Visitor.open(browser, url, PHONE);
   const { page } = visitor;
-  await visitor.comeBack(await account(url, "Ann"));
+  await visitor.openSignedIn(await account(url, "Ann"));
   await startDirect(page, ken.username);
   expect(await sidebar(page).isVisible()).toBe(false);
   await page.getByRole("textbox").tap();
-  await say(page, "From a phone");
+  await sendMessage(page, "From a phone");
   await message(page, "From a phone").waitFor();
   await page.getByRole("link", { name: "Back" }).tap();
   await sidebar(page).getByRole("link", { name: "Ken" }).tap();
@@ -275,10 +277,13 @@ test("should speak to nobody but its own server", async () => {
 
   await visitor.signIn(await account(url, "Ann"));
   await startDirect(page, ken.username);
-  await say(page, "See https://example.org/picture.png and ![x](https://example.org/y.png)");
+  await sendMessage(
+    page,
+    "See https://example.org/picture.png and ![x](https://example.org/y.png)",
+  );
   await message(page, "See https").waitFor();
   const operator = await Visitor.open(browser, url);
-  await operator.comeBack(admin, "/ops");
+  await operator.openSignedIn(admin, "/ops");
   await operator.page.getByRole("figure").first().waitFor();
 
   expect(visitor.requested.some((address) => address.includes("/ws"))).toBe(true);

@@ -1,5 +1,5 @@
 import { expect, inject, onTestFinished, test } from "vitest";
-import { account, direct, pour } from "../src/accounts.js";
+import { account, direct, sendMany } from "../src/accounts.js";
 import { launch, openSearch, searchField, Visitor } from "../src/browser.js";
 
 const url = inject("url");
@@ -11,11 +11,11 @@ test("should find pasted text of several lines and of any length, with US times"
   const { roomId } = await direct(ann, ken);
   const command = "tar -xzf seeds.tgz\nerror in: seeds -v";
   const log = Array.from({ length: 80 }, (_, i) => `cc -o step${i} failed`).join("\n");
-  await pour(url, ken, roomId, [command, log]);
+  await sendMany(url, ken, roomId, [command, log]);
   await expect.poll(async () => (await ann.api.search("step79")).messages.length).toBe(1);
   const visitor = await Visitor.open(browser, url, { locale: "en-US" });
   const { page } = visitor;
-  await visitor.comeBack(ann);
+  await visitor.openSignedIn(ann);
   const hits = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
   await openSearch(page);
   const filters = page.getByRole("group", { name: "Filters" });
@@ -30,5 +30,5 @@ test("should find pasted text of several lines and of any length, with US times"
   await page.getByText("Only its first 1,000 characters").waitFor();
   await hits.locator("mark").getByText("cc -o step0 failed").waitFor();
   expect(await searchField(page).inputValue()).toHaveLength(log.length);
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
 });

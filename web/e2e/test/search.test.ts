@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { type Account, account, pour } from "../src/accounts.js";
+import { type Account, account, sendMany } from "../src/accounts.js";
 import { launch, message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
 
 const url = inject("url");
@@ -21,7 +21,7 @@ async function talk(name: string, texts: readonly string[]) {
     name,
     memberIds: [ken.userId],
   });
-  await pour(url, ken, roomId, texts);
+  await sendMany(url, ken, roomId, texts);
   await found(ann, `in:"${name}"`, Math.min(texts.length, 200));
   return { ann, ken, roomId };
 }
@@ -42,7 +42,7 @@ test("should find what was said in a conversation, lead there and come back, in 
   ]);
   const visitor = await Visitor.open(browser, url, { locale: "ja-JP" });
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   const hits = page.getByRole("region", { name: "メッセージ" }).getByRole("listitem");
 
   await page.getByRole("button", { name: "この会話を検索" }).click();
@@ -71,7 +71,7 @@ test("should find what was said in a conversation, lead there and come back, in 
   await page.getByRole("button", { name: "検索キーワードを消す" }).click();
   await page.getByRole("button", { name: /を履歴から消す/ }).click();
   await page.getByText("最近の検索").waitFor({ state: "detached" });
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });
 
@@ -83,7 +83,7 @@ test("should be a page of its own on a phone, with more as one scrolls", {
   const { ann } = await talk(`Trip ${word}`, texts);
   const visitor = await Visitor.open(browser, url, PHONE);
   const { page } = visitor;
-  await visitor.comeBack(ann);
+  await visitor.openSignedIn(ann);
   const hits = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
 
   await openSearch(page);
@@ -96,17 +96,17 @@ test("should be a page of its own on a phone, with more as one scrolls", {
     return hits.count();
   };
   await expect.poll(scrolled).toBe(70);
-  const wanted = hits.filter({ hasText: "number 20" });
-  await wanted.tap();
+  const requested = hits.filter({ hasText: "number 20" });
+  await requested.tap();
   await message(page, `${word} number 20`).waitFor();
 
   // The way back leads to the same place among the results, and from there to the list.
   await page.getByRole("link", { name: "Back to the search" }).tap();
   await expect.poll(() => hits.count()).toBe(70);
-  const { y = -1 } = (await wanted.boundingBox()) ?? {};
+  const { y = -1 } = (await requested.boundingBox()) ?? {};
   expect(y > 0 && y < PHONE.viewport.height).toBe(true);
   await page.goBack();
   await sidebar(page).waitFor();
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });

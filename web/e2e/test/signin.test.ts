@@ -47,7 +47,7 @@ test("should let somebody in with a passkey, without name and password", async (
 
   await page.getByRole("button", { name: "Sign in with a passkey" }).click();
   await sidebar(page).waitFor();
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
 });
 
 test("should let the invited have a passkey instead of a password", async () => {
@@ -67,5 +67,5 @@ test("should let the invited have a passkey instead of a password", async () => 
   await page.getByRole("button", { name: "Sign out", exact: true }).click();
   await page.getByRole("button", { name: "Sign in with a passkey" }).click();
   await sidebar(page).waitFor();
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { type Account, account, direct, pour } from "../src/accounts.js";
+import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import { composer, launch, message, messages, sidebar, signOut, Visitor } from "../src/browser.js";
 
 const url = inject("url");
@@ -12,28 +12,28 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 /** Ann has read what Ken wrote to her. */
-async function talk() {
+async function openConversation() {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   await write(ken, roomId, 1, 80);
   await ann.api.markRead(roomId, 80);
   // A worker would make requests of its own, which cannot be held.
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(visitor.page, "h80").waitFor();
   return { ken, roomId, visitor, page: visitor.page };
 }
 
 function write(who: Account, roomId: string, first: number, last: number): Promise<unknown> {
   const contents = Array.from({ length: last - first + 1 }, (_, i) => `h${first + i}`);
-  return pour(url, who, roomId, contents);
+  return sendMany(url, who, roomId, contents);
 }
 
 const ROOMS = /\/rooms(\?|$)/;
 const HISTORY = /\/messages(\?|$)/;
 
 /** From now on the page gets no answer; what is returned lets them all through, the `first` before the others. */
-async function holdAnswers(page: Page, first: RegExp): Promise<() => Promise<void>> {
+async function holdResponses(page: Page, first: RegExp): Promise<() => Promise<void>> {
   const [early, late] = [gate(), gate()];
   await page.route("**/api/**", async (route) => {
     await (first.test(route.request().url()) ? early : late).opened;
@@ -62,12 +62,12 @@ test.for([
 ] as const)(
   "should show what was there last until the server answers, and then what came in since: %s first",
   async ([, first]) => {
-    const { ken, roomId, page } = await talk();
+    const { ken, roomId, page } = await openConversation();
     const address = page.url();
     // What comes in while somebody looks is read at once, so nobody does.
     await page.goto("about:blank");
     await write(ken, roomId, 81, 140);
-    const release = await holdAnswers(page, first);
+    const release = await holdResponses(page, first);
     await page.goto(address);
     await message(page, "h80").waitFor();
     await sidebar(page).getByRole("link", { name: "Ken" }).waitFor();
@@ -83,14 +83,14 @@ test.for([
 );
 
 test("should keep nothing for the next person, nor for the same one after they signed out", async () => {
-  const { roomId, page } = await talk();
+  const { roomId, page } = await openConversation();
   await page.reload();
   await message(page, "h80").waitFor();
   await signOut(page);
   await page.locator("input[name=username]").waitFor();
-  const kept = await page.evaluate(() => JSON.stringify({ ...localStorage }));
-  expect(kept).not.toContain("h80");
-  expect(kept).not.toContain(roomId);
+  const stored = await page.evaluate(() => JSON.stringify({ ...localStorage }));
+  expect(stored).not.toContain("h80");
+  expect(stored).not.toContain(roomId);
   expect(await messages(page).count()).toBe(0);
   await page.context().close();
 });

@@ -1,7 +1,7 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { account, direct, madeByHand } from "../src/accounts.js";
-import { delivery, launch, say, Visitor } from "../src/browser.js";
+import { account, direct, registeredInBrowser } from "../src/accounts.js";
+import { delivery, launch, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 /** From an address to a conversation that can be read and written in. */
@@ -21,8 +21,8 @@ test("should show a usable conversation within a second of its address", {
   const { roomId } = await direct(ann, await account(url, "Ken"));
   // Everything over the wire: no cache, and no worker that has one.
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
-  await visitor.comeBack(ann, `/r/${roomId}`);
-  await say(visitor.page, "Here we are");
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
+  await sendMessage(visitor.page, "Here we are");
   await delivery(visitor.page, "Here we are", "acked").waitFor();
   const context = visitor.page.context();
   const tries: number[] = [];
@@ -32,15 +32,15 @@ test("should show a usable conversation within a second of its address", {
     await devtools.send("Network.enable");
     await devtools.send("Network.clearBrowserCache");
     await page.addInitScript(() => {
-      const look = () => {
+      const check = () => {
         const messages = document.querySelectorAll("[role=log] article");
         if (messages.length > 0 && document.querySelector("textarea") !== null) {
           document.documentElement.dataset["usableMs"] = String(performance.now());
         } else {
-          requestAnimationFrame(look);
+          requestAnimationFrame(check);
         }
       };
-      look();
+      check();
     });
     await page.goto(`/r/${roomId}`);
     const root = page.locator("html[data-usable-ms]");
@@ -56,12 +56,12 @@ test("should show a usable conversation within a second of its address", {
 test("should reject the token of a deactivated user within a second", {
   tags: "long",
 }, async () => {
-  const admin = await madeByHand(url, inject("admin"));
+  const admin = await registeredInBrowser(url, inject("admin"));
   const eve = await account(url, "Eve");
   await eve.api.me();
 
   await admin.api.admin.changePerson(eve.userId, { deactivated: true });
 
-  const status = () => eve.api.me().catch((refusal) => refusal.status);
+  const status = () => eve.api.me().catch((rejection) => rejection.status);
   await expect.poll(status, { timeout: 1_000 }).toBe(401);
 });

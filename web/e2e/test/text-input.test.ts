@@ -1,7 +1,15 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, delivery, launch, message, messages, say, Visitor } from "../src/browser.js";
+import {
+  composer,
+  delivery,
+  launch,
+  message,
+  messages,
+  sendMessage,
+  Visitor,
+} from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -17,10 +25,10 @@ async function conversation(options = {}) {
   const haru = await account(url, "佐藤 はる");
   const { roomId } = await direct(ann, haru);
   const visitor = await Visitor.open(browser, url, options);
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   const stored = async () =>
-    (await ann.api.messages(roomId)).messages.map((one) => one.content).toReversed();
+    (await ann.api.messages(roomId)).messages.map((message) => message.content).toReversed();
   return { page: visitor.page, haru, stored };
 }
 
@@ -101,7 +109,7 @@ test("should send pasted cells as a table, and show a long text in part", async 
     "text/html": "<table><tr><td>部材</td></tr></table>",
   });
   await page.getByText("Table, 2 × 2").waitFor();
-  await say(page, "見積です");
+  await sendMessage(page, "見積です");
   await delivery(page, "見積です", "acked").waitFor();
   // The parser comes with the first text that needs it.
   await message(page, "見積です").locator("td").first().waitFor();
@@ -110,7 +118,7 @@ test("should send pasted cells as a table, and show a long text in part", async 
   const log = Array.from({ length: 80 }, (_, i) => `line ${i + 1}`).join("\n");
   await paste(page, { "text/plain": log });
   await page.getByText("Text, 80 lines").waitFor();
-  await say(page, "the log");
+  await sendMessage(page, "the log");
   await delivery(page, "the log", "acked").waitFor();
   expect(await message(page, "the log").textContent()).not.toContain("line 80");
   await message(page, "the log").getByRole("button", { name: "Show all of it" }).click();

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { type Account, account, direct, madeByHand } from "../src/accounts.js";
-import { launch, message, say, sidebar, Visitor } from "../src/browser.js";
+import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
+import { launch, message, sendMessage, sidebar, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
@@ -44,7 +44,7 @@ async function longThread(): Promise<string> {
 
 async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
   const visitor = await Visitor.open(browser, url, options);
-  await visitor.comeBack(ann, path);
+  await visitor.openSignedIn(ann, path);
   return visitor.page;
 }
 
@@ -92,7 +92,8 @@ test("should reach any reply of a long thread from a pin, also while it is open"
 test("should open a thread on a phone at the first unread reply, or at a linked one", async () => {
   const roomId = await longThread();
   const readSeq = async () =>
-    (await ann.api.threads.list()).threads.find((one) => one.message.roomId === roomId)?.readSeq;
+    (await ann.api.threads.list()).threads.find((thread) => thread.message.roomId === roomId)
+      ?.readSeq;
   await expect.poll(readSeq).toBeDefined();
   await ann.api.threads.markRead(roomId, 1, 11);
   const page = await open(`/r/${roomId}/thread/1`, PHONE);
@@ -112,7 +113,7 @@ test("should open a thread on a phone at the first unread reply, or at a linked 
 
 test("should warn the sender of users whom a message does not reach", async () => {
   const [admin, mei, namesake] = await Promise.all([
-    madeByHand(url, inject("admin")),
+    registeredInBrowser(url, inject("admin")),
     account(url, "Mei"),
     account(url, "Ken"),
   ]);
@@ -123,12 +124,12 @@ test("should warn the sender of users whom a message does not reach", async () =
   await message(page, "Who else?").getByText(`Ken (@${ken.username})`).waitFor();
   const warning = page.getByRole("note");
 
-  await say(page, `@${mei.username} can you look?`);
+  await sendMessage(page, `@${mei.username} can you look?`);
   await warning.filter({ hasText: "Mei is not in this conversation" }).waitFor();
   await warning.getByRole("button", { name: "Add to conversation" }).click();
   await warning.filter({ hasText: "Your earlier message did not notify them" }).waitFor();
   expect((await mei.api.room(roomId)).role).toBe("member");
-  await say(page, `@${mei.username} now you are here`);
+  await sendMessage(page, `@${mei.username} now you are here`);
   await warning.waitFor({ state: "detached" });
 
   await admin.api.admin.changePerson(namesake.userId, { deactivated: true });

@@ -10,7 +10,7 @@ import {
   message,
   messages,
   messageToolsReady,
-  say,
+  sendMessage,
   Visitor,
 } from "../src/browser.js";
 
@@ -30,8 +30,8 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-async function groupOf(...people: readonly Account[]): Promise<string> {
-  const memberIds = people.map((person) => person.userId);
+async function groupOf(...users: readonly Account[]): Promise<string> {
+  const memberIds = users.map((user) => user.userId);
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Talk", memberIds });
   return roomId;
 }
@@ -117,9 +117,9 @@ test("should tell between the messages who came and went, with one question a pa
   const log = page.getByRole("log");
   await log.getByText("Mei joined, invited by Ann").waitFor();
   expect(await log.textContent()).toMatch(/before.*Mei joined.*after/);
-  const asked = (path: string) =>
+  const requested = (path: string) =>
     visitor.requested.filter((address) => new URL(address).pathname.endsWith(path)).length;
-  expect(asked("/events")).toBeLessThanOrEqual(asked("/messages"));
+  expect(requested("/events")).toBeLessThanOrEqual(requested("/messages"));
 
   await ken.api.leave(room);
   await log.getByText("Ken left").waitFor();
@@ -134,12 +134,12 @@ test("should say that a message waits when no answer comes, and go on without a 
   const { roomId } = await direct(ann, ken);
   await send(ken, roomId, "Are you there?");
   const { page } = await signedIn(ann, `/r/${roomId}`);
-  await say(page, "with an answer");
+  await sendMessage(page, "with an answer");
   await delivery(page, "with an answer", "acked").waitFor();
   expect(await messages(page).getByText("Waiting", { exact: true }).isVisible()).toBe(false);
 
   await page.context().setOffline(true);
-  await say(page, "into the void");
+  await sendMessage(page, "into the void");
   await message(page, "into the void").getByText("Waiting", { exact: true }).waitFor();
   await page.context().setOffline(false);
   await delivery(page, "into the void", "acked").waitFor();
@@ -183,7 +183,7 @@ test("should go from message to message with the arrows", async () => {
 
 async function signedIn(who: Account, path: string): Promise<Visitor> {
   const visitor = await Visitor.open(browser, url);
-  await visitor.comeBack(who, path);
+  await visitor.openSignedIn(who, path);
   await messages(visitor.page).first().waitFor();
   return visitor;
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test, vi } from "vitest";
-import { type Account, account, pour } from "../src/accounts.js";
+import { type Account, account, sendMany } from "../src/accounts.js";
 import { connectNow, launch, message, sidebar, Visitor } from "../src/browser.js";
 import { World } from "./model/world.js";
 
@@ -38,7 +38,7 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
   await expectRoom({ unread: 2, unreadMentions: 2 });
   const visitor = await Visitor.open(browser, url, PHONE);
   const { page } = visitor;
-  await visitor.comeBack(ann, "/foryou");
+  await visitor.openSignedIn(ann, "/foryou");
 
   await page.getByRole("link", { name: "in the thread" }).click();
   await expectRoom({ mentions: [{ seq: 2 }] });
@@ -58,14 +58,14 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
 test("a mention stays until it is on screen, and the sidebar leads to it", async () => {
   const { ann, roomId, send, expectRoom } = await setUp();
   const filler = Array.from({ length: 60 }, (_, i) => `filler ${i}`);
-  await pour(url, ken, roomId, [`@${ann.username} far up`, ...filler]);
+  await sendMany(url, ken, roomId, [`@${ann.username} far up`, ...filler]);
   await expectRoom({ lastSeq: 61 });
   await send(`@${ann.username} in a thread`, { threadSeq: 61 });
   await expectRoom({ lastSeq: 62 });
   await ann.api.markRead(roomId, 62);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, "filler 59").waitFor();
   await send(`@${ann.username} at the end`);
   await expectRoom({ readSeq: 63, mentions: [{ seq: 62 }, { seq: 1 }] });
@@ -82,7 +82,7 @@ test("a mention stays until it is on screen, and the sidebar leads to it", async
   await page.getByRole("button", { name: "Mark all as read" }).click();
   await expectRoom({ lastSeq: 64, unreadMentions: 0 });
   await badge(page).waitFor({ state: "detached" });
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });
 
@@ -90,7 +90,7 @@ test("nothing is read behind a modal dialog", async () => {
   const { ann, roomId, send, expectRoom } = await setUp();
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   await sidebar(page).getByRole("link", { name: "Garden" }).waitFor();
   await send("first");
   await expectRoom({ readSeq: 1 });
@@ -132,7 +132,7 @@ test.each([
   ]);
   const choose = (page: Page) => tab && page.getByRole("main").getByText(tab).first().click();
   const { page } = visitor;
-  await Promise.all([visitor.comeBack(ann, path), other.remember(ann)]);
+  await Promise.all([visitor.openSignedIn(ann, path), other.storeSession(ann)]);
   await choose(page);
 
   for (const isOffline of [false, true]) {

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
-import { composer, connectNow, launch, message, say, Visitor } from "../src/browser.js";
+import { composer, connectNow, launch, message, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -29,7 +29,7 @@ async function startEditing() {
   // A row below the editor, which its suggestions must cover.
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Fine\n".repeat(8) });
   const visitor = await Visitor.open(browser, url);
-  await visitor.comeBack(ann, `/r/${roomId}`);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await message(page, "At nine").waitFor();
   await page.locator("[data-message-tools]").waitFor();
@@ -56,7 +56,7 @@ test("should keep an edit through a reload and a conflict with another device", 
 
   await expect.poll(async () => (await ann.api.changes.message(roomId, 1)).content).toBe(text);
   await banner(page).waitFor({ state: "detached" });
-  expect(visitor.complaints).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });
 
@@ -66,8 +66,8 @@ test("should recover rejected text in an archived room and after the room is del
   await page.getByTestId("connection").waitFor();
   await editor(page).fill("My edit");
   await editor(page).press("Enter");
-  await say(page, "First message");
-  await say(page, "Second message");
+  await sendMessage(page, "First message");
+  await sendMessage(page, "Second message");
   await composer(page).fill("My draft");
   await ken.api.updateRoom(roomId, { archived: true });
   await page.context().setOffline(false);

@@ -46,8 +46,8 @@ function send(bytes: Buffer, name: string, options: UploadOptions = {}): Sent {
 }
 
 async function expectKept(fileId: string, bytes: Buffer): Promise<void> {
-  const kept = Buffer.from(await (await ann.api.files.get(fileId)).arrayBuffer());
-  expect(kept.equals(bytes)).toBe(true);
+  const stored = Buffer.from(await (await ann.api.files.get(fileId)).arrayBuffer());
+  expect(stored.equals(bytes)).toBe(true);
 }
 
 test.each([

@@ -1,7 +1,15 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Account, account, direct, madeByHand, PASSWORD } from "../src/accounts.js";
-import { composer, launch, message, openMenu, say, sidebar, Visitor } from "../src/browser.js";
+import { type Account, account, direct, PASSWORD, registeredInBrowser } from "../src/accounts.js";
+import {
+  composer,
+  launch,
+  message,
+  openMenu,
+  sendMessage,
+  sidebar,
+  Visitor,
+} from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 let browser: Browser;
@@ -40,10 +48,10 @@ test("should lead the first person of a server to an invitation", async () => {
   await composer(page).waitFor();
   await sidebar(page).getByText("Hinoki", { exact: true }).waitFor();
   await expect.poll(() => page.title()).toBe("Hinoki");
-  ada = await madeByHand(server.url, "ada");
+  ada = await registeredInBrowser(server.url, "ada");
   expect((await ada.api.admin.settings()).registration).toBe("invite");
-  expect([...visitor.complaints, ...invited.complaints]).toEqual([]);
-  await Promise.all([visitor, invited].map((one) => one.page.context().close()));
+  expect([...visitor.consoleErrors, ...invited.consoleErrors]).toEqual([]);
+  await Promise.all([visitor, invited].map((visitor) => visitor.page.context().close()));
 });
 
 test("should let somebody in by an invitation, and nobody without one", async () => {
@@ -65,14 +73,14 @@ test("should let somebody in by an invitation, and nobody without one", async ()
   await page.keyboard.press("Enter");
   await composer(page).waitFor();
   expect(new URL(page.url()).pathname).toBe(`/r/${roomId}`);
-  await say(page, "Here I am");
+  await sendMessage(page, "Here I am");
   await message(page, "Here I am").waitFor();
 
   const late = await Visitor.open(browser, server.url, { locale: "ja-JP" });
   await late.page.goto(`/invite/${code}`);
   await late.page.getByText("この招待は使えなくなりました").waitFor();
-  expect([...visitor.complaints, ...late.complaints]).toEqual([]);
-  await Promise.all([visitor, late].map((one) => one.page.context().close()));
+  expect([...visitor.consoleErrors, ...late.consoleErrors]).toEqual([]);
+  await Promise.all([visitor, late].map((visitor) => visitor.page.context().close()));
 });
 
 test("should let who forgot their password choose another by a link, once", async () => {
@@ -102,14 +110,14 @@ test("should let an administrator show somebody out, and back in, and remove the
     await openMenu(page, () => page.getByRole("button", { name: "Actions for Eve" }).click());
     await page.getByRole("menuitem", { name: item }).click();
   };
-  await visitor.comeBack(ada, "/people");
+  await visitor.openSignedIn(ada, "/people");
   await page.getByRole("link", { name: "Manage" }).click();
   await page.getByRole("searchbox", { name: "Find people" }).fill(eve.username);
 
   await choose("Deactivate");
   await dialog.getByRole("button", { name: "Deactivate" }).click();
   await page.getByText("Deactivated").waitFor();
-  const asking = () => eve.api.me().catch((refusal) => refusal.status);
+  const asking = () => eve.api.me().catch((rejection) => rejection.status);
   await expect.poll(asking).toBe(401);
   await choose("Let return");
   await page.getByText("Deactivated").waitFor({ state: "detached" });
@@ -129,26 +137,26 @@ test("should show everybody at once how somebody looks now", async () => {
     await Visitor.open(browser, server.url),
     await Visitor.open(browser, server.url),
   ];
-  await other.comeBack(ken);
+  await other.openSignedIn(ken);
   const row = sidebar(other.page).getByRole("link", { name: "Ann" });
   await row.waitFor();
 
   const { page } = visitor;
-  await visitor.comeBack(ann, "/settings");
+  await visitor.openSignedIn(ann, "/settings");
   await page.getByRole("button", { name: "Set a status" }).click();
   await page.getByRole("button", { name: "Lunch" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await row.getByRole("img", { name: "Lunch" }).waitFor();
 
   await page.getByRole("button", { name: "Edit profile" }).click();
-  const picture = await page.screenshot();
-  const file = { name: "me.png", mimeType: "image/png", buffer: picture };
+  const image = await page.screenshot();
+  const file = { name: "me.png", mimeType: "image/png", buffer: image };
   await page.locator("input[type=file]").setInputFiles(file);
   await page.getByRole("button", { name: "Remove" }).waitFor();
   await page.getByLabel("Display name").fill("Annabelle");
   await page.getByRole("button", { name: "Save" }).click();
   const renamed = sidebar(other.page).getByRole("link", { name: "Annabelle" });
   await renamed.locator("img[src*=pictures]").first().waitFor({ state: "attached" });
-  expect([...visitor.complaints, ...other.complaints]).toEqual([]);
-  await Promise.all([visitor, other].map((one) => one.page.context().close()));
+  expect([...visitor.consoleErrors, ...other.consoleErrors]).toEqual([]);
+  await Promise.all([visitor, other].map((visitor) => visitor.page.context().close()));
 });

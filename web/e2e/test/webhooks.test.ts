@@ -22,7 +22,7 @@ test("should let a program write into a conversation until its address is delete
   const here = await Visitor.open(browser, url);
   const { page } = here;
   const dialog = page.getByRole("dialog");
-  await here.comeBack(await account(url, "Ann"));
+  await here.openSignedIn(await account(url, "Ann"));
   await page.getByRole("button", { name: "New conversation" }).click();
   await page.getByRole("menuitem", { name: "New private group" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("Builds");
@@ -62,7 +62,7 @@ test("should show a paused outgoing webhook to members, and let an admin resume 
   await ann.api.putMember(roomId, bob.userId, "member");
   const sectionOf = async (user: typeof ann) => {
     const visitor = await Visitor.open(browser, url);
-    await visitor.comeBack(user, `/r/${roomId}`);
+    await visitor.openSignedIn(user, `/r/${roomId}`);
     await openDetails(visitor.page);
     return details(visitor.page).getByRole("region", { name: "Outgoing webhooks" });
   };
@@ -84,13 +84,13 @@ test("should say who took care of an alert", async () => {
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Alerts" });
   const port = await freePort();
   const call = async (path: string, body?: object) => {
-    const made = await fetch(`${url}/api/v1/rooms/${roomId}${path}`, {
+    const created = await fetch(`${url}/api/v1/rooms/${roomId}${path}`, {
       method: "POST",
       headers: { Authorization: `Bearer ${ann.token}` },
       ...(body && { body: JSON.stringify(body) }),
     });
-    expect(made.ok, path).toBe(true);
-    return (await made.json()) as Record<string, string>;
+    expect(created.ok, path).toBe(true);
+    return (await created.json()) as Record<string, string>;
   };
   const webhook = await call("/webhooks", { name: "Alerts", url: `http://127.0.0.1:${port}/` });
   const script = new URL("../../../examples/webhook/alert.mjs", import.meta.url).pathname;
@@ -111,7 +111,7 @@ test("should say who took care of an alert", async () => {
 test("should take what the examples send", async () => {
   const here = await Visitor.open(browser, url);
   const ann = await account(url, "Ann");
-  await here.comeBack(ann);
+  await here.openSignedIn(ann);
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Questions" });
   const { url: address } = await ann.api.makeWebhook(roomId, "Examples");
   const examples = new URL("../../../examples/webhook/", import.meta.url);

@@ -1,30 +1,32 @@
 import type { Session } from "@kodama/client";
 import { useEffect, useRef, useState, useSyncExternalStore } from "react";
-import { forgetAhead } from "../browser/prefetch";
-import { before, navigate, parseRoute, type Route, useRoute } from "../browser/router";
+import { clearPrefetched } from "../browser/prefetch";
+import { navigate, parseRoute, previousRoute, type Route, useRoute } from "../browser/router";
 import { Chat } from "../chat/chat";
 import { ChatProvider } from "../chat/context";
-import { renew, silence } from "../features/notifications/push";
-import { useDoor } from "../features/signin/useServerInfo";
+import { renewPush, unsubscribePush } from "../features/notifications/push";
+import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
-import { PicturesContext } from "../ui/avatars";
-import { soon, withTexts } from "../ui/lazy";
+import { AvatarContext } from "../ui/avatars";
+import { lazyPage, withTexts } from "../ui/lazy";
 
 const goHome = () => navigate({ page: "home" }, "up");
 
 // `early.ts` has the first two on their way.
-const ChatPage = soon(() => import("./ChatPage"));
-const AuthPage = soon(() => import("../features/signin/AuthPage"));
-const InvitePage = soon(withTexts(() => import("../features/signin/InvitePage")));
-const ResetPage = soon(withTexts(() => import("../features/signin/ResetPasswordPage")));
-const FirstPage = soon(withTexts(() => import("../features/signin/SetupPage")));
-const FirstInvitation = soon(withTexts(() => import("../features/invitations/FirstInvitation")));
-const CompanyPage = soon(withTexts(() => import("../features/signin/SsoCallbackPage")));
-const ForgottenPage = soon(
+const ChatPage = lazyPage(() => import("./ChatPage"));
+const AuthPage = lazyPage(() => import("../features/signin/AuthPage"));
+const InvitePage = lazyPage(withTexts(() => import("../features/signin/InvitePage")));
+const ResetPasswordPage = lazyPage(withTexts(() => import("../features/signin/ResetPasswordPage")));
+const SetupPage = lazyPage(withTexts(() => import("../features/signin/SetupPage")));
+const FirstInvitation = lazyPage(
+  withTexts(() => import("../features/invitations/FirstInvitation")),
+);
+const SsoCallbackPage = lazyPage(withTexts(() => import("../features/signin/SsoCallbackPage")));
+const ForgotPasswordPage = lazyPage(
   withTexts(() => import("../features/signin/ForgotPasswordPage")),
   goHome,
 );
-const OpsPage = soon(
+const OperationsPage = lazyPage(
   withTexts(() => import("../features/admin/operations/OperationsPage")),
   goHome,
 );
@@ -38,7 +40,10 @@ export function App({ session }: { readonly session: Session }) {
   const state = useSyncExternalStore(session.state.subscribe, session.state.get);
   const wasSignedIn = useRef(false);
   const left = useRef(false);
-  const { door, pass } = useDoor(session.api.baseUrl, state.status === "signed_out");
+  const { serverInfo, finishSetup } = useServerInfo(
+    session.api.baseUrl,
+    state.status === "signed_out",
+  );
   if (state.status === "signed_in") {
     wasSignedIn.current = true;
     left.current = false;
@@ -48,26 +53,28 @@ export function App({ session }: { readonly session: Session }) {
     (route.page === "invite" || route.page === "reset" || route.page === "company")
   ) {
     // Also for who is signed in, or becomes so there.
-    const Page = { invite: InvitePage, reset: ResetPage, company: CompanyPage }[route.page];
+    const Page = { invite: InvitePage, reset: ResetPasswordPage, company: SsoCallbackPage }[
+      route.page
+    ];
     return <Page key={route.code} session={session} code={route.code} />;
   }
-  if (door?.first && state.status !== "restoring") {
+  if (serverInfo?.first && state.status !== "restoring") {
     // Who sets the server up is signed in on the way, and sees it through.
     return (
-      <FirstPage
+      <SetupPage
         session={session}
-        door={door}
+        serverInfo={serverInfo}
         invitationSlot={
           <FirstInvitation
             heading
             api={session.api}
             onDone={(roomId) => {
               navigate({ page: "room", roomId }, "replace");
-              pass();
+              finishSetup();
             }}
           />
         }
-        onTaken={pass}
+        onAlreadySetUp={finishSetup}
       />
     );
   }
@@ -75,15 +82,20 @@ export function App({ session }: { readonly session: Session }) {
     case "restoring":
       return null;
     case "signed_out":
-      if (door !== undefined && route.page === "forgotten") {
-        return <ForgottenPage baseUrl={session.api.baseUrl} sendsMail={door?.email === true} />;
+      if (serverInfo !== undefined && route.page === "forgotten") {
+        return (
+          <ForgotPasswordPage
+            baseUrl={session.api.baseUrl}
+            sendsMail={serverInfo?.email === true}
+          />
+        );
       }
-      return door === undefined ? null : (
+      return serverInfo === undefined ? null : (
         <AuthPage
-          door={door}
+          serverInfo={serverInfo}
           session={session}
           register={route.page === "register"}
-          wanted={wanted(route)}
+          destination={destinationOf(route)}
           ended={wasSignedIn.current && !left.current}
         />
       );
@@ -103,14 +115,14 @@ export function App({ session }: { readonly session: Session }) {
 }
 
 /** Whether a page is only for who is not signed in. */
-function isEntrance({ page }: Route): boolean {
+function isSignedOutRoute({ page }: Route): boolean {
   return page === "register" || page === "forgotten";
 }
 
 /** What the person came for, also after they went to make an account first. */
-function wanted(route: Route): Route {
-  const asked = isEntrance(route) ? before() : route;
-  return isEntrance(asked) ? { page: "home" } : asked;
+function destinationOf(route: Route): Route {
+  const requested = isSignedOutRoute(route) ? previousRoute() : route;
+  return isSignedOutRoute(requested) ? { page: "home" } : requested;
 }
 
 function SignedIn({
@@ -134,16 +146,19 @@ function SignedIn({
     }
     const opened = new Chat(session, user, async () => {
       leave.current();
-      await silence().catch(() => undefined); // The server ends them too.
+      await unsubscribePush().catch(() => undefined); // The server ends them too.
     });
-    opened.client.on("welcome", forgetAhead);
+    opened.client.on("welcome", clearPrefetched);
     opened.start();
-    const asked = parseRoute(location.pathname);
-    if (asked.page === "room" && !opened.store.getState().rooms.has(asked.roomId)) {
+    const requested = parseRoute(location.pathname);
+    if (requested.page === "room" && !opened.store.getState().rooms.has(requested.roomId)) {
       // While the page that shows it is on its way.
-      void opened.lookFor(asked.roomId, asked.panel === undefined ? asked.seq : undefined);
+      void opened.lookFor(
+        requested.roomId,
+        requested.panel === undefined ? requested.seq : undefined,
+      );
     }
-    renew(opened.client.api, userId, useLanguage.getState().language).catch(() => {
+    renewPush(opened.client.api, userId, useLanguage.getState().language).catch(() => {
       // Notifications stay as they were; the settings show how.
     });
     setChat(opened);
@@ -153,8 +168,8 @@ function SignedIn({
     };
   }, [session, userId]);
   useEffect(() => {
-    if (isEntrance(route)) {
-      navigate(wanted(route), "replace");
+    if (isSignedOutRoute(route)) {
+      navigate(destinationOf(route), "replace");
     }
   }, [route]);
   if (chat === null) {
@@ -162,9 +177,9 @@ function SignedIn({
   }
   return (
     <ChatProvider value={chat}>
-      <PicturesContext value={chat.pictures}>
-        {route.page === "ops" ? <OpsPage session={session} /> : <ChatPage route={route} />}
-      </PicturesContext>
+      <AvatarContext value={chat.avatars}>
+        {route.page === "ops" ? <OperationsPage session={session} /> : <ChatPage route={route} />}
+      </AvatarContext>
     </ChatProvider>
   );
 }

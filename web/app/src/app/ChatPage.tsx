@@ -1,102 +1,112 @@
 import type { Room } from "@kodama/client";
 import { type ComponentProps, type ReactNode, Suspense, useEffect, useState } from "react";
 import { CoveredContext, useWidth, type Width } from "../browser/page";
-import { followHere, navigate, type Route, useRoute } from "../browser/router";
+import { handleInternalLink, navigate, type Route, useRoute } from "../browser/router";
 import { useChat, useChatState } from "../chat/context";
-import { useListed } from "../chat/store/serverList";
-import { find } from "../chat/store/threads";
-import { Editable, loadRecovery, Unsent } from "../features/composer/editor/Recoverable";
-import { EmojiWords } from "../features/emoji/EmojiGlyph";
-import { pressed } from "../features/integrations/bots/pressedMessages";
-import { StartLink } from "../features/invitations/OnboardingLink";
+import { useServerList } from "../chat/store/serverList";
+import { findThread } from "../chat/store/threads";
+import { Editable, LazyUnsentBanner, loadRecovery } from "../features/composer/editor/Recoverable";
+import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
+import { pressedMessages } from "../features/integrations/bots/pressedMessages";
+import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { MessageText } from "../features/messages/MessageText";
 import { Pins } from "../features/messages/Pins";
-import { Answers } from "../features/messages/QuickReplies";
+import { QuickReplies } from "../features/messages/QuickReplies";
 import { Reactions } from "../features/messages/Reactions";
-import { NotificationOffer } from "../features/notifications/NotificationPrompt";
-import { dismiss } from "../features/notifications/push";
-import { useNews } from "../features/notifications/useUnreadAlerts";
+import { NotificationPrompt } from "../features/notifications/NotificationPrompt";
+import { dismissNotifications } from "../features/notifications/push";
+import { useUnreadAlerts } from "../features/notifications/useUnreadAlerts";
 import { RoomItem } from "../features/rooms/RoomItem";
 import { Sidebar } from "../features/rooms/Sidebar";
 import { Welcome } from "../features/rooms/Welcome";
 import { SearchButton } from "../features/search/SearchButton";
 import { SearchPage } from "../features/search/SearchPage";
-import { Foot } from "../features/settings/SidebarFooter";
+import { SidebarFooter } from "../features/settings/SidebarFooter";
 import { SignOutFallback } from "../features/settings/SignOutFallback";
-import { ConversationAt } from "../features/timeline/Conversation";
+import { RoomPage } from "../features/timeline/Conversation";
 import type { MessageSlots, RoomSlotProps } from "../features/timeline/slots";
-import { NameInText } from "../features/users/UserMention";
+import { UserMention } from "../features/users/UserMention";
 import { useT } from "../i18n/i18n";
-import { NameContext, WordsContext } from "../markdown/Markdown";
+import { EmojiTextContext, MentionContext } from "../markdown/Markdown";
 import { cx } from "../ui/classes";
 import { focusPage } from "../ui/focus";
 import { Loading } from "../ui/Loading";
-import { later } from "../ui/lazy";
-import { onCommands } from "../ui/shortcuts";
+import { lazyComponent } from "../ui/lazy";
+import { onShortcuts } from "../ui/shortcuts";
 import { ConnectionBanner } from "./ConnectionBanner";
-import { Places, PlaceTabs } from "./SidebarLinks";
-import { Notices } from "./Toasts";
+import { SidebarLinks, SidebarTabs } from "./SidebarLinks";
+import { Toasts } from "./Toasts";
 
 // What is not needed for a talk comes when it is asked for.
-const QuoteLine = later(() => import("../features/messages/Quote"));
-const ThreadMark = later(() => import("../features/threads/ThreadLabel"));
-const RepliesLine = later(() => import("../features/threads/ThreadSummary"));
-const Buttons = later(() => import("../features/integrations/bots/MessageButtons"));
-const MessageTools = later(() =>
+const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
+const ThreadLabel = lazyComponent(() => import("../features/threads/ThreadLabel"));
+const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"));
+const MessageButtons = lazyComponent(() => import("../features/integrations/bots/MessageButtons"));
+const MessageTools = lazyComponent(() =>
   // Preloads the editor, so that it works after the user goes offline.
   import("../features/messages/MessageTools").finally(() => void loadRecovery().catch(() => null)),
 );
-const EmojiPanel = later(() => import("../features/emoji/EmojiPicker"));
-const Details = later(() => import("../features/rooms/RoomDetails"));
-const RoomNotifications = later(() => import("../features/notifications/RoomNotifications"));
-const PeoplePage = later(() => import("../features/users/UserDirectoryPage"));
-const PeopleActions = later(() => import("./UserListActions"));
-const Glance = later(() => import("../features/admin/operations/MaintenanceSummary"));
-const ManagePage = later(() => import("../features/admin/AdminPage"));
-const StartPage = later(() => import("../features/invitations/OnboardingPage"));
-const ForYouPage = later(() => import("../features/mentions/ForYouPage"));
-const ThreadList = later(() => import("../features/threads/ThreadList"));
-const SavedPage = later(() => import("../features/saved/SavedPage"));
-const SharePage = later(() => import("../features/rooms/SharePage"));
-const SettingsPage = later(() => import("../features/settings/SettingsPage"));
-const NotificationSettings = later(() => import("../features/notifications/NotificationSettings"));
-const ThreadPanel = later(() => import("../features/threads/ThreadPanel"));
-const ThreadTalk = later(() => import("../features/threads/ThreadConversation"));
-const ShortcutsDialog = later(() => import("../features/settings/ShortcutsDialog"));
+const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"));
+const RoomDetails = lazyComponent(() => import("../features/rooms/RoomDetails"));
+const RoomNotifications = lazyComponent(
+  () => import("../features/notifications/RoomNotifications"),
+);
+const UserDirectoryPage = lazyComponent(() => import("../features/users/UserDirectoryPage"));
+const UserListActions = lazyComponent(() => import("./UserListActions"));
+const MaintenanceSummary = lazyComponent(
+  () => import("../features/admin/operations/MaintenanceSummary"),
+);
+const AdminPage = lazyComponent(() => import("../features/admin/AdminPage"));
+const OnboardingPage = lazyComponent(() => import("../features/invitations/OnboardingPage"));
+const ForYouPage = lazyComponent(() => import("../features/mentions/ForYouPage"));
+const ThreadList = lazyComponent(() => import("../features/threads/ThreadList"));
+const SavedPage = lazyComponent(() => import("../features/saved/SavedPage"));
+const SharePage = lazyComponent(() => import("../features/rooms/SharePage"));
+const SettingsPage = lazyComponent(() => import("../features/settings/SettingsPage"));
+const NotificationSettings = lazyComponent(
+  () => import("../features/notifications/NotificationSettings"),
+);
+const ThreadPanel = lazyComponent(() => import("../features/threads/ThreadPanel"));
+const ThreadConversation = lazyComponent(() => import("../features/threads/ThreadConversation"));
+const ShortcutsDialog = lazyComponent(() => import("../features/settings/ShortcutsDialog"));
 
-const onSeen = (roomId: string) => void dismiss(roomId);
+const onSeen = (roomId: string) => void dismissNotifications(roomId);
 
-type UnderProps = ComponentProps<MessageSlots["Under"]>;
+type FooterProps = ComponentProps<MessageSlots["Footer"]>;
 
-function UnderReply({ message, isAsked }: UnderProps) {
+function ReplyFooter({ message, awaitsReply }: FooterProps) {
   return (
     <>
-      <Suspense fallback={BUTTONS}>
-        {(message.buttons || pressed.has(message.messageId)) && <Buttons message={message} />}
+      <Suspense fallback={BUTTONS_PLACEHOLDER}>
+        {(message.buttons || pressedMessages.has(message.messageId)) && (
+          <MessageButtons message={message} />
+        )}
       </Suspense>
       <Reactions message={message} />
-      {isAsked && !message.buttons && <Answers message={message} />}
+      {awaitsReply && !message.buttons && <QuickReplies message={message} />}
     </>
   );
 }
 
-function Under(props: UnderProps) {
+function Footer(props: FooterProps) {
   const { message } = props;
   return (
     <>
-      <UnderReply {...props} />
-      <Suspense fallback={LINE}>{message.replies && <RepliesLine message={message} />}</Suspense>
+      <ReplyFooter {...props} />
+      <Suspense fallback={LINE_PLACEHOLDER}>
+        {message.replies && <ThreadSummary message={message} />}
+      </Suspense>
     </>
   );
 }
 
 /** As high as what comes in its place. */
-const LINE = <span className="block h-6.5" />;
-const BUTTONS = <span className="block h-12 md:h-9.5" />;
+const LINE_PLACEHOLDER = <span className="block h-6.5" />;
+const BUTTONS_PLACEHOLDER = <span className="block h-12 md:h-9.5" />;
 
 function Quote(props: { readonly roomId: string; readonly seq: number }) {
   return (
-    <Suspense fallback={LINE}>
+    <Suspense fallback={LINE_PLACEHOLDER}>
       <QuoteLine {...props} />
     </Suspense>
   );
@@ -104,8 +114,8 @@ function Quote(props: { readonly roomId: string; readonly seq: number }) {
 
 function Thread(props: { readonly roomId: string; readonly rootSeq: number }) {
   return (
-    <Suspense fallback={LINE}>
-      <ThreadMark {...props} />
+    <Suspense fallback={LINE_PLACEHOLDER}>
+      <ThreadLabel {...props} />
     </Suspense>
   );
 }
@@ -118,20 +128,20 @@ function Text(props: ComponentProps<MessageSlots["Text"]>) {
   );
 }
 
-const MESSAGE_SLOTS: MessageSlots = { Text, Under, Quote, Thread };
+const MESSAGE_SLOTS: MessageSlots = { Text, Footer, Quote, Thread };
 /** In a thread it goes without saying what it is. */
-const REPLY_SLOTS: MessageSlots = { ...MESSAGE_SLOTS, Under: UnderReply, Thread: () => null };
+const REPLY_SLOTS: MessageSlots = { ...MESSAGE_SLOTS, Footer: ReplyFooter, Thread: () => null };
 
-const emojiSlot = (onChoose: (sign: string) => void) => (
+const emojiSlot = (onChoose: (emoji: string) => void) => (
   <Suspense fallback={<Loading />}>
-    <EmojiPanel wordless onChoose={onChoose} />
+    <EmojiPicker wordless onChoose={onChoose} />
   </Suspense>
 );
 
 /** For where other programs read the emoji too, which know none of the server's own. */
-const plainEmojiSlot = (onChoose: (sign: string) => void) => (
+const plainEmojiSlot = (onChoose: (emoji: string) => void) => (
   <Suspense fallback={<Loading />}>
-    <EmojiPanel wordless plain onChoose={onChoose} />
+    <EmojiPicker wordless plain onChoose={onChoose} />
   </Suspense>
 );
 
@@ -149,33 +159,33 @@ function Tools(props: RoomSlotProps) {
  */
 export default function ChatPage(props: { readonly route: Route }) {
   return (
-    <NameContext value={NameInText}>
-      <WordsContext value={EmojiWords}>
-        <Chats {...props} />
-      </WordsContext>
-    </NameContext>
+    <MentionContext value={UserMention}>
+      <EmojiTextContext value={TextWithEmoji}>
+        <ChatLayout {...props} />
+      </EmojiTextContext>
+    </MentionContext>
   );
 }
 
-function Chats({ route }: { readonly route: Route }) {
+function ChatLayout({ route }: { readonly route: Route }) {
   const t = useT();
   const width = useWidth();
   const roomId = route.page === "room" ? route.roomId : undefined;
   const room = useChatState((state) =>
     roomId === undefined ? undefined : state.rooms.get(roomId),
   );
-  const panelled =
+  const panelRoute =
     room && room.role !== null && route.page === "room" && route.panel ? route : undefined;
   // On a phone the list is a page of its own; elsewhere it stands beside one.
   const listAlone = width === "narrow" && route.page === "home";
-  const isCovered = width === "narrow" && panelled !== undefined;
-  const [showsKeys, setShowsKeys] = useState(false);
-  useNews(roomId);
-  useKeys(route, () => setShowsKeys(true));
+  const isCovered = width === "narrow" && panelRoute !== undefined;
+  const [showsShortcuts, setShowsShortcuts] = useState(false);
+  useUnreadAlerts(roomId);
+  usePageShortcuts(route, () => setShowsShortcuts(true));
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a link that is pressed by key is clicked too
     // biome-ignore lint/a11y/noStaticElementInteractions: what is clicked are the links in it
-    <div onClick={followHere} className="flex h-full flex-col">
+    <div onClick={handleInternalLink} className="flex h-full flex-col">
       <a
         href="#main"
         className="sr-only z-50 rounded-lg bg-accent px-4 py-2 font-semibold text-accent-ink focus:not-sr-only focus:fixed focus:top-2 focus:left-2"
@@ -183,7 +193,7 @@ function Chats({ route }: { readonly route: Route }) {
         {t("app.skip")}
       </a>
       <ConnectionBanner />
-      <Unsent />
+      <LazyUnsentBanner />
       <div className="flex min-h-0 flex-1">
         <div
           {...(listAlone ? { role: "main", id: "main" } : {})}
@@ -195,13 +205,15 @@ function Chats({ route }: { readonly route: Route }) {
           {listAlone && <h1 className="sr-only">{t("app.name")}</h1>}
           <Sidebar
             openRoomId={roomId}
-            rail={panelled !== undefined && width === "middle"}
+            rail={panelRoute !== undefined && width === "middle"}
             searchSlot={(rail) => <SearchButton folded={rail} />}
-            placesSlot={(rail) => <Places rail={rail} />}
-            offerSlot={<NotificationOffer />}
-            emptySlot={width === "narrow" ? <Welcome aloneSlot={<StartLink />} /> : undefined}
-            footSlot={(rail) => (
-              <Foot rail={rail} narrow={width === "narrow"} tabsSlot={<PlaceTabs />} />
+            linksSlot={(rail) => <SidebarLinks rail={rail} />}
+            promptSlot={<NotificationPrompt />}
+            emptySlot={
+              width === "narrow" ? <Welcome onlyUserSlot={<OnboardingLink />} /> : undefined
+            }
+            footerSlot={(rail) => (
+              <SidebarFooter rail={rail} narrow={width === "narrow"} tabsSlot={<SidebarTabs />} />
             )}
           />
         </div>
@@ -215,61 +227,63 @@ function Chats({ route }: { readonly route: Route }) {
                   </Loading>
                 }
               >
-                <Sheet route={route} width={width} />
+                <MainPane route={route} width={width} />
               </Suspense>
             </CoveredContext>
           </div>
         )}
-        {room && panelled && (
-          <Panel key={room.roomId} room={room}>
-            {panelled.root === undefined ? (
-              <Details
+        {room && panelRoute && (
+          <SidePanel key={room.roomId} room={room}>
+            {panelRoute.root === undefined ? (
+              <RoomDetails
                 room={room}
                 notificationsSlot={<RoomNotifications room={room} />}
                 onClose={() => closePanel(room)}
               />
             ) : (
-              <ThreadBeside
-                key={panelled.root}
+              <ThreadPane
+                key={panelRoute.root}
                 room={room}
-                rootSeq={panelled.root}
-                seq={panelled.seq}
+                rootSeq={panelRoute.root}
+                seq={panelRoute.seq}
               />
             )}
-          </Panel>
+          </SidePanel>
         )}
       </div>
-      <Suspense>{showsKeys && <ShortcutsDialog onClose={() => setShowsKeys(false)} />}</Suspense>
-      <Notices />
+      <Suspense>
+        {showsShortcuts && <ShortcutsDialog onClose={() => setShowsShortcuts(false)} />}
+      </Suspense>
+      <Toasts />
     </div>
   );
 }
 
-function Sheet({ route, width }: { readonly route: Route; readonly width: Width }) {
+function MainPane({ route, width }: { readonly route: Route; readonly width: Width }) {
   const t = useT();
   switch (route.page) {
     case "room":
       return (
-        <ConversationAt
+        <RoomPage
           roomId={route.roomId}
           seq={route.panel === undefined ? route.seq : undefined}
           onSeen={onSeen}
           messageSlots={MESSAGE_SLOTS}
-          Head={Pins}
+          Header={Pins}
           Tools={Tools}
         />
       );
     case "search":
       return <SearchPage Room={RoomItem} />;
     case "people":
-      return <PeoplePage actionsSlot={<PeopleActions />} />;
+      return <UserDirectoryPage actionsSlot={<UserListActions />} />;
     case "manage":
       return (
-        <ManagePage
-          actionsSlot={<PeopleActions isManaging />}
-          upkeepSlot={
+        <AdminPage
+          actionsSlot={<UserListActions isManaging />}
+          maintenanceSlot={
             <Suspense>
-              <Glance />
+              <MaintenanceSummary />
             </Suspense>
           }
         />
@@ -279,7 +293,7 @@ function Sheet({ route, width }: { readonly route: Route; readonly width: Width 
     case "later":
       return <SavedPage />;
     case "start":
-      return <StartPage />;
+      return <OnboardingPage />;
     case "settings":
       return (
         <SettingsPage notificationsSlot={<NotificationSettings />} emojiSlot={plainEmojiSlot} />
@@ -290,7 +304,7 @@ function Sheet({ route, width }: { readonly route: Route; readonly width: Width 
       return (
         <main id="main" tabIndex={-1} className="flex flex-1 overflow-y-auto outline-none">
           <h1 className="sr-only">{t("app.name")}</h1>
-          {width !== "narrow" && <Welcome aloneSlot={<StartLink />} />}
+          {width !== "narrow" && <Welcome onlyUserSlot={<OnboardingLink />} />}
         </main>
       );
   }
@@ -301,7 +315,7 @@ function closePanel({ roomId }: Room): void {
 }
 
 /** Beside the conversation, on a phone in its place: what there is to know about it, or a thread. */
-function Panel({ room, children }: { readonly room: Room; readonly children: ReactNode }) {
+function SidePanel({ room, children }: { readonly room: Room; readonly children: ReactNode }) {
   const t = useT();
   const route = useRoute();
   const isThread = route.page === "room" && route.panel === "thread";
@@ -317,7 +331,7 @@ function Panel({ room, children }: { readonly room: Room; readonly children: Rea
   );
 }
 
-function ThreadBeside({
+function ThreadPane({
   room,
   rootSeq,
   seq,
@@ -328,10 +342,10 @@ function ThreadBeside({
 }) {
   const { threads, reads } = useChat();
   const { roomId } = room;
-  const readSeq = useListed(threads.list, (all) => find(all, roomId, rootSeq)?.readSeq);
+  const readSeq = useServerList(threads.list, (all) => findThread(all, roomId, rootSeq)?.readSeq);
   return (
     <ThreadPanel room={room} rootSeq={rootSeq} onClose={() => closePanel(room)}>
-      <ThreadTalk
+      <ThreadConversation
         room={room}
         rootSeq={rootSeq}
         seq={seq}
@@ -345,7 +359,7 @@ function ThreadBeside({
 }
 
 /** The list, the messages, where one writes, the panel: where F6 stops, or else where that is not. */
-const PARTS = [
+const REGIONS = [
   ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
   ["#main [role=log]", "#main:not(:has([role=log]))"],
   ["#main textarea"],
@@ -353,16 +367,18 @@ const PARTS = [
 ];
 
 /** Those that are on the page, from left to right. */
-function partsInSight(): readonly HTMLElement[] {
-  return PARTS.flatMap((ways) => {
-    const found = ways.flatMap((way) => [...document.querySelectorAll<HTMLElement>(way)]);
-    return found.find((one) => one.checkVisibility()) ?? [];
+function visibleRegions(): readonly HTMLElement[] {
+  return REGIONS.flatMap((selectors) => {
+    const found = selectors.flatMap((selector) => [
+      ...document.querySelectorAll<HTMLElement>(selector),
+    ]);
+    return found.find((item) => item.checkVisibility()) ?? [];
   });
 }
 
 /** Puts the focus on the next part of the page, or the one before. */
-function goToPart(step: 1 | -1): void {
-  const parts = partsInSight();
+function focusRegion(step: 1 | -1): void {
+  const parts = visibleRegions();
   const active = document.activeElement;
   const at = parts.findLastIndex(
     (part) => part === active || part.closest("[data-part]")?.contains(active),
@@ -371,13 +387,13 @@ function goToPart(step: 1 | -1): void {
   parts[(next + parts.length) % parts.length]?.focus();
 }
 
-function useKeys(route: Route, showKeys: () => void): void {
+function usePageShortcuts(route: Route, showShortcuts: () => void): void {
   useEffect(
     () =>
-      onCommands({
-        nextPart: () => goToPart(1),
-        previousPart: () => goToPart(-1),
-        shortcuts: showKeys,
+      onShortcuts({
+        nextPart: () => focusRegion(1),
+        previousPart: () => focusRegion(-1),
+        shortcuts: showShortcuts,
         close: () => {
           if (route.page === "room" && route.panel !== undefined) {
             navigate({ page: "room", roomId: route.roomId }, "up");
@@ -386,6 +402,6 @@ function useKeys(route: Route, showKeys: () => void): void {
           }
         },
       }),
-    [route, showKeys],
+    [route, showShortcuts],
   );
 }

@@ -4,12 +4,12 @@ import { useHasNetwork } from "../browser/page";
 import { useChat, useChatState } from "../chat/context";
 import { useT } from "../i18n/i18n";
 import { Button } from "../ui/Button";
-import { Spirit } from "../ui/Mascot";
+import { Mascot } from "../ui/Mascot";
 
 /** A quick reconnect is not worth a word. */
-const QUIET_MS = 800;
+const RECONNECT_GRACE_MS = 800;
 /** Nor is a first connection, which what is on the page need not wait for. */
-const FIRST_MS = 3_000;
+const FIRST_CONNECT_GRACE_MS = 3_000;
 
 /** Says how the connection stands, when it does not stand; silent otherwise. */
 export function ConnectionBanner() {
@@ -19,17 +19,20 @@ export function ConnectionBanner() {
   const wasOnline = useChatState((state) => state.wasOnline);
   const hasNetwork = useHasNetwork();
   const away = connection.status !== "online";
-  const patient = useAfter(away, wasOnline || !hasNetwork ? QUIET_MS : FIRST_MS);
+  const patient = useTrueFor(
+    away,
+    wasOnline || !hasNetwork ? RECONNECT_GRACE_MS : FIRST_CONNECT_GRACE_MS,
+  );
   const seconds = useCountdown(connection.status === "waiting" ? connection.retryAtMs : null);
   const shown = away && patient;
-  const wasShown = useBefore(shown);
+  const wasShown = useEverTrue(shown);
   const stopped = connection.status === "stopped" && connection.reason === "replaced";
-  const oneTooMany = useOneTooMany(connection);
+  const isOverDeviceLimit = useDeviceLimitReached(connection);
   const text = stopped
     ? t("connection.replaced")
     : !hasNetwork
       ? t("connection.offline")
-      : oneTooMany
+      : isOverDeviceLimit
         ? t("connection.tooMany")
         : t(wasOnline ? "connection.reconnecting" : "connection.connecting");
   const spoken = shown ? text : wasShown && !away ? t("connection.back") : "";
@@ -40,10 +43,10 @@ export function ConnectionBanner() {
       </p>
       {shown && (
         <div className="rise flex min-h-10 shrink-0 items-center justify-center gap-2.5 px-4 py-1 text-fine text-ink-soft">
-          <Spirit asleep className="size-7.5 shrink-0" />
+          <Mascot asleep className="size-7.5 shrink-0" />
           {/* A countdown that is read out every second helps nobody: it is not the status above. */}
           <p data-testid="connection" className="phrases leading-snug">
-            {hasNetwork && !stopped && !oneTooMany && seconds !== null && seconds > 0
+            {hasNetwork && !stopped && !isOverDeviceLimit && seconds !== null && seconds > 0
               ? t("connection.reconnecting.in", { seconds })
               : text}
           </p>
@@ -63,7 +66,7 @@ export function ConnectionBanner() {
 }
 
 /** Whether the server has no place for one more device; that stays so during the next attempt. */
-function useOneTooMany(connection: ConnectionState): boolean {
+function useDeviceLimitReached(connection: ConnectionState): boolean {
   const refused = connection.status === "waiting" && connection.reason === "too_many_devices";
   const [latest, setLatest] = useState(refused);
   if (connection.status !== "connecting" && latest !== refused) {
@@ -73,7 +76,7 @@ function useOneTooMany(connection: ConnectionState): boolean {
 }
 
 /** Whether something has been so at any time before. */
-function useBefore(holds: boolean): boolean {
+function useEverTrue(holds: boolean): boolean {
   const [ever, setEver] = useState(false);
   useEffect(() => {
     if (holds) {
@@ -84,7 +87,7 @@ function useBefore(holds: boolean): boolean {
 }
 
 /** Whether something has been so for that long. */
-function useAfter(holds: boolean, ms: number): boolean {
+function useTrueFor(holds: boolean, ms: number): boolean {
   const [past, setPast] = useState(false);
   useEffect(() => {
     if (!holds) {

@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from "react";
-import { translatorNow } from "../i18n/i18n";
+import { currentTranslator } from "../i18n/i18n";
 import { Button } from "../ui/Button";
 import { Empty } from "../ui/Notice";
 
@@ -18,7 +18,7 @@ export class CrashScreen extends Component<
     if (!this.state.crashed) {
       return this.props.children;
     }
-    const t = translatorNow();
+    const t = currentTranslator();
     return (
       <main className="flex h-full items-center justify-center">
         <Empty title={t("app.crashed")} hint={t("app.crashed.detail")}>

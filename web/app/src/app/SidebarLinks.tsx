@@ -2,23 +2,23 @@ import { AtSign, Bookmark } from "lucide-react";
 import type { ReactNode } from "react";
 import { type Route, useRoute } from "../browser/router";
 import { useChat } from "../chat/context";
-import { useListed } from "../chat/store/serverList";
-import { useNewForYou } from "../features/mentions/useUnreadActivity";
+import { useServerList } from "../chat/store/serverList";
+import { useUnreadActivity } from "../features/mentions/useUnreadActivity";
 import { useT } from "../i18n/i18n";
 import { cx } from "../ui/classes";
 import { Link } from "../ui/Link";
 import { Tab } from "../ui/Tab";
 
 /** Above the rooms: what concerns a person, and what they have put aside. */
-export function Places({ rail }: { readonly rail: boolean }) {
+export function SidebarLinks({ rail }: { readonly rail: boolean }) {
   const t = useT();
   const { saved } = useChat();
-  const kept = useListed(saved.list, ({ length }) => length);
-  const { mentions, threads } = useNewForYou();
+  const savedCount = useServerList(saved.list, ({ length }) => length);
+  const { mentions, threads } = useUnreadActivity();
   return (
     <ul className="pt-1 max-md:hidden">
       <li>
-        <Place
+        <SidebarLink
           to={{ page: "foryou" }}
           label={t("foryou.title")}
           count={mentions + threads}
@@ -26,21 +26,21 @@ export function Places({ rail }: { readonly rail: boolean }) {
           rail={rail}
         >
           <AtSign size={17} strokeWidth={1.75} aria-hidden="true" />
-        </Place>
+        </SidebarLink>
       </li>
       <li>
-        <Place to={{ page: "later" }} label={t("saved.title")} count={kept} rail={rail}>
+        <SidebarLink to={{ page: "later" }} label={t("saved.title")} count={savedCount} rail={rail}>
           <Bookmark size={17} strokeWidth={1.75} aria-hidden="true" />
-        </Place>
+        </SidebarLink>
       </li>
     </ul>
   );
 }
 
 /** The same on a phone, at the foot of the list. */
-export function PlaceTabs() {
+export function SidebarTabs() {
   const t = useT();
-  const { mentions, threads } = useNewForYou();
+  const { mentions, threads } = useUnreadActivity();
   const count = mentions + threads;
   return (
     <>
@@ -58,7 +58,7 @@ export function PlaceTabs() {
   );
 }
 
-function Place({
+function SidebarLink({
   to,
   label,
   count,

@@ -1,18 +1,18 @@
 import { useEffect, useState } from "react";
 import { useChat, useChatState } from "../chat/context";
 
-const SHOWN_MS = 5_000;
+const DURATION_MS = 5_000;
 
 /** What is told in passing, at the foot of the page for a few seconds; it stays while it is pointed at. */
-export function Notices() {
+export function Toasts() {
   const chat = useChat();
-  const notice = useChatState((state) => state.notice);
+  const notice = useChatState((state) => state.toast);
   const [held, setHeld] = useState(false);
   useEffect(() => {
     if (notice === null || held) {
       return;
     }
-    const timer = setTimeout(() => chat.store.setState({ notice: null }), SHOWN_MS);
+    const timer = setTimeout(() => chat.store.setState({ toast: null }), DURATION_MS);
     return () => clearTimeout(timer);
   }, [chat, notice, held]);
   return (

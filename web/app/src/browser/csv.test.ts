@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { csv } from "./csv";
+import { toCsv } from "./csv";
 
 it("shouldKeepEveryCellTheTextThatItIs", () => {
   expect(
-    csv([["森野, まる", '=HYPERLINK("http://x")', "＋81 3", "a\nb", "plain", "-1", "\t=1"]]),
+    toCsv([["森野, まる", '=HYPERLINK("http://x")', "＋81 3", "a\nb", "plain", "-1", "\t=1"]]),
   ).toBe('\ufeff"森野, まる","\'=HYPERLINK(""http://x"")",\'＋81 3,"a\nb",plain,\'-1,\'\t=1\r\n');
 });

@@ -1,4 +1,4 @@
-import { saveFile } from "./download";
+import { downloadFile } from "./download";
 
 /** What a spreadsheet takes for the beginning of a formula, in any width. */
 const FORMULA = /^[\s\p{Cc}]*[=+\-@＝＋－＠]/u;
@@ -7,7 +7,7 @@ const FORMULA = /^[\s\p{Cc}]*[=+\-@＝＋－＠]/u;
  * A table as a file that spreadsheets open: Excel knows the letters by the mark at its beginning, and every cell stays
  * the text that it is.
  */
-export function csv(rows: readonly (readonly string[])[]): string {
+export function toCsv(rows: readonly (readonly string[])[]): string {
   return `\ufeff${rows.map((row) => `${row.map(cell).join(",")}\r\n`).join("")}`;
 }
 
@@ -17,6 +17,6 @@ function cell(text: string): string {
 }
 
 /** Has the browser save a table. */
-export function saveCsv(name: string, rows: readonly (readonly string[])[]): void {
-  saveFile(name, new Blob([csv(rows)], { type: "text/csv" }));
+export function downloadCsv(name: string, rows: readonly (readonly string[])[]): void {
+  downloadFile(name, new Blob([toCsv(rows)], { type: "text/csv" }));
 }

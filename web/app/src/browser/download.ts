@@ -1,5 +1,5 @@
 /** Has the browser save what an address gives, as it comes. */
-export function saveFrom(url: string): void {
+export function downloadUrl(url: string): void {
   const link = document.createElement("a");
   link.href = url;
   link.download = "";
@@ -7,7 +7,7 @@ export function saveFrom(url: string): void {
 }
 
 /** Has the browser save a file. */
-export function saveFile(name: string, file: Blob): void {
+export function downloadFile(name: string, file: Blob): void {
   const url = URL.createObjectURL(file);
   const link = document.createElement("a");
   link.href = url;

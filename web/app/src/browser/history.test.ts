@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { until } from "../../test/until";
 import { openLayer } from "./history";
-import { before, navigate, parseRoute, pathOf, type Route } from "./router";
+import { navigate, parseRoute, pathOf, previousRoute, type Route } from "./router";
 
 const HOME = { page: "home" } as const;
 const ROOM = { page: "room", roomId: "1" } as const;
@@ -110,7 +110,7 @@ test("up goes back to where one came from, and there only", async () => {
   navigate(ABOUT);
   navigate(ROOM, "up");
   await at("/r/1");
-  expect(before()).toEqual(HOME);
+  expect(previousRoute()).toEqual(HOME);
 
   navigate({ page: "room", roomId: "2" });
   navigate(HOME, "up");

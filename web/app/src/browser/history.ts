@@ -1,5 +1,5 @@
 /** What the browser keeps with a place in its history. */
-interface Step {
+interface HistoryState {
   /** The path that was left for this one. */
   readonly from?: string;
   /** How many layers lie over the page. */
@@ -10,27 +10,27 @@ const listeners = new Set<() => void>();
 /** What lies over the page, the uppermost last: how each is closed. */
 const layers: (() => void)[] = [];
 /** What to do once a step back, which was asked for, has happened. */
-let afterwards: (() => void)[] | null = null;
+let afterBack: (() => void)[] | null = null;
 
-function step(): Step {
-  return (history.state as Step | null) ?? {};
+function currentState(): HistoryState {
+  return (history.state as HistoryState | null) ?? {};
 }
 
 function depth(): number {
-  return step().layers ?? 0;
+  return currentState().layers ?? 0;
 }
 
 /** Goes back that many steps, and then does something. */
 function goBack(steps: number, then: () => void = () => undefined): void {
-  afterwards = [...(afterwards ?? []), then];
-  if (afterwards.length === 1) {
+  afterBack = [...(afterBack ?? []), then];
+  if (afterBack.length === 1) {
     history.go(-steps);
   }
 }
 
 function onPopState(): void {
-  const waiting = afterwards;
-  afterwards = null;
+  const waiting = afterBack;
+  afterBack = null;
   if (waiting === null) {
     while (layers.length > depth()) {
       layers.pop()?.();
@@ -39,29 +39,29 @@ function onPopState(): void {
   for (const act of waiting ?? []) {
     act();
   }
-  settle();
+  syncHistory();
   for (const listener of listeners) {
     listener();
   }
 }
 
 /** As many steps of history as there are layers: one that is gone leaves none behind. */
-function settle(): void {
-  if (afterwards !== null) {
+function syncHistory(): void {
+  if (afterBack !== null) {
     return;
   }
   if (depth() > layers.length) {
     goBack(depth() - layers.length);
   }
-  while (afterwards === null && depth() < layers.length) {
-    history.pushState({ ...step(), layers: depth() + 1 } satisfies Step, "");
+  while (afterBack === null && depth() < layers.length) {
+    history.pushState({ ...currentState(), layers: depth() + 1 } satisfies HistoryState, "");
   }
 }
 
 globalThis.addEventListener?.("popstate", onPopState);
 
 /** Tells of each new place, also when the person goes back or forth. */
-export function onPlace(listener: () => void): () => void {
+export function onLocationChange(listener: () => void): () => void {
   listeners.add(listener);
   return () => {
     listeners.delete(listener);
@@ -74,20 +74,20 @@ export function onPlace(listener: () => void): () => void {
  */
 export function openLayer(close: () => void): () => void {
   layers.push(close);
-  settle();
+  syncHistory();
   return () => {
     const at = layers.lastIndexOf(close);
     if (at >= 0) {
       layers.splice(at, 1);
       // One that opens in its place takes over its step.
-      setTimeout(settle);
+      setTimeout(syncHistory);
     }
   };
 }
 
 /** Closes what lies over the page, and then does something. */
-function onThePage(act: () => void): void {
-  if (afterwards === null && depth() === 0) {
+function closeLayersThen(act: () => void): void {
+  if (afterBack === null && depth() === 0) {
     act();
     return;
   }
@@ -96,22 +96,22 @@ function onThePage(act: () => void): void {
     for (const close of closing) {
       close();
     }
-    onThePage(act);
+    closeLayersThen(act);
   });
 }
 
 /** Goes to another path; what lies over the page is closed by that. */
 export function goTo(path: string, how: "push" | "replace"): void {
-  onThePage(() => {
+  closeLayersThen(() => {
     if (path === location.pathname) {
       return;
     }
     if (how === "push") {
-      history.pushState({ from: location.pathname } satisfies Step, "", path);
+      history.pushState({ from: location.pathname } satisfies HistoryState, "", path);
     } else {
       // Whoever led to the one before has led to this one.
-      const { from } = step();
-      history.replaceState(from === undefined ? null : ({ from } satisfies Step), "", path);
+      const { from } = currentState();
+      history.replaceState(from === undefined ? null : ({ from } satisfies HistoryState), "", path);
     }
     for (const listener of listeners) {
       listener();
@@ -121,8 +121,8 @@ export function goTo(path: string, how: "push" | "replace"): void {
 
 /** Leaves for what lies above: one step back if the person came from there. */
 export function goUp(path: string): void {
-  onThePage(() => {
-    if (step().from === path) {
+  closeLayersThen(() => {
+    if (currentState().from === path) {
       history.back();
     } else {
       goTo(path, "replace");
@@ -131,6 +131,6 @@ export function goUp(path: string): void {
 }
 
 /** The path that the person was at before this one, as far as it was in here; a reload keeps that. */
-export function cameFrom(): string | undefined {
-  return step().from;
+export function previousPath(): string | undefined {
+  return currentState().from;
 }

@@ -23,7 +23,7 @@ function subscribeToFocus(listener: () => void): () => void {
 export const CoveredContext = createContext(false);
 
 /** Whether the user can see this part of the page: its window is visible and focused, and nothing covers it. */
-export function usePageAttended(): boolean {
+export function usePageActive(): boolean {
   const isAttended = useSyncExternalStore(
     subscribeToFocus,
     () =>
@@ -50,7 +50,7 @@ export function useHasNetwork(): boolean {
 }
 
 /** Whether the page is as a media query says; changes with it. */
-export function useMedia(query: string): boolean {
+export function useMediaQuery(query: string): boolean {
   const media = useMemo(() => matchMedia(query), [query]);
   const subscribeTo = useCallback(
     (listener: () => void) => {
@@ -67,7 +67,7 @@ export type Width = "narrow" | "middle" | "wide";
 
 /** How much there is room for, by the page's own width; the styles have the same two steps. */
 export function useWidth(): Width {
-  const beside = useMedia("(width >= 44rem)");
-  const wide = useMedia("(width >= 78rem)");
+  const beside = useMediaQuery("(width >= 44rem)");
+  const wide = useMediaQuery("(width >= 78rem)");
   return wide ? "wide" : beside ? "middle" : "narrow";
 }

@@ -13,15 +13,15 @@ test("Enter sends unless somebody wants it otherwise", async () => {
   const first = await opened();
   expect(first.usePreferences.getState().enterSends).toBe(true);
 
-  first.prefer({ enterSends: false });
+  first.setPreferences({ enterSends: false });
   vi.resetModules();
 
   expect((await opened()).usePreferences.getState()).toEqual({ enterSends: false, sound: "block" });
 });
 
 test("what another tab chooses holds here", async () => {
-  const { usePreferences, followPreferences } = await opened();
-  followPreferences();
+  const { usePreferences, syncPreferences } = await opened();
+  syncPreferences();
 
   dispatchEvent(
     new StorageEvent("storage", { key: "kodama.preferences", newValue: '{"sound":"none"}' }),
@@ -32,8 +32,8 @@ test("what another tab chooses holds here", async () => {
 
 test.each(["", "null", "[", '{"enterSends":"yes","sound":7}'])(
   "%j is as by default",
-  async (kept) => {
-    localStorage.setItem("kodama.preferences", kept);
+  async (stored) => {
+    localStorage.setItem("kodama.preferences", stored);
 
     expect((await opened()).usePreferences.getState()).toEqual({
       enterSends: true,

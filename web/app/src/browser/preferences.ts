@@ -1,5 +1,5 @@
 import { create } from "zustand";
-import { remember, remembered } from "./storage";
+import { readStorage, writeStorage } from "./storage";
 
 /** What new messages sound like while the page is open. */
 export type Sound = "block" | "drop" | "none";
@@ -15,15 +15,15 @@ const KEY = "kodama.preferences";
 const DEFAULTS: Preferences = { enterSends: true, sound: "block" };
 
 /** The preferences; a change is kept, and holds in all tabs. */
-export const usePreferences = create<Preferences>(() => parse(remembered(KEY)));
+export const usePreferences = create<Preferences>(() => parse(readStorage(KEY)));
 
-export function prefer(change: Partial<Preferences>): void {
+export function setPreferences(change: Partial<Preferences>): void {
   usePreferences.setState(change);
-  remember(KEY, JSON.stringify(usePreferences.getState()));
+  writeStorage(KEY, JSON.stringify(usePreferences.getState()));
 }
 
 /** Takes over what is chosen in other tabs; call once. */
-export function followPreferences(): void {
+export function syncPreferences(): void {
   addEventListener("storage", (event) => {
     if (event.key === KEY) {
       usePreferences.setState(parse(event.newValue));

@@ -1,10 +1,10 @@
 /** Answers that were asked for before the page was there that wants them; by address, each given once. */
-const begun = new Map<string, Promise<Response | undefined>>();
+const prefetched = new Map<string, Promise<Response | undefined>>();
 
 /** As `fetch`, for who begins before that page. */
-export const fetchAhead: typeof fetch = (input, init) => {
+export const prefetch: typeof fetch = (input, init) => {
   const answer = fetch(input, init);
-  begun.set(
+  prefetched.set(
     String(input),
     answer.then(
       (response) => (response.ok ? response.clone() : undefined),
@@ -15,14 +15,14 @@ export const fetchAhead: typeof fetch = (input, init) => {
 };
 
 /** As `fetch`, for the page: with an answer that is here already, or on its way. */
-export const fetchOrTake: typeof fetch = async (input, init) => {
+export const fetchOrUsePrefetched: typeof fetch = async (input, init) => {
   const address = String(input);
-  const answer = init?.method === "GET" ? begun.get(address) : undefined;
-  begun.delete(address);
+  const answer = init?.method === "GET" ? prefetched.get(address) : undefined;
+  prefetched.delete(address);
   return (await answer) ?? fetch(input, init);
 };
 
 /** From now on the page hears of changes, and what was answered before may be old. */
-export function forgetAhead(): void {
-  begun.clear();
+export function clearPrefetched(): void {
+  prefetched.clear();
 }

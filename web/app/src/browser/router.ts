@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from "react";
 import { BASE } from "./base";
-import { cameFrom, goTo, goUp, onPlace } from "./history";
+import { goTo, goUp, onLocationChange, previousPath } from "./history";
 
 /** What stands beside a conversation; on a phone in its place. */
 export type Panel = "about" | "thread";
@@ -43,12 +43,12 @@ export function parseRoute(address: string): Route {
   if (id) {
     try {
       const room = { page: "room", roomId: decodeURIComponent(id) } as const;
-      const wanted = reply ?? seq;
+      const requested = reply ?? seq;
       return {
         ...room,
         ...(about && { panel: "about" }),
         ...(root && { panel: "thread", root: Number(root) }),
-        ...(wanted && { seq: Number(wanted) }),
+        ...(requested && { seq: Number(requested) }),
       };
     } catch {
       return { page: "home" }; // A malformed escape.
@@ -58,19 +58,19 @@ export function parseRoute(address: string): Route {
   if (code) {
     return { page: link === "invite" ? "invite" : "reset", code };
   }
-  const [, company] = /^\/sign-in\/([a-z0-9]+)\/?$/.exec(path) ?? [];
-  if (company) {
-    return { page: "company", code: company };
+  const [, members] = /^\/sign-in\/([a-z0-9]+)\/?$/.exec(path) ?? [];
+  if (members) {
+    return { page: "company", code: members };
   }
-  const page = PAGES.find((one) => path.replace(/\/+$/, "") === `/${one}`);
+  const page = PAGES.find((item) => path.replace(/\/+$/, "") === `/${item}`);
   return { page: page ?? "home" };
 }
 
 export function pathOf(route: Route): string {
-  return BASE + placeOf(route);
+  return BASE + locationOf(route);
 }
 
-function placeOf(route: Route): string {
+function locationOf(route: Route): string {
   switch (route.page) {
     case "home":
       return "/";
@@ -90,7 +90,7 @@ function placeOf(route: Route): string {
 }
 
 /** The window event for a navigation to the current address, such as a second click on a pin. */
-export const REVISIT = "revisit";
+export const REVISIT_EVENT = "revisit";
 
 /**
  * Goes to a place. `up` is for leaving to what lies above, as from a room to the list: whoever came
@@ -98,7 +98,7 @@ export const REVISIT = "revisit";
  */
 export function navigate(route: Route, how: "push" | "replace" | "up" = "push"): void {
   if (pathOf(route) === location.pathname) {
-    dispatchEvent(new Event(REVISIT));
+    dispatchEvent(new Event(REVISIT_EVENT));
   }
   if (how === "up") {
     goUp(pathOf(route));
@@ -108,7 +108,7 @@ export function navigate(route: Route, how: "push" | "replace" | "up" = "push"):
 }
 
 /** Opens links to conversations and messages of this server here, which people post as addresses. */
-export function followHere(event: {
+export function handleInternalLink(event: {
   readonly target: EventTarget;
   readonly nativeEvent: MouseEvent;
   preventDefault(): void;
@@ -124,11 +124,11 @@ export function followHere(event: {
 }
 
 /** Where the person was before this page, as far as it was in here; a reload keeps that. */
-export function before(): Route {
-  return parseRoute(cameFrom() ?? "/");
+export function previousRoute(): Route {
+  return parseRoute(previousPath() ?? "/");
 }
 
 export function useRoute(): Route {
-  const path = useSyncExternalStore(onPlace, () => location.pathname);
+  const path = useSyncExternalStore(onLocationChange, () => location.pathname);
   return parseRoute(path);
 }

@@ -3,7 +3,7 @@ import { KodamaError, ProblemError, RefusedError } from "@kodama/client";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
-import { forgetLastVisit, keepLastVisit } from "./store/snapshot";
+import { clearSnapshot, saveSnapshot } from "./store/snapshot";
 
 /** What stands for the SDK: events are given by hand, calls answer what a test says. */
 const fake = vi.hoisted(() => {
@@ -127,34 +127,34 @@ describe("Chat", () => {
     const left = room({ roomId: "r8", name: "left since" });
     const self = { userId: SELF, username: "self", displayName: "Self" };
     const rooms = new Map(
-      [left, room({ lastSeq: 9, notificationSettings: { level: "none" } })].map((one) => [
-        one.roomId,
-        one,
+      [left, room({ lastSeq: 9, notificationSettings: { level: "none" } })].map((room) => [
+        room.roomId,
+        room,
       ]),
     );
-    const company = new Map([["r8", ["u1"]]]);
-    keepLastVisit({ self, rooms, people: new Map(), company }, null);
+    const members = new Map([["r8", ["u1"]]]);
+    saveSnapshot({ self, rooms, users: new Map(), groupMembers: members }, null);
     const chat = new Chat({} as never, self);
     expect([...chat.store.getState().rooms.keys()].sort()).toEqual(["r1", "r8"]);
-    expect(chat.store.getState()).toMatchObject({ company, rooms });
+    expect(chat.store.getState()).toMatchObject({ groupMembers: members, rooms });
 
     fake.api.rooms.mockResolvedValue({ rooms: [room({ lastSeq: 3 })] });
     await chat.rooms.load();
     const state = chat.store.getState();
     expect([...state.rooms.values()]).toEqual([room({ lastSeq: 3 })]);
-    expect(state.lastVisit).toBeNull();
-    forgetLastVisit();
+    expect(state.snapshot).toBeNull();
+    clearSnapshot();
   });
 
   it("shouldRememberThatARoomIsNotThereUntilItIsAdded", async () => {
     const { chat, state } = await open([]);
     fake.api.room.mockRejectedValueOnce(new ProblemError(404, "not_found", "", undefined));
     await chat.rooms.loadOne("r9");
-    expect(state().absent.has("r9")).toBe(true);
+    expect(state().missingRooms.has("r9")).toBe(true);
     fake.api.room.mockResolvedValue(room({ roomId: "r9" }));
     emit("room", { roomId: "r9", change: "added" });
     await until(() => expect(state().rooms.has("r9")).toBe(true));
-    expect(state().absent.has("r9")).toBe(false);
+    expect(state().missingRooms.has("r9")).toBe(false);
   });
 
   it("shouldAskForARoomAndItsNewestMessagesAtTheSameTime", async () => {
@@ -205,7 +205,7 @@ describe("Chat", () => {
     const { state } = await open([room()]);
     emit("room", { roomId: "r1", change: "removed" });
     expect(state().rooms.size).toBe(0);
-    expect(state().notice?.text).toContain("general");
+    expect(state().toast?.text).toContain("general");
   });
 
   it("shouldMoveReadersMarksAndForgetWhoLeft", async () => {

@@ -11,31 +11,31 @@ import {
 import { Uploads } from "../features/attachments/uploads";
 import { Drafts } from "../features/drafts/drafts";
 import { MessageSearch } from "../features/search/messageSearch";
-import { translatorNow } from "../i18n/i18n";
-import { describe, describeRefusal, report } from "../requests/errors";
-import type { Pictures } from "../ui/avatars";
-import { tellApart } from "../ui/userColor";
-import { RoomFacts } from "./store/groupMembers";
+import { currentTranslator } from "../i18n/i18n";
+import { describeError, describeRejection, reportUnhandled } from "../requests/errors";
+import type { AvatarSource } from "../ui/avatars";
+import { assignDistinctHues } from "../ui/userColor";
+import { GroupMemberLoader } from "./store/groupMembers";
 import { withMemberRead } from "./store/members";
 import { Membership } from "./store/membership";
-import { Mentions } from "./store/mentions";
-import { Passages } from "./store/messageCache";
-import { Reads } from "./store/readTracker";
+import { MentionStore } from "./store/mentions";
+import { MessageCache } from "./store/messageCache";
+import { ReadTracker } from "./store/readTracker";
 import { Refresher, type Schedule } from "./store/refresher";
 import { RoomList } from "./store/roomList";
-import { withChange } from "./store/rooms";
-import { Saved } from "./store/saved";
-import { keepLastVisit, lastVisitOf, whenLeft } from "./store/snapshot";
+import { withRoomChange } from "./store/rooms";
+import { SavedMessageStore } from "./store/saved";
+import { loadSnapshot, onPageLeave, saveSnapshot } from "./store/snapshot";
 import { type ChatStore, createChatStore } from "./store/store";
-import { Threads } from "./store/threads";
+import { ThreadStore } from "./store/threads";
 import { withTyping } from "./store/typing";
-import { followOwnState } from "./store/userState";
-import { People } from "./store/users";
+import { syncUserState } from "./store/userState";
+import { UserCache } from "./store/users";
 
 /** Who missed more of a room than that, in an absence, reads it as history. */
 const MAX_CATCH_UP = 500;
 /** The protocol's limit of `watch_presence`. */
-const MAX_WATCHED = 1_000;
+const MAX_WATCHED_USERS = 1_000;
 
 /** For tests: the network and the timers. */
 interface ChatOptions extends Partial<ClientOptions> {
@@ -51,29 +51,29 @@ export class Chat {
   readonly client: KodamaClient;
   readonly store: ChatStore;
   readonly refresher: Refresher;
-  readonly reads: Reads;
+  readonly reads: ReadTracker;
   readonly drafts: Drafts;
-  readonly people: People;
-  readonly pictures: Pictures;
-  readonly facts: RoomFacts;
+  readonly users: UserCache;
+  readonly avatars: AvatarSource;
+  readonly groupMembers: GroupMemberLoader;
   readonly rooms: RoomList;
   readonly members: Membership;
-  readonly saved: Saved;
-  readonly passages: Passages;
-  readonly threads: Threads;
-  readonly mentions: Mentions;
+  readonly saved: SavedMessageStore;
+  readonly messageCache: MessageCache;
+  readonly threads: ThreadStore;
+  readonly mentions: MentionStore;
   readonly search: MessageSearch;
   readonly uploads = new Uploads(this);
   readonly #session: Session;
   readonly #onSignOut: () => unknown;
-  readonly #endings: (() => void)[] = [];
+  readonly #cleanups: (() => void)[] = [];
   /** The one that was opened last. */
   #timeline: Timeline | null = null;
   /** Of a room that is being looked for, and where it will be opened; undefined at its end. */
   #expected: { readonly timeline: Timeline; readonly from: number | undefined } | undefined;
   #looking: { readonly roomId: string; readonly done: Promise<void> } | undefined;
   #watched = "";
-  #notices = 0;
+  #toastCount = 0;
 
   /** `onSignOut` is called, and waited for, when the person signs out by themselves. */
   constructor(
@@ -93,42 +93,44 @@ export class Chat {
     const { api, changes, connection } = this.client;
     const refresher = new Refresher(() => connection.get().status === "online", options.schedule);
     this.refresher = refresher;
-    this.reads = new Reads(this, self.userId);
-    this.store = createChatStore(self, lastVisitOf(self.userId));
+    this.reads = new ReadTracker(this, self.userId);
+    this.store = createChatStore(self, loadSnapshot(self.userId));
     this.drafts = new Drafts(self.userId);
-    this.people = new People(api, this.store);
-    this.pictures = {
+    this.users = new UserCache(api, this.store);
+    this.avatars = {
       of: (userId) => {
-        const path = this.store.getState().people.get(userId)?.pictureUrl;
+        const path = this.store.getState().users.get(userId)?.pictureUrl;
         return path && `${api.baseUrl}${path}`;
       },
       subscribe: this.store.subscribe,
     };
-    this.rooms = new RoomList(api, this.store, this.people, refresher, (room) => {
+    this.rooms = new RoomList(api, this.store, this.users, refresher, (room) => {
       this.reads.confirm(room.roomId, room.readSeq);
       return this.reads.applyTo(room);
     });
-    this.members = new Membership(api, this.store, this.people, this.rooms);
-    this.passages = new Passages(this.client, (roomId, seq) => this.#here(roomId, seq));
-    this.threads = new Threads(api, changes, self.userId, refresher);
-    this.mentions = new Mentions(api, self.userId, refresher);
+    this.members = new Membership(api, this.store, this.users, this.rooms);
+    this.messageCache = new MessageCache(this.client, (roomId, seq) =>
+      this.#loadedMessage(roomId, seq),
+    );
+    this.threads = new ThreadStore(api, changes, self.userId, refresher);
+    this.mentions = new MentionStore(api, self.userId, refresher);
     this.search = new MessageSearch(api, self.userId);
-    this.saved = new Saved(api, changes, refresher);
-    this.facts = new RoomFacts(api, this.store, self.userId);
+    this.saved = new SavedMessageStore(api, changes, refresher);
+    this.groupMembers = new GroupMemberLoader(api, this.store, self.userId);
   }
 
   start(): void {
     const { client, store } = this;
     const selfId = client.userId;
-    this.#endings.push(
+    this.#cleanups.push(
       this.drafts.listen(),
-      ...followOwnState(this),
-      whenLeft(() => {
-        this.#keepVisit();
+      ...syncUserState(this),
+      onPageLeave(() => {
+        this.#saveSnapshot();
         this.refresher.flush();
       }),
-      this.#finishWhenGone(),
-      this.passages.listen(),
+      this.#flushOnPageHide(),
+      this.messageCache.listen(),
       client.connection.subscribe(() => {
         const connection = client.connection.get();
         store.setState((state) => ({
@@ -140,11 +142,11 @@ export class Chat {
         store.setState({ maxContent: welcome.maxContent });
         this.#catchUp();
       }),
-      client.on("message", (message) => this.#message(message)),
+      client.on("message", (message) => this.#onMessage(message)),
       client.on("changed", (message) => this.search.changed(message)),
-      client.on("refused", (change) => this.notify(describeRefusal(change, translatorNow()))),
+      client.on("refused", (change) => this.notify(describeRejection(change, currentTranslator()))),
       client.on("read", (mark) => {
-        this.members.meet(mark.roomId, mark.userId);
+        this.members.ensureMember(mark.roomId, mark.userId);
         store.setState((state) => {
           const list = state.members.get(mark.roomId);
           const next = list && withMemberRead(list, mark);
@@ -156,7 +158,7 @@ export class Chat {
       client.on("typing", (signal) => {
         store.setState((state) => ({ typing: withTyping(state.typing, signal, selfId) }));
         if (signal.isTyping) {
-          this.people.want(signal.userId);
+          this.users.request(signal.userId);
         }
       }),
       client.on("presence", (presence) => {
@@ -166,17 +168,17 @@ export class Chat {
       }),
       client.on("people", (users) => {
         // An unknown user is fetched when shown, and from then on again after each reconnect.
-        this.people.learn(users.filter(({ userId }) => store.getState().people.has(userId)));
+        this.users.update(users.filter(({ userId }) => store.getState().users.has(userId)));
       }),
-      client.on("room", (change) => this.#changed(change)),
-      client.on("error", report),
+      client.on("room", (change) => this.#onRoomChange(change)),
+      client.on("error", reportUnhandled),
       store.subscribe((state, before) => {
         if (state.rooms !== before.rooms || state.members !== before.members) {
           this.#watchPresence();
         }
         for (const [roomId, { byId }] of state.members === before.members ? [] : state.members) {
           if (byId.size !== before.members.get(roomId)?.byId.size) {
-            tellApart(byId.keys(), state.people.keys());
+            assignDistinctHues(byId.keys(), state.users.keys());
           }
         }
       }),
@@ -190,7 +192,7 @@ export class Chat {
 
   /** Ends the connection; what waits to be sent is kept for the next time. */
   close(): void {
-    for (const end of this.#endings.splice(0)) {
+    for (const end of this.#cleanups.splice(0)) {
       end();
     }
     void this.uploads.close();
@@ -204,7 +206,7 @@ export class Chat {
     this.drafts.clear();
     this.reads.clear();
     this.search.recent.clear();
-    await this.uploads.forget();
+    await this.uploads.clear();
     await this.client.forget();
     await this.#session.logout();
   }
@@ -213,22 +215,22 @@ export class Chat {
   async changeProfile(change: (api: KodamaApi) => Promise<Self>): Promise<void> {
     const self = await change(this.client.api);
     this.store.setState({ self });
-    this.people.learn([self]);
+    this.users.update([self]);
   }
 
   /**
    * Reads a room that somebody wants to see, and at the same time the messages with which it opens: its
    * newest, unless one is wanted or something is unread.
    */
-  async lookFor(roomId: string, wantedSeq?: number): Promise<void> {
+  async lookFor(roomId: string, targetSeq?: number): Promise<void> {
     if (this.#looking?.roomId === roomId) {
       await this.#looking.done;
-      const { rooms, absent } = this.store.getState();
-      if (rooms.has(roomId) || absent.has(roomId)) {
+      const { rooms, missingRooms } = this.store.getState();
+      if (rooms.has(roomId) || missingRooms.has(roomId)) {
         return;
       }
     }
-    const looking = { roomId, done: this.#look(roomId, wantedSeq) };
+    const looking = { roomId, done: this.#look(roomId, targetSeq) };
     this.#looking = looking;
     await looking.done;
     if (this.#looking === looking) {
@@ -236,14 +238,14 @@ export class Chat {
     }
   }
 
-  async #look(roomId: string, wantedSeq: number | undefined): Promise<void> {
-    const expected = this.#expect(roomId, wantedSeq);
+  async #look(roomId: string, targetSeq: number | undefined): Promise<void> {
+    const expected = this.#expect(roomId, targetSeq);
     await this.rooms.loadOne(roomId);
     if (this.#expected !== expected) {
       return;
     }
     const role = this.store.getState().rooms.get(roomId)?.role ?? null;
-    const from = this.#openingOf(roomId, wantedSeq);
+    const from = this.#openingOf(roomId, targetSeq);
     if (role === null) {
       this.#expected = undefined;
       expected.timeline.close();
@@ -258,14 +260,14 @@ export class Chat {
     return this.#expected;
   }
 
-  #openingOf(roomId: string, wantedSeq: number | undefined): number | undefined {
+  #openingOf(roomId: string, targetSeq: number | undefined): number | undefined {
     const room = this.store.getState().rooms.get(roomId);
-    return wantedSeq ?? (room && room.unread > 0 ? room.readSeq + 1 : undefined);
+    return targetSeq ?? (room && room.unread > 0 ? room.readSeq + 1 : undefined);
   }
 
   /** A room as it is read: around a message that is wanted, from the first unread one on, or at its end. */
-  timeline(roomId: string, wantedSeq?: number): Timeline {
-    const from = this.#openingOf(roomId, wantedSeq);
+  timeline(roomId: string, targetSeq?: number): Timeline {
+    const from = this.#openingOf(roomId, targetSeq);
     const expected = this.#expected;
     this.#expected = undefined;
     if (expected?.timeline.roomId === roomId && expected.from === from) {
@@ -283,34 +285,34 @@ export class Chat {
       await call();
       return true;
     } catch (error) {
-      this.notify(describe(error, translatorNow()));
+      this.notify(describeError(error, currentTranslator()));
       return false;
     }
   }
 
   notify(text: string): void {
-    this.store.setState({ notice: { key: ++this.#notices, text } });
+    this.store.setState({ toast: { key: ++this.#toastCount, text } });
   }
 
   /** A message of the room that is open. */
-  #here(roomId: string, seq: number): Message | undefined {
+  #loadedMessage(roomId: string, seq: number): Message | undefined {
     const messages = this.#timeline?.roomId === roomId ? this.#timeline.get().messages : [];
     // There are no gaps.
     return messages[seq - (messages[0]?.seq ?? 0)];
   }
 
   /** Nobody will be there to take back a deletion. */
-  #finishWhenGone(): () => void {
+  #flushOnPageHide(): () => void {
     const gone = () => void this.client.changes.flush();
     addEventListener("pagehide", gone);
     return () => removeEventListener("pagehide", gone);
   }
 
-  #keepVisit(): void {
+  #saveSnapshot(): void {
     const state = this.store.getState();
-    if (state.lastVisit === null) {
+    if (state.snapshot === null) {
       const open = this.#timeline;
-      keepLastVisit(state, open && { roomId: open.roomId, view: open.get() });
+      saveSnapshot(state, open && { roomId: open.roomId, view: open.get() });
     }
   }
 
@@ -318,27 +320,27 @@ export class Chat {
   #catchUp(): void {
     this.members.catchUp();
     this.search.retry();
-    this.people.catchUp();
+    this.users.catchUp();
   }
 
-  #message({ roomId, userId }: Message): void {
-    this.members.meet(roomId, userId);
+  #onMessage({ roomId, userId }: Message): void {
+    this.members.ensureMember(roomId, userId);
     this.store.setState((state) => ({
       typing: withTyping(state.typing, { roomId, userId, isTyping: false }, this.client.userId),
     }));
   }
 
-  #changed(change: RoomChange): void {
+  #onRoomChange(change: RoomChange): void {
     const { store } = this;
-    const t = translatorNow();
+    const t = currentTranslator();
     const before = store.getState().rooms.get(change.roomId);
-    store.setState((state) => ({ rooms: withChange(state.rooms, change, this.client.userId) }));
+    store.setState((state) => ({ rooms: withRoomChange(state.rooms, change, this.client.userId) }));
     switch (change.change) {
       case "added":
       case "updated":
         store.setState((state) => {
-          const absent = new Set(state.absent);
-          return absent.delete(change.roomId) ? { absent } : {};
+          const missing = new Set(state.missingRooms);
+          return missing.delete(change.roomId) ? { missingRooms: missing } : {};
         });
         void this.rooms.loadOne(change.roomId);
         if (store.getState().members.has(change.roomId)) {
@@ -361,19 +363,19 @@ export class Chat {
   /** Those whose dots are on the screen or may soon be: direct partners, then known members. */
   #watchPresence(): void {
     const { rooms, members } = this.store.getState();
-    const wanted = new Set<string>();
+    const userIds = new Set<string>();
     for (const room of rooms.values()) {
       if (room.peer) {
-        wanted.add(room.peer.userId);
+        userIds.add(room.peer.userId);
       }
     }
     for (const list of members.values()) {
       for (const userId of list.byId.keys()) {
-        wanted.add(userId);
+        userIds.add(userId);
       }
     }
-    wanted.delete(this.client.userId);
-    const ids = [...wanted].slice(0, MAX_WATCHED);
+    userIds.delete(this.client.userId);
+    const ids = [...userIds].slice(0, MAX_WATCHED_USERS);
     const key = ids.join();
     if (key !== this.#watched) {
       this.#watched = key;

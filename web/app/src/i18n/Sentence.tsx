@@ -3,7 +3,7 @@ const ISOLATE = "\u2068";
 const END = "\u2069";
 
 /** A name as a value of a text that a `Sentence` shows. */
-export function named(name: string): string {
+export function isolateName(name: string): string {
   return ISOLATE + name + END;
 }
 

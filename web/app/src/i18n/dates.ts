@@ -1,5 +1,5 @@
-import { type Language, type Translate, useSpoken, useT } from "./i18n";
-import { lazily } from "./once";
+import { type Language, type Translate, useCurrentLanguage, useT } from "./i18n";
+import { once } from "./once";
 
 /** Times of day, days and spans, as a reader of one language expects them; local time. */
 export interface Dates {
@@ -30,7 +30,7 @@ export function dates(language: Language, t: Translate): Dates {
     ? "ja"
     : (/^en\b(-[a-z]{2}\b)?/i.exec(navigator.language)?.[0] ?? "en-GB");
   const format = (options: Intl.DateTimeFormatOptions) =>
-    lazily(() => new Intl.DateTimeFormat(locale, options));
+    once(() => new Intl.DateTimeFormat(locale, options));
   const time = format(isJapanese ? { hour: "2-digit", minute: "2-digit" } : { timeStyle: "short" });
   const dayOfYear = format({ month: "short", day: "numeric" });
   const dayOfWeek = format({ weekday: "short" });
@@ -100,12 +100,12 @@ export function daysBetween(from: Date, to: Date): number {
 }
 
 /** Making them takes a millisecond, and each message on the page tells its time. */
-const known = new Map<Language, Dates>();
+const cache = new Map<Language, Dates>();
 
 export function useDates(): Dates {
-  const language = useSpoken();
+  const language = useCurrentLanguage();
   const t = useT();
-  const made = known.get(language) ?? dates(language, t);
-  known.set(language, made);
-  return made;
+  const created = cache.get(language) ?? dates(language, t);
+  cache.set(language, created);
+  return created;
 }

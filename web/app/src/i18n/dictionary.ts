@@ -1,10 +1,10 @@
 import type { en } from "./en";
-import type { enMore } from "./enLazy";
+import type { enLazy } from "./enLazy";
 
 /** A text with a count; `other` serves where a language does not distinguish. */
 export type Plural = { readonly one?: string; readonly other: string };
 
-type English = typeof en & typeof enMore;
+type English = typeof en & typeof enLazy;
 
 export type Key = keyof English;
 
@@ -16,6 +16,6 @@ export type Translated<From> = {
   readonly [K in keyof From]: From[K] extends string ? string : Plural;
 };
 
-export type FirstTexts = Translated<typeof en>;
-export type MoreTexts = Translated<typeof enMore>;
-export type Dictionary = FirstTexts & Partial<MoreTexts>;
+export type InitialTexts = Translated<typeof en>;
+export type LazyTexts = Translated<typeof enLazy>;
+export type Dictionary = InitialTexts & Partial<LazyTexts>;

@@ -9,7 +9,7 @@ import { rooms } from "./more/rooms.en";
 import { search } from "./more/search.en";
 
 /** The English texts of lazily loaded components. */
-export const enMore = {
+export const enLazy = {
   ...account,
   ...admin,
   ...composer,

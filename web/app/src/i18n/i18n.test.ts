@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { dates, daysBetween } from "./dates";
 import { en as first } from "./en";
-import { enMore } from "./enLazy";
+import { enLazy } from "./enLazy";
 import { browserLanguage, translator } from "./i18n";
 import { ja as firstInJapanese } from "./ja";
-import { jaMore } from "./jaLazy";
+import { jaLazy } from "./jaLazy";
 
-const en = { ...first, ...enMore };
-const ja = { ...firstInJapanese, ...jaMore };
+const en = { ...first, ...enLazy };
+const ja = { ...firstInJapanese, ...jaLazy };
 
 type Entry = string | { readonly one?: string; readonly other: string };
 
@@ -17,8 +17,8 @@ const marks = (entry: Entry): string[] =>
 describe("the dictionaries", () => {
   it("shouldHaveTheSameKeys", () => {
     expect(Object.keys(firstInJapanese).sort()).toEqual(Object.keys(first).sort());
-    expect(Object.keys(jaMore).sort()).toEqual(Object.keys(enMore).sort());
-    expect(Object.keys(first).filter((key) => key in enMore)).toEqual([]);
+    expect(Object.keys(jaLazy).sort()).toEqual(Object.keys(enLazy).sort());
+    expect(Object.keys(first).filter((key) => key in enLazy)).toEqual([]);
   });
 
   it("shouldFillInTheSameNames", () => {

@@ -1,21 +1,21 @@
 import { createContext, createElement, type ReactNode, use } from "react";
 import { create } from "zustand";
-import { remember, remembered } from "../browser/storage";
+import { readStorage, writeStorage } from "../browser/storage";
 import type { Dictionary, Key, Plural, Text } from "./dictionary";
-import { lazily } from "./once";
+import { once } from "./once";
 
 export type Language = "en" | "ja";
 
 /** The names in braces of a text, which must be given to fill it in. */
-type Names<T> = T extends string
+type Placeholders<T> = T extends string
   ? T extends `${string}{${infer Name}}${infer Rest}`
-    ? Name | Names<Rest>
+    ? Name | Placeholders<Rest>
     : never
   : T extends { readonly other: infer Other }
-    ? "count" | Names<Other>
+    ? "count" | Placeholders<Other>
     : never;
-type Values<K extends Key> = { readonly [N in Names<Text<K>>]: string | number };
-type Arguments<K extends Key> = [Names<Text<K>>] extends [never] ? [] : [Values<K>];
+type Values<K extends Key> = { readonly [N in Placeholders<Text<K>>]: string | number };
+type Arguments<K extends Key> = [Placeholders<Text<K>>] extends [never] ? [] : [Values<K>];
 
 /** Says a text in one language. */
 export type Translate = <K extends Key>(key: K, ...values: Arguments<K>) => string;
@@ -23,27 +23,27 @@ export type Translate = <K extends Key>(key: K, ...values: Arguments<K>) => stri
 const KEY = "kodama.language";
 const dictionaries = new Map<Language, Dictionary>();
 /** From when on a part of the page is wanted that has texts of its own. */
-let learning: Promise<void> | undefined;
+let lazyTextsLoading: Promise<void> | undefined;
 
 /** Loads the texts of a language. Until that is done, those of another stand for them. */
-export async function learn(language: Language): Promise<void> {
+export async function loadLanguage(language: Language): Promise<void> {
   const first = async () =>
     language === "ja" ? (await import("./ja")).ja : (await import("./en")).en;
   const more = async () =>
-    language === "ja" ? (await import("./jaLazy")).jaMore : (await import("./enLazy")).enMore;
-  const texts = await Promise.all([first(), learning ? more() : undefined]);
+    language === "ja" ? (await import("./jaLazy")).jaLazy : (await import("./enLazy")).enLazy;
+  const texts = await Promise.all([first(), lazyTextsLoading ? more() : undefined]);
   dictionaries.set(language, { ...dictionaries.get(language), ...texts[0], ...texts[1] });
 }
 
 /** Loads also those that the page does not begin with, of this and of each language that is chosen later. */
-export function learnMore(): Promise<void> {
-  learning ??= Promise.resolve()
-    .then(() => learn(useLanguage.getState().language))
+export function loadLazyTexts(): Promise<void> {
+  lazyTextsLoading ??= Promise.resolve()
+    .then(() => loadLanguage(useLanguage.getState().language))
     .catch((failure: unknown) => {
-      learning = undefined; // The next caller tries again.
+      lazyTextsLoading = undefined; // The next caller tries again.
       throw failure;
     });
-  return learning;
+  return lazyTextsLoading;
 }
 
 function dictionaryOf(language: Language): Dictionary {
@@ -55,8 +55,8 @@ function dictionaryOf(language: Language): Dictionary {
 }
 
 export function translator(language: Language): Translate {
-  const plural = lazily(() => new Intl.PluralRules(language));
-  const number = lazily(() => new Intl.NumberFormat(language));
+  const plural = once(() => new Intl.PluralRules(language));
+  const number = once(() => new Intl.NumberFormat(language));
   return (key, ...values) => {
     const given = values[0] as Record<string, string | number> | undefined;
     const entry: string | Plural | undefined = dictionaryOf(language)[key];
@@ -98,14 +98,14 @@ interface LanguageState {
 }
 
 export const useLanguage = create<LanguageState>((set) => {
-  const chosen = parse(remembered(KEY));
+  const chosen = parse(readStorage(KEY));
   return {
     chosen,
     language: chosen ?? browserLanguage(),
     choose: (chosen) => {
-      remember(KEY, chosen);
+      writeStorage(KEY, chosen);
       const language = chosen ?? browserLanguage();
-      void learn(language).then(() => set({ chosen, language }));
+      void loadLanguage(language).then(() => set({ chosen, language }));
     },
   };
 });
@@ -115,31 +115,31 @@ const translators: { readonly [L in Language]: Translate } = {
   ja: translator("ja"),
 };
 
-const Spoken = createContext<Language | null>(null);
+const LanguageContext = createContext<Language | null>(null);
 
 /** Around the page, which is drawn anew in the language that is chosen. */
 export function LanguageProvider({ children }: { readonly children: ReactNode }) {
   const language = useLanguage((state) => state.language);
-  return createElement(Spoken, { value: language }, children);
+  return createElement(LanguageContext, { value: language }, children);
 }
 
 /** The language that is chosen now. Each message asks several times: a context costs less than a store. */
-export function useSpoken(): Language {
-  return use(Spoken) ?? useLanguage.getState().language;
+export function useCurrentLanguage(): Language {
+  return use(LanguageContext) ?? useLanguage.getState().language;
 }
 
 /** The texts in it. */
 export function useT(): Translate {
-  return translators[useSpoken()];
+  return translators[useCurrentLanguage()];
 }
 
 /** The same, for what is not a component. */
-export function translatorNow(): Translate {
+export function currentTranslator(): Translate {
   return translators[useLanguage.getState().language];
 }
 
 /** Keeps `<html lang>` right, here and in all tabs; call once. */
-export function followLanguage(): void {
+export function syncLanguage(): void {
   const apply = () => {
     document.documentElement.lang = useLanguage.getState().language;
   };
@@ -148,7 +148,7 @@ export function followLanguage(): void {
     if (event.key === KEY) {
       const chosen = parse(event.newValue);
       const language = chosen ?? browserLanguage();
-      void learn(language).then(() => useLanguage.setState({ chosen, language }));
+      void loadLanguage(language).then(() => useLanguage.setState({ chosen, language }));
     }
   });
   apply();

@@ -1,7 +1,7 @@
-import type { FirstTexts } from "./dictionary";
+import type { InitialTexts } from "./dictionary";
 
 /** Japanese, with the keys of `en.ts`. It has no plural forms. */
-export const ja: FirstTexts = {
+export const ja: InitialTexts = {
   "app.name": "Kodama",
   "app.tagline": "呼べば、こたえる",
   "app.loading": "読み込み中…",

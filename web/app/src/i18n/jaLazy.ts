@@ -1,4 +1,4 @@
-import type { MoreTexts } from "./dictionary";
+import type { LazyTexts } from "./dictionary";
 import { account } from "./more/account.ja";
 import { admin } from "./more/admin.ja";
 import { composer } from "./more/composer.ja";
@@ -10,7 +10,7 @@ import { rooms } from "./more/rooms.ja";
 import { search } from "./more/search.ja";
 
 /** The Japanese texts of lazily loaded components. */
-export const jaMore: MoreTexts = {
+export const jaLazy: LazyTexts = {
   ...account,
   ...admin,
   ...composer,

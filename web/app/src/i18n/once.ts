@@ -1,8 +1,8 @@
 /** What takes the browser a while to make, and is made when it is first asked for. */
-export function lazily<T extends object>(make: () => T): () => T {
-  let made: T | undefined;
+export function once<T extends object>(make: () => T): () => T {
+  let created: T | undefined;
   return () => {
-    made ??= make();
-    return made;
+    created ??= make();
+    return created;
   };
 }

@@ -1,11 +1,11 @@
 import { useMemo } from "react";
-import { useSpoken } from "./i18n";
+import { useCurrentLanguage } from "./i18n";
 
 const UNITS = ["byte", "kilobyte", "megabyte", "gigabyte"] as const;
 
 /** Sizes of files as people read them: 2.4 MB. */
-export function useSize(): (bytes: number) => string {
-  const language = useSpoken();
+export function useFormatSize(): (bytes: number) => string {
+  const language = useCurrentLanguage();
   return useMemo(() => {
     const formats = UNITS.map(
       (unit) =>

@@ -12,16 +12,16 @@ import {
 import { useT } from "../i18n/i18n";
 import { CopyButton } from "../ui/CopyButton";
 import { cx } from "../ui/classes";
-import { rememberTyped } from "./copy";
+import { registerSource } from "./copy";
 import { excerptOf } from "./excerpt";
-import { withNames } from "./mentions";
-import { parse, useReader, waits } from "./parse";
+import { withMentions } from "./mentions";
+import { needsParser, parse, useParser } from "./parse";
 import type { Align, Block, Inline, Item } from "./tree";
 
-const NOBODY: readonly Mention[] = [];
+const NO_MENTIONS: readonly Mention[] = [];
 
 /** Long texts that somebody wanted to see whole; they stay so while the list scrolls. */
-const unfolded = new Set<string>();
+const expanded = new Set<string>();
 
 /**
  * A message's text. It becomes elements one by one, so that no text can ever become markup. Of a long
@@ -29,7 +29,7 @@ const unfolded = new Set<string>();
  */
 export const Markdown = memo(function Markdown({
   source,
-  mentions = NOBODY,
+  mentions = NO_MENTIONS,
 }: {
   readonly source: string;
   /** Who is named where in it. */
@@ -37,12 +37,12 @@ export const Markdown = memo(function Markdown({
 }) {
   const t = useT();
   const excerpt = useMemo(() => excerptOf(source), [source]);
-  const [whole, setWhole] = useState(unfolded.has(source));
+  const [whole, setWhole] = useState(expanded.has(source));
   if (excerpt === undefined) {
     return <Text whole={source} shown={source} mentions={mentions} />;
   }
   const fold = () => {
-    unfolded[whole ? "delete" : "add"](source);
+    expanded[whole ? "delete" : "add"](source);
     setWhole(!whole);
   };
   return (
@@ -73,18 +73,18 @@ function Text({
   readonly shown: string;
   readonly mentions: readonly Mention[];
 }) {
-  const reader = useReader();
+  const reader = useParser();
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the parser there, it is read anew
   const blocks = useMemo(() => {
     const parsed = parse(shown);
-    return mentions.length === 0 ? parsed : withNames(parsed, whole, mentions);
+    return mentions.length === 0 ? parsed : withMentions(parsed, whole, mentions);
   }, [shown, whole, mentions, reader]);
   return (
     <div
-      key={`${waits(shown) ? "?" : ""}${shown}`}
+      key={`${needsParser(shown) ? "?" : ""}${shown}`}
       ref={(element) => {
         if (element) {
-          rememberTyped(element, { whole, shown });
+          registerSource(element, { whole, shown });
         }
       }}
       dir="auto"
@@ -98,22 +98,22 @@ function Text({
 }
 
 /** How names are shown; who they are is not known here. */
-export const NameContext = createContext<
+export const MentionContext = createContext<
   ComponentType<{ readonly text: string; readonly userId: string | null }>
 >(({ text }) => <strong>{text}</strong>);
 
 /** How a text with a colon in it is shown, which may have emoji of the server's own. */
-export const WordsContext = createContext<ComponentType<{ readonly text: string }>>(
+export const EmojiTextContext = createContext<ComponentType<{ readonly text: string }>>(
   ({ text }) => text,
 );
 
-function Words(props: { readonly text: string }) {
-  const Shown = use(WordsContext);
+function EmojiText(props: { readonly text: string }) {
+  const Shown = use(EmojiTextContext);
   return <Shown {...props} />;
 }
 
-function Name(props: { readonly text: string; readonly userId: string | null }) {
-  const Shown = use(NameContext);
+function MentionNode(props: { readonly text: string; readonly userId: string | null }) {
+  const Shown = use(MentionContext);
   return <Shown {...props} />;
 }
 
@@ -135,7 +135,7 @@ function renderBlock(block: Block, index: number): ReactNode {
       );
     case "list":
       return block.ordered ? (
-        <Numbered key={index} items={block.items} />
+        <OrderedList key={index} items={block.items} />
       ) : (
         <ul
           key={index}
@@ -167,7 +167,7 @@ function renderItem({ children }: Item): ReactNode {
 }
 
 /** A list with the numbers that were typed: the browser counts, and is corrected where it is wrong. */
-function Numbered({ items }: { readonly items: readonly Item[] }) {
+function OrderedList({ items }: { readonly items: readonly Item[] }) {
   const start = Number.parseInt(items[0]?.marker ?? "1", 10);
   const widest = Math.max(...items.map(({ marker }) => marker.length));
   return (
@@ -285,11 +285,11 @@ function CodeBlock({ language, text }: { readonly language: string; readonly tex
 function renderInline(node: Inline, index: number): ReactNode {
   switch (node.kind) {
     case "text":
-      return node.text.includes(":") ? <Words key={index} text={node.text} /> : node.text;
+      return node.text.includes(":") ? <EmojiText key={index} text={node.text} /> : node.text;
     case "break":
       return <br key={index} />;
     case "name":
-      return <Name key={index} text={node.text} userId={node.userId} />;
+      return <MentionNode key={index} text={node.text} userId={node.userId} />;
     case "code":
       return (
         <code

@@ -14,16 +14,16 @@ export interface Lines {
   readonly rows: ReadonlySet<number>;
 }
 
-const POINT = /^([ \t]*)([-*]|\d{1,9}([.)]))[ \t]+(?=\S)/;
+const LIST_ITEM = /^([ \t]*)([-*]|\d{1,9}([.)]))[ \t]+(?=\S)/;
 /** What Markdown would take for the beginning of a list or a quote. */
-const SIGN = /^[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])(?=\s|$))/;
+const BLOCK_MARKER = /^[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])(?=\s|$))/;
 
-interface Point {
+interface ListItem {
   readonly indent: number;
   readonly kind: string;
   /** Its sign and those of lone points within it, which are literal with it; none once it has company. */
   lone: readonly number[];
-  hasCompany: boolean;
+  hasSiblings: boolean;
 }
 
 /** @param source the result of `maskCode`, in which three backticks are always a fence */
@@ -32,15 +32,15 @@ export function linesOf(source: string): Lines {
   const literal: number[] = [];
   const rows = new Set<number>();
   /** The points that the next one may stand next to, by indentation. */
-  const open: Point[] = [];
+  const open: ListItem[] = [];
   let depthBefore = 0;
   const leave = (until: number) => {
     while (open.length > 0 && (open.at(-1)?.indent ?? 0) >= until) {
-      const { lone } = open.pop() as Point;
+      const { lone } = open.pop() as ListItem;
       const around = open.at(-1);
       if (around === undefined) {
         literal.push(...lone);
-      } else if (!around.hasCompany) {
+      } else if (!around.hasSiblings) {
         around.lone = [...around.lone, ...lone];
       }
     }
@@ -58,7 +58,7 @@ export function linesOf(source: string): Lines {
         leave(0);
       }
       depthBefore = depth;
-      const point = POINT.exec(text);
+      const point = LIST_ITEM.exec(text);
       if (text.includes("|")) {
         rows.add(index + 1);
       }
@@ -70,22 +70,22 @@ export function linesOf(source: string): Lines {
         const kind = point[3] ?? point[2] ?? "";
         leave(indent + 1);
         const beside = open.at(-1);
-        const sign = offset + at + point[0].trimEnd().length - 1;
+        const emoji = offset + at + point[0].trimEnd().length - 1;
         if (beside?.indent === indent && beside.kind === kind) {
-          for (const one of open) {
-            one.hasCompany = true;
-            one.lone = [];
+          for (const point of open) {
+            point.hasSiblings = true;
+            point.lone = [];
           }
         } else {
           leave(indent);
-          open.push({ indent, kind, lone: [sign], hasCompany: false });
+          open.push({ indent, kind, lone: [emoji], hasSiblings: false });
         }
-        literal.push(...signs(text.slice(point[0].length), offset + at + point[0].length));
+        literal.push(...markersOf(text.slice(point[0].length), offset + at + point[0].length));
       } else {
         const isBlank = text.trim() === "";
         // A list may go on below a blank line.
-        leave(isBlank ? (open[0]?.hasCompany ? Number.POSITIVE_INFINITY : 0) : text.search(/\S/));
-        literal.push(...signs(text, offset + at));
+        leave(isBlank ? (open[0]?.hasSiblings ? Number.POSITIVE_INFINITY : 0) : text.search(/\S/));
+        literal.push(...markersOf(text, offset + at));
       }
     }
     offset += line.length + 1;
@@ -110,7 +110,7 @@ function quoted(line: string, before: number): { readonly depth: number; readonl
 }
 
 /** The sign at the beginning of a text, if there is one. */
-function signs(text: string, offset: number): readonly number[] {
-  const sign = SIGN.exec(text);
-  return sign ? [offset + sign[0].length - 1] : [];
+function markersOf(text: string, offset: number): readonly number[] {
+  const emoji = BLOCK_MARKER.exec(text);
+  return emoji ? [offset + emoji[0].length - 1] : [];
 }

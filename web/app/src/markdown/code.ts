@@ -1,5 +1,5 @@
 import type { Line } from "./lines";
-import { JOINED } from "./scripts";
+import { UNSPACED_SCRIPTS } from "./scripts";
 import type { Range } from "./tree";
 
 /** Inline code or a fenced code block, including its backticks. */
@@ -120,7 +120,8 @@ function isLiteral(text: string, { from, to }: Range): boolean {
     backslashes++;
   }
   return (
-    backslashes % 2 === 1 || (to - from === 1 && (isBesideWord(text, from) || isInFace(text, from)))
+    backslashes % 2 === 1 ||
+    (to - from === 1 && (isBesideWord(text, from) || isInEmoticon(text, from)))
   );
 }
 
@@ -128,13 +129,13 @@ function isBesideWord(text: string, at: number): boolean {
   const before = text[at - 1] ?? "";
   const after = text[at + 1] ?? "";
   return (
-    [before, after].every((char) => /\p{L}/u.test(char) && !JOINED.test(char)) ||
+    [before, after].every((char) => /\p{L}/u.test(char) && !UNSPACED_SCRIPTS.test(char)) ||
     [before, after].every((char) => /["'“”「」]/.test(char)) ||
     (/[\p{L}\p{N}]/u.test(before) && /^\s?$/.test(after))
   );
 }
 
-function isInFace(text: string, at: number): boolean {
+function isInEmoticon(text: string, at: number): boolean {
   return (
     /´[^\s`]{0,8}$/.test(text.slice(Math.max(0, at - 9), at)) ||
     /^[^\s`]{0,8}´/.test(text.slice(at + 1, at + 10))

@@ -1,10 +1,10 @@
 import { fireEvent, render } from "@testing-library/react";
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { copyAsTyped, typedPart } from "./copy";
-import { Markdown, NameContext } from "./Markdown";
-import { readingOf } from "./parse";
+import { installCopyHandler, sourceSlice } from "./copy";
+import { Markdown, MentionContext } from "./Markdown";
+import { parseWithSource } from "./parse";
 
-beforeAll(copyAsTyped);
+beforeAll(installCopyHandler);
 beforeEach(() => document.body.toggleAttribute("data-prose", true));
 afterEach(() => document.body.toggleAttribute("data-prose", false));
 
@@ -49,9 +49,9 @@ describe("copying", () => {
   it("shouldGiveBackTheUserNameForWhichAnotherNameIsShown", () => {
     const source = "**Hi** @aiko, 5*3";
     const { container } = render(
-      <NameContext value={Name}>
+      <MentionContext value={Name}>
         <Markdown source={source} mentions={[{ userId: "u1", from: 7, to: 12 }]} />
-      </NameContext>,
+      </MentionContext>,
     );
     expect(container).toHaveTextContent("Hi @森 藍子, 5*3");
     expect(copied(container, container)).toBe(source);
@@ -79,10 +79,10 @@ describe("copying", () => {
     ["x `a` y", "x a", "x `a`"],
     ["1\\*2 \\*x\\*", "x*", "x\\*"],
   ])("of %j should copy %j as %j", (source, selected, expected) => {
-    const reading = readingOf(source);
+    const reading = parseWithSource(source);
     const shown = reading.shown.map(({ from, to }) => source.slice(from, to)).join("");
     const from = shown.indexOf(selected);
     expect(from).toBeGreaterThanOrEqual(0);
-    expect(typedPart(source, reading, from, from + selected.length)).toBe(expected);
+    expect(sourceSlice(source, reading, from, from + selected.length)).toBe(expected);
   });
 });

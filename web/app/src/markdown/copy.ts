@@ -1,26 +1,26 @@
-import { readingOf } from "./parse";
-import type { Marks, Range, Reading } from "./tree";
+import { parseWithSource } from "./parse";
+import type { Marks, ParsedText, Range } from "./tree";
 
 /** What was typed for an element of the page. */
-interface Typed {
+interface SourceText {
   readonly whole: string;
   /** Of a long text, the part that is shown. */
   readonly shown: string;
 }
 
-const typedFor = new WeakMap<Element, Typed>();
+const sources = new WeakMap<Element, SourceText>();
 const MESSAGES = "[data-typed]";
 /** What the page says among people's words. */
-const ASIDE = "[data-aside]";
+const DECORATION = "[data-aside]";
 /** What is shown in place of a part of them, which the attribute has. */
-const FOR = "data-for";
+const SOURCE_ATTRIBUTE = "data-for";
 
-export function rememberTyped(element: Element, typed: Typed): void {
-  typedFor.set(element, typed);
+export function registerSource(element: Element, typed: SourceText): void {
+  sources.set(element, typed);
 }
 
 /** Copies messages, and parts of them, as they were typed: with their marks, numbers, blanks and breaks. */
-export function copyAsTyped(): void {
+export function installCopyHandler(): void {
   document.addEventListener("copy", (event) => {
     const selection = getSelection();
     if (
@@ -46,16 +46,16 @@ export function copyAsTyped(): void {
 }
 
 function selectedIn(element: Element, range: globalThis.Range): string | null {
-  const typed = typedFor.get(element);
+  const typed = sources.get(element);
   if (typed === undefined) {
     return null;
   }
-  const reading = readingOf(typed.shown);
+  const reading = parseWithSource(typed.shown);
   const { from, to, length } = shownIn(element, range);
   if (length !== lengthOf(reading.shown)) {
     return null;
   }
-  return from === 0 && to === length ? typed.whole : typedPart(typed.shown, reading, from, to);
+  return from === 0 && to === length ? typed.whole : sourceSlice(typed.shown, reading, from, to);
 }
 
 /** Which of the characters that an element shows are selected, and how many there are. */
@@ -64,7 +64,8 @@ function shownIn(element: Element, range: globalThis.Range) {
     element,
     NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT,
     (node) =>
-      (node instanceof Element && node.matches(ASIDE)) || node.parentElement?.hasAttribute(FOR)
+      (node instanceof Element && node.matches(DECORATION)) ||
+      node.parentElement?.hasAttribute(SOURCE_ATTRIBUTE)
         ? NodeFilter.FILTER_REJECT
         : NodeFilter.FILTER_ACCEPT,
   );
@@ -89,7 +90,7 @@ function shownIn(element: Element, range: globalThis.Range) {
 /** How many characters of the text it shows, or stands for. */
 function sizeOf(node: Node): number {
   if (node instanceof Element) {
-    return node.nodeName === "BR" ? 1 : (node.getAttribute(FOR)?.length ?? 0);
+    return node.nodeName === "BR" ? 1 : (node.getAttribute(SOURCE_ATTRIBUTE)?.length ?? 0);
   }
   return node.nodeValue?.length ?? 0;
 }
@@ -99,17 +100,17 @@ function lengthOf(parts: readonly Range[]): number {
 }
 
 /** What was typed for the characters shown from one to before another. */
-export function typedPart(source: string, reading: Reading, from: number, to: number): string {
+export function sourceSlice(source: string, reading: ParsedText, from: number, to: number): string {
   if (from >= to) {
     return "";
   }
   const { shown, marks } = reading;
-  let begin = placeOf(shown, from);
-  let end = placeOf(shown, to - 1) + 1;
+  let begin = sourceOffsetOf(shown, from);
+  let end = sourceOffsetOf(shown, to - 1) + 1;
   if (source.slice(begin, end).includes("\n")) {
     // Whole lines take along what they begin and end with: `- `, `> ` or `|`.
-    const before = from === 0 ? 0 : placeOf(shown, from - 1) + 1;
-    const after = to === lengthOf(shown) ? source.length : placeOf(shown, to);
+    const before = from === 0 ? 0 : sourceOffsetOf(shown, from - 1) + 1;
+    const after = to === lengthOf(shown) ? source.length : sourceOffsetOf(shown, to);
     const lineEnd = source.indexOf("\n", end);
     begin = Math.max(before, source.lastIndexOf("\n", begin - 1) + 1);
     end = Math.min(after, lineEnd < 0 ? source.length : lineEnd);
@@ -124,11 +125,11 @@ export function typedPart(source: string, reading: Reading, from: number, to: nu
       begin = open.from;
     }
   }
-  return without(lonely(marks, begin, end), source, begin, end);
+  return without(unpairedMarks(marks, begin, end), source, begin, end);
 }
 
 /** Where the character stands that is shown as the one of that number. */
-function placeOf(shown: readonly Range[], index: number): number {
+function sourceOffsetOf(shown: readonly Range[], index: number): number {
   let left = index;
   for (const { from, to } of shown) {
     if (left < to - from) {
@@ -140,7 +141,7 @@ function placeOf(shown: readonly Range[], index: number): number {
 }
 
 /** Marks within a part whose other half is outside. */
-function lonely(marks: readonly Marks[], begin: number, end: number): readonly Range[] {
+function unpairedMarks(marks: readonly Marks[], begin: number, end: number): readonly Range[] {
   const within = ({ from, to }: Range) => from >= begin && to <= end;
   return marks
     .filter(({ open, close }) => within(open) !== within(close))
@@ -162,7 +163,7 @@ function without(parts: readonly Range[], source: string, begin: number, end: nu
 function htmlOf(range: globalThis.Range): string {
   const holder = document.createElement("div");
   holder.append(range.cloneContents());
-  for (const element of holder.querySelectorAll(`${ASIDE}, button, svg, img`)) {
+  for (const element of holder.querySelectorAll(`${DECORATION}, button, svg, img`)) {
     element.remove();
   }
   for (const element of holder.querySelectorAll("*")) {

@@ -1,4 +1,4 @@
-import { JOINED } from "./scripts";
+import { UNSPACED_SCRIPTS } from "./scripts";
 import type { Marks, Range } from "./tree";
 
 /**
@@ -10,7 +10,7 @@ import type { Marks, Range } from "./tree";
 
 const RUN = /\*+|_+|~+/g;
 /** Stands for a link, code or an escaped sign. */
-export const THING = "\uFFFC";
+export const PLACEHOLDER = "\uFFFC";
 
 const WORD = /[\p{L}\p{N}\p{M}\uFFFC]/u;
 const DIGIT = /\p{N}/u;
@@ -28,7 +28,7 @@ const LAST =
 /** Of so many marks without an end, an end is looked for. */
 const MAX_OPEN = 32;
 /** These are parts of faces: (*ﾟ∀ﾟ*). */
-const FACE = /[\uff9e\uff9f]/;
+const EMOTICON = /[\uff9e\uff9f]/;
 
 interface Run {
   readonly mark: string;
@@ -56,7 +56,7 @@ export function emphasisIn(text: string, offset: number): readonly Emphasis[] {
   const found: Emphasis[] = [];
   const open: Run[] = [];
   for (const run of runsOf(text)) {
-    if (isName(open.at(-1), run, text)) {
+    if (isIdentifier(open.at(-1), run, text)) {
       open.pop();
       continue;
     }
@@ -134,36 +134,38 @@ function runsOf(text: string): readonly Run[] {
 }
 
 function mayOpen(mark: string, length: number, before: string, after: string, next: string) {
-  if (!FIRST.test(after) || FACE.test(after)) {
+  if (!FIRST.test(after) || EMOTICON.test(after)) {
     return false;
   }
   if (mark === "*" && length > 1) {
-    return BEFORE.test(before) || JOINED.test(before) || JOINED.test(after);
+    return BEFORE.test(before) || UNSPACED_SCRIPTS.test(before) || UNSPACED_SCRIPTS.test(after);
   }
   // (*^_^*), (*ノωノ), `*1` of a footnote
   return (
     BEFORE.test(before) &&
     ((mark !== "_" && BLANK.test(before)) || WORD.test(after)) &&
-    !(/[(（]/.test(before) && JOINED.test(after)) &&
+    !(/[(（]/.test(before) && UNSPACED_SCRIPTS.test(after)) &&
     !(mark === "*" && DIGIT.test(after) && !WORD.test(next) && !/[%％.,]/.test(next))
   );
 }
 
 function mayClose(mark: string, length: number, before: string, after: string, next: string) {
-  if (!LAST.test(before) || FACE.test(before)) {
+  if (!LAST.test(before) || EMOTICON.test(before)) {
     return false;
   }
   // Within `__init__.py` a word goes on.
   const ends =
-    AFTER.test(after) && !(/[.\-:]/.test(after) && WORD.test(next) && !JOINED.test(next));
+    AFTER.test(after) && !(/[.\-:]/.test(after) && WORD.test(next) && !UNSPACED_SCRIPTS.test(next));
   if (mark === "*" && length > 1) {
-    return ends || JOINED.test(after) || JOINED.test(before) || /\p{L}/u.test(after);
+    return (
+      ends || UNSPACED_SCRIPTS.test(after) || UNSPACED_SCRIPTS.test(before) || /\p{L}/u.test(after)
+    );
   }
-  return ends || (mark !== "_" && JOINED.test(after) && !DIGIT.test(after));
+  return ends || (mark !== "_" && UNSPACED_SCRIPTS.test(after) && !DIGIT.test(after));
 }
 
 /** Whether two marks belong to a name in a program, as in `__main__`, `__FILE__` or `__init__.py`. */
-function isName(opener: Run | undefined, run: Run, text: string): boolean {
+function isIdentifier(opener: Run | undefined, run: Run, text: string): boolean {
   if (opener?.mark !== run.mark || opener.length !== run.length) {
     return false;
   }
@@ -188,7 +190,7 @@ function matches(opener: Run, closer: Run, text: string): boolean {
       !(WORD.test(opener.before) && DIGIT.test(opener.after) && DIGIT.test(closer.after)) &&
       !(
         WORD.test(closer.after) &&
-        !JOINED.test(closer.before + closer.after) &&
+        !UNSPACED_SCRIPTS.test(closer.before + closer.after) &&
         !BEFORE.test(opener.before)
       ) &&
       !(closer.before === ")" && !text.slice(opener.from, closer.from).includes("("))

@@ -1,4 +1,4 @@
-import { JOINED } from "./scripts";
+import { UNSPACED_SCRIPTS } from "./scripts";
 
 const SCHEMES = new Set(["http:", "https:", "mailto:", "tel:"]);
 
@@ -76,11 +76,11 @@ function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
     ) {
       break;
     }
-    const joined = JOINED.test(char);
+    const joined = UNSPACED_SCRIPTS.test(char);
     if (partBegins) {
       joinedPart = joined && (depth === 0 ? !/\p{sc=Hira}/u.test(char) : beginsPart(rest, depth));
     }
-    if (joined && !joinedPart && !(depth > 0 && GOES_ON.test(rest))) {
+    if (joined && !joinedPart && !(depth > 0 && FILE_NAME_CONTINUATION.test(rest))) {
       break;
     }
     joinedPart ||= joined;
@@ -98,7 +98,7 @@ function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
 }
 
 /** The name of a file, as in `/2026年度資料.pdf`: such letters, and the address goes on after them. */
-const GOES_ON = /^[\p{sc=Han}\p{sc=Katakana}\p{sc=Hangul}ー]+[./_=&%-]+[A-Za-z0-9]/u;
+const FILE_NAME_CONTINUATION = /^[\p{sc=Han}\p{sc=Katakana}\p{sc=Hangul}ー]+[./_=&%-]+[A-Za-z0-9]/u;
 /** Words that a sentence goes on with after an address. */
 const AFTER_ADDRESS =
   /^(?:[をはがにでのともへやだなねよっ]|か(?:ら|な|も|$)|まで|より|など|さん|見て|みて|くだ)/;

@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse, plainText } from "./parse";
-import { read } from "./parser";
+import { parseMarkdown } from "./parser";
 
 /** Everything that is shown, and all that was typed between it. */
 function taken(source: string): { readonly shown: string; readonly marks: string } {
   let shown = "";
   let marks = "";
   let at = 0;
-  for (const { from, to } of read(source).shown) {
+  for (const { from, to } of parseMarkdown(source).shown) {
     marks += source.slice(at, from);
     shown += source.slice(from, to);
     at = to;

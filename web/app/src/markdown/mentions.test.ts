@@ -1,12 +1,12 @@
 import type { Mention } from "@kodama/client";
 import { expect, test } from "vitest";
-import { withNames } from "./mentions";
+import { withMentions } from "./mentions";
 import { parse, plainText } from "./parse";
 
 /** What is marked as a name in what a text shows, and whom it means. */
 function marked(source: string, ...mentions: Mention[]): unknown[] {
   const found: unknown[] = [];
-  JSON.stringify(withNames(parse(source), source, mentions), (_, value) => {
+  JSON.stringify(withMentions(parse(source), source, mentions), (_, value) => {
     if (value?.kind === "name") {
       found.push([value.text, value.userId]);
     }
@@ -27,7 +27,7 @@ test("names are marked where they mean somebody, counted in characters", () => {
 test("the same letters elsewhere are none", () => {
   const source = "`@ann` mail@ann **@ann** @anna";
   const from = source.indexOf("**@ann") + 2;
-  const once = withNames(parse(source), source, [{ from, to: from + 4, userId: "1" }]);
+  const once = withMentions(parse(source), source, [{ from, to: from + 4, userId: "1" }]);
   expect(marked(source, { from, to: from + 4, userId: "1" })).toEqual([["@ann", "1"]]);
   expect(JSON.stringify(once)).toContain('"kind":"strong","children":[{"kind":"name"');
 });
@@ -40,13 +40,13 @@ test("a name in the address of a link is never marked and hides no later mention
 });
 
 test("plain text has the display names of known users", () => {
-  const people = new Map([["1", { userId: "1", username: "aiko", displayName: "Aiko *Mori*" }]]);
+  const users = new Map([["1", { userId: "1", username: "aiko", displayName: "Aiko *Mori*" }]]);
   const mentions = [
     { from: 2, to: 7, userId: "1" },
     { from: 10, to: 14, userId: "2" },
     { from: 15, to: 19 },
   ];
-  expect(plainText("**@aiko** @ken @all `@aiko`", mentions, people)).toBe(
+  expect(plainText("**@aiko** @ken @all `@aiko`", mentions, users)).toBe(
     "@Aiko *Mori* @ken @all @aiko",
   );
 });

@@ -2,18 +2,18 @@ import type { Mention } from "@kodama/client";
 import type { Block, Inline } from "./tree";
 
 /** For each name as it was typed: which of its occurrences mean somebody; null is everybody. */
-type Named = ReadonlyMap<string, ReadonlyMap<number, string | null>>;
+type MentionIndex = ReadonlyMap<string, ReadonlyMap<number, string | null>>;
 
 /**
  * A text with the names in it that mean somebody as parts of their own. What is shown keeps the order in
  * which it was typed, so the third `@ann` there is the third here.
  */
-export function withNames(
+export function withMentions(
   blocks: readonly Block[],
   source: string,
   mentions: readonly Mention[],
 ): readonly Block[] {
-  const named = namedIn(source, mentions);
+  const named = indexMentions(source, mentions);
   const seen = new Map<string, number>();
   const inline = (nodes: readonly Inline[]): readonly Inline[] =>
     nodes.flatMap((node): readonly Inline[] => {
@@ -39,28 +39,28 @@ export function withNames(
           return [{ ...node, children: inline(node.children) }];
       }
     });
-  const block = (one: Block): Block => {
-    switch (one.kind) {
+  const block = (other: Block): Block => {
+    switch (other.kind) {
       case "paragraph":
-        return { ...one, children: inline(one.children) };
+        return { ...other, children: inline(other.children) };
       case "code":
-        split(one.text, named, seen);
-        return one;
+        split(other.text, named, seen);
+        return other;
       case "quote":
-        return { ...one, children: one.children.map(block) };
+        return { ...other, children: other.children.map(block) };
       case "list":
         return {
-          ...one,
-          items: one.items.map((item) => ({ ...item, children: item.children.map(block) })),
+          ...other,
+          items: other.items.map((item) => ({ ...item, children: item.children.map(block) })),
         };
       case "table":
-        return { ...one, rows: one.rows.map((row) => row.map(inline)) };
+        return { ...other, rows: other.rows.map((row) => row.map(inline)) };
     }
   };
   return blocks.map(block);
 }
 
-function namedIn(source: string, mentions: readonly Mention[]): Named {
+function indexMentions(source: string, mentions: readonly Mention[]): MentionIndex {
   const characters = [...source];
   const named = new Map<string, Map<number, string | null>>();
   for (const { from, to, userId } of mentions) {
@@ -75,7 +75,7 @@ function namedIn(source: string, mentions: readonly Mention[]): Named {
 }
 
 /** Counts the names in a text on the way, and cuts out those that mean somebody. */
-function split(text: string, named: Named, seen: Map<string, number>): readonly Inline[] {
+function split(text: string, named: MentionIndex, seen: Map<string, number>): readonly Inline[] {
   const found: { from: number; name: string; userId: string | null }[] = [];
   for (const [name, places] of named) {
     for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + name.length)) {

@@ -1,24 +1,24 @@
 import type { Mention, User } from "@kodama/client";
 import { useSyncExternalStore } from "react";
-import { withNames } from "./mentions";
-import type { Block, Inline, Range, Reading } from "./tree";
+import { withMentions } from "./mentions";
+import type { Block, Inline, ParsedText, Range } from "./tree";
 
 export { safeHref } from "./links";
 
-type Reader = typeof import("./parser");
+type Parser = typeof import("./parser");
 
 /** Anything that could be a mark. Most messages have none, and need no parser. */
-const SIGNS = /[*_~`[>|\\]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
+const MARKUP = /[*_~`[>|\\]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
 
-let reader: Reader | undefined;
+let parser: Parser | undefined;
 let loading: Promise<void> | undefined;
 const waiting = new Set<() => void>();
 
 /** Loads the parser, which the page does without until a text needs it. */
-export function loadReader(): Promise<void> {
+export function loadParser(): Promise<void> {
   loading ??= import("./parser").then(
     (loaded) => {
-      reader = loaded;
+      parser = loaded;
       for (const tell of waiting) {
         tell();
       }
@@ -31,8 +31,8 @@ export function loadReader(): Promise<void> {
 }
 
 /** Draws anew what calls it as soon as the parser is there. */
-export function useReader(): Reader | undefined {
-  return useSyncExternalStore(subscribe, () => reader);
+export function useParser(): Parser | undefined {
+  return useSyncExternalStore(subscribe, () => parser);
 }
 
 function subscribe(changed: () => void): () => void {
@@ -41,8 +41,8 @@ function subscribe(changed: () => void): () => void {
 }
 
 /** Whether a text is shown as it was typed only until the parser is there. */
-export function waits(source: string): boolean {
-  return reader === undefined && SIGNS.test(source);
+export function needsParser(source: string): boolean {
+  return parser === undefined && MARKUP.test(source);
 }
 
 /**
@@ -52,9 +52,9 @@ export function waits(source: string): boolean {
 export function plainTextTest(text: string, isTyping = false): (at: number) => boolean {
   let spans: readonly Range[] | undefined;
   return (at) => {
-    spans ??= reader?.tokenize(text, isTyping);
+    spans ??= parser?.tokenize(text, isTyping);
     if (!spans && /[`/]/.test(text)) {
-      void loadReader();
+      void loadParser();
       return false;
     }
     return !spans?.some(({ from, to }) => from <= at && at < to);
@@ -62,22 +62,22 @@ export function plainTextTest(text: string, isTyping = false): (at: number) => b
 }
 
 /** What a text means; as long as the parser is not there, it is shown as it was typed. */
-export function readingOf(typed: string): Reading {
-  if (SIGNS.test(typed)) {
-    if (reader) {
-      return reader.read(typed);
+export function parseWithSource(typed: string): ParsedText {
+  if (MARKUP.test(typed)) {
+    if (parser) {
+      return parser.parseMarkdown(typed);
     }
-    void loadReader();
+    void loadParser();
   }
   return asTyped(typed.replace(/\r\n?/g, "\n"));
 }
 
 export function parse(source: string): readonly Block[] {
-  return readingOf(source).blocks;
+  return parseWithSource(source).blocks;
 }
 
 /** Without blank lines at the beginning and at the end; the blanks of the lines between stay. */
-function asTyped(source: string): Reading {
+function asTyped(source: string): ParsedText {
   if (source.trim() === "") {
     return { blocks: [], shown: [], marks: [] };
   }
@@ -102,7 +102,7 @@ function asTyped(source: string): Reading {
 export function plainText(
   source: string,
   mentions: readonly Mention[] = [],
-  people?: ReadonlyMap<string | null, User>,
+  users?: ReadonlyMap<string | null, User>,
 ): string {
   const ofBlocks = (blocks: readonly Block[]): string => blocks.map(ofBlock).join(" ");
   const ofBlock = (block: Block): string => {
@@ -124,20 +124,20 @@ export function plainText(
   const ofInline = (nodes: readonly Inline[]): string =>
     nodes
       .map((node) => {
-        const user = node.kind === "name" && people?.get(node.userId);
+        const user = node.kind === "name" && users?.get(node.userId);
         if (user) {
           return `@${user.displayName}`;
         }
         return "text" in node ? node.text : "children" in node ? ofInline(node.children) : " ";
       })
       .join("");
-  return ofBlocks(withNames(parse(source), source, mentions))
+  return ofBlocks(withMentions(parse(source), source, mentions))
     .replace(/\s+/g, " ")
     .trim();
 }
 
 /** Like `plainText`, and renders again once the parser has loaded. */
 export function usePlainText(...args: Parameters<typeof plainText>): string {
-  useReader();
+  useParser();
   return plainText(...args);
 }

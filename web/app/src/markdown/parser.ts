@@ -4,11 +4,11 @@ import { gfmTable } from "micromark-extension-gfm-table";
 import type { Construct, Event, Extension, State, Token } from "micromark-util-types";
 import { linesOf } from "./blocks";
 import type { CodeSpan } from "./code";
-import { emphasisIn, THING } from "./emphasis";
+import { emphasisIn, PLACEHOLDER } from "./emphasis";
 import { safeHref } from "./links";
 import { inlineContent, maskCode } from "./mask";
 import { tokenize } from "./tokenize";
-import type { Align, Block, Inline, Item, Marks, Range, Reading } from "./tree";
+import type { Align, Block, Inline, Item, Marks, ParsedText, Range } from "./tree";
 
 export { tokenize };
 
@@ -18,9 +18,9 @@ export { tokenize };
  * cannot be meant literally. Where Markdown sees it otherwise, it is given the text with that sign
  * replaced; what is shown is always cut from the text itself.
  */
-export function read(typed: string): Reading {
+export function parseMarkdown(typed: string): ParsedText {
   const source = typed.replace(/\r\n?/g, "\n");
-  return new Reader(source, escapesIn(source)).read();
+  return new Parser(source, escapesIn(source)).read();
 }
 
 const ESCAPES = /(?<!\\)(\\+)(?=[*_~`[\]()>+\-.])/g;
@@ -32,7 +32,7 @@ function escapesIn(source: string): Set<number> {
   if (candidates.length === 0) {
     return found;
   }
-  const reader = new Reader(source.replace(ESCAPES, ""), new Set());
+  const reader = new Parser(source.replace(ESCAPES, ""), new Set());
   const shown = reader.read().shown;
   let removed = 0;
   let next = 0;
@@ -55,7 +55,7 @@ function escapesIn(source: string): Set<number> {
   return found;
 }
 
-const NEVER: Extension = {
+const DISABLED_CONSTRUCTS: Extension = {
   disable: {
     null: [
       "attention",
@@ -111,7 +111,7 @@ type Leaf = Range &
     | { readonly kind: "link"; readonly href: string; readonly label: Node }
   );
 
-class Reader {
+class Parser {
   readonly #source: string;
   /** Backslashes that are not shown. */
   readonly #escapes: Set<number>;
@@ -137,7 +137,7 @@ class Reader {
     }
   }
 
-  read(): Reading {
+  read(): ParsedText {
     return { blocks: this.#blocks(this.#nodes()), shown: this.#shown, marks: this.#marks };
   }
 
@@ -154,23 +154,23 @@ class Reader {
     for (const at of literal) {
       given[at] = "x";
     }
-    if (!NAMED.test(source)) {
-      given = given.map((sign) => (sign === "[" ? "x" : sign));
+    if (!LABELLED_LINK.test(source)) {
+      given = given.map((emoji) => (emoji === "[" ? "x" : emoji));
     }
     if (given[0] === "\uFEFF") {
       given[0] = "x"; // It would be left out, and everything after it moved.
     }
     const text = given.join("");
     const costly = rows.size + (text.match(COSTLY)?.length ?? 0);
-    if (!MARKED.test(text) || costly > MAX_COSTLY) {
-      return linesAsTheyAre(source);
+    if (!HAS_MARKUP.test(text) || costly > MAX_COSTLY) {
+      return plainLines(source);
     }
     const flow = {
       96: { ...codeFenced, name: "code" },
       null: [ENDS_WITH_ITS_LINES, onLines(TABLE, "table", rows)],
     };
     const events = postprocess(
-      tokenizer({ extensions: [NEVER, { flow }] })
+      tokenizer({ extensions: [DISABLED_CONSTRUCTS, { flow }] })
         .document()
         .write(preprocess()(text, undefined, true)),
     );
@@ -419,15 +419,15 @@ class Reader {
     for (const leaf of leaves) {
       for (let at = leaf.from; at < leaf.to; at++) {
         outline[at - first] =
-          leaf.kind === "text" || leaf.kind === "break" ? (this.#source[at] ?? "") : THING;
+          leaf.kind === "text" || leaf.kind === "break" ? (this.#source[at] ?? "") : PLACEHOLDER;
       }
     }
     for (const { from, to } of addresses) {
-      outline.fill(THING, from - first, to - first);
+      outline.fill(PLACEHOLDER, from - first, to - first);
     }
     for (const at of this.#escapes) {
       if (at >= first && at - first < outline.length) {
-        outline.fill(THING, at - first, at - first + 2);
+        outline.fill(PLACEHOLDER, at - first, at - first + 2);
       }
     }
     return outline.join("");
@@ -470,15 +470,15 @@ function visible({ type, from, to }: Node): Range {
 }
 
 /** Code, links with names, lists, quotes and tables: most messages have none. */
-const MARKED =
+const HAS_MARKUP =
   /`|\]\(|^[ \t]*(?:[-*>]|\d{1,9}[.)])(?:[ \t]|$)|^[ \t]*(?:[|:][ \t]*:?)?-[-:| \t]*$/m;
 /** What takes the parser long. A text that is full of it is shown as it was typed, and costs no frame. */
 const COSTLY = /^[ \t]*(?:[-*>]|\d{1,9}[.)])(?=\s)|`+|\]\(/gm;
 const MAX_COSTLY = 240;
-const NAMED = /\]\([ \t\n]*(?:https?|mailto|tel):/i;
+const LABELLED_LINK = /\]\([ \t\n]*(?:https?|mailto|tel):/i;
 
 /** What reading a text without such marks would bring, in less time. */
-function linesAsTheyAre(source: string): readonly Node[] {
+function plainLines(source: string): readonly Node[] {
   const nodes: Node[] = [];
   let from = 0;
   for (const line of source.split("\n")) {

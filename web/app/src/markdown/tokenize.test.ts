@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { plainTextTest } from "./parse";
-import { read } from "./parser";
+import { parseMarkdown } from "./parser";
 import { shortcodesIn } from "./shortcodes";
 import { tokenize } from "./tokenize";
 import type { Range } from "./tree";
@@ -43,7 +43,7 @@ function spansOf(kind: string, text: string, isTyping = false): readonly string[
 /** The text of the nodes of a kind that the renderer shows. */
 function rendered(kind: string, text: string): readonly string[] {
   const found: string[] = [];
-  JSON.stringify(read(text).blocks, (_, node) => {
+  JSON.stringify(parseMarkdown(text).blocks, (_, node) => {
     if (node?.kind === kind) {
       found.push(node.text ?? node.children[0].text);
     }
@@ -54,7 +54,7 @@ function rendered(kind: string, text: string): readonly string[] {
 
 function expectRendererToAgree(typed: string): void {
   const text = typed.replaceAll("\r\n", "\n");
-  const code = read(text)
+  const code = parseMarkdown(text)
     .marks.filter(({ open, close }) => /^ *`/.test(text.slice(open.from, close.to)))
     .map(({ open, close }) => text.slice(open.from, close.to).trim());
   expect(code, JSON.stringify(text)).toEqual(spansOf("code", text));

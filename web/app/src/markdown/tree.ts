@@ -47,7 +47,7 @@ export interface Marks {
 }
 
 /** What a message's text means, and where each part of it was typed. */
-export interface Reading {
+export interface ParsedText {
   readonly blocks: readonly Block[];
   /** What is shown, in its order. Anything between these is a mark. */
   readonly shown: readonly Range[];

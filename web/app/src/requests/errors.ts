@@ -9,7 +9,7 @@ import {
 import type { Translate } from "../i18n/i18n";
 
 /** What went wrong with a call, for the person who made it. */
-export function describe(error: unknown, t: Translate): string {
+export function describeError(error: unknown, t: Translate): string {
   if (error instanceof ProblemError) {
     switch (error.code) {
       case "wrong_credentials":
@@ -65,7 +65,7 @@ export function describe(error: unknown, t: Translate): string {
  * Shows where the browser shows failures what nobody waited for. That a room is gone, or no longer this
  * person's, when something is asked of it is none: it is told by other means.
  */
-export function report(error: Error): void {
+export function reportUnhandled(error: Error): void {
   const { cause } = error;
   const isLate =
     cause instanceof RefusedError && (cause.code === "not_member" || cause.code === "not_found");
@@ -75,7 +75,7 @@ export function report(error: Error): void {
 }
 
 /** The key of the text that says why the server rejected a message. */
-export function refusalKey({ code, message = "" }: { code?: string; message?: string } = {}) {
+export function rejectionKey({ code, message = "" }: { code?: string; message?: string } = {}) {
   switch (code) {
     case "bad_request":
       return reasonInText(message) ?? "message.refused.bad_request";
@@ -98,7 +98,7 @@ function reasonInText(message: string) {
 }
 
 /** Why a message is as before although this person has changed it. */
-export function describeRefusal({ deed, refusal }: PendingChange, t: Translate): string {
+export function describeRejection({ deed, refusal }: PendingChange, t: Translate): string {
   const { code = "", message = "" } = refusal ?? {};
   switch (`${deed.kind} ${code}`) {
     case "edit changed":
@@ -110,6 +110,6 @@ export function describeRefusal({ deed, refusal }: PendingChange, t: Translate):
     case "pin invalid":
       return t("message.change.pins");
     default:
-      return describe(new ProblemError(400, code, message, undefined), t);
+      return describeError(new ProblemError(400, code, message, undefined), t);
   }
 }

@@ -1,6 +1,6 @@
 import { useCallback, useRef, useState } from "react";
 import { useT } from "../i18n/i18n";
-import { describe } from "./errors";
+import { describeError } from "./errors";
 
 /**
  * Something a person sets off that talks to the server: whether it is under way, and what went
@@ -35,5 +35,5 @@ export function useAction(): {
     }
   }, []);
   const clear = useCallback(() => setFailure(null), []);
-  return { busy, error: failure && describe(failure.cause, t), run, clear };
+  return { busy, error: failure && describeError(failure.cause, t), run, clear };
 }

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 
-export interface PageOf<T> {
+export interface ResultPage<T> {
   readonly items: readonly T[];
   readonly nextCursor?: string | undefined;
 }
@@ -11,7 +11,7 @@ export interface Pages<T> {
   readonly loading: boolean;
   readonly failure: unknown;
   /** Asks for the next page; absent where there is none, or one is on its way. */
-  readonly more: (() => void) | undefined;
+  readonly loadMore: (() => void) | undefined;
   /** Puts what is now true in place of what was loaded. */
   readonly change: (update: (items: readonly T[]) => readonly T[]) => void;
 }
@@ -22,7 +22,7 @@ type State<T> = Pick<Pages<T>, "items" | "loading" | "failure"> & {
 
 /** A long list of the server, page by page; from its beginning when `load` is another. */
 export function usePages<T>(
-  load: (cursor: string | undefined, signal: AbortSignal) => Promise<PageOf<T>>,
+  load: (cursor: string | undefined, signal: AbortSignal) => Promise<ResultPage<T>>,
 ): Pages<T> {
   const [state, setState] = useState<State<T>>({ items: [], loading: true, failure: null });
   const asking = useRef(new AbortController());
@@ -62,7 +62,7 @@ export function usePages<T>(
     items,
     loading,
     failure,
-    more: loading || cursor === undefined ? undefined : () => ask(cursor),
+    loadMore: loading || cursor === undefined ? undefined : () => ask(cursor),
     change: (update) => setState((before) => ({ ...before, items: update(before.items) })),
   };
 }

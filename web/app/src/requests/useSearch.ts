@@ -1,14 +1,14 @@
 import { useEffect, useState } from "react";
 
 /** What was found for a query, or that it is being looked for. */
-export interface Found<T> {
+export interface SearchState<T> {
   readonly query: string;
   readonly items: readonly T[];
   readonly searching: boolean;
   readonly failure: unknown;
 }
 
-const PAUSE_MS = 180;
+const DEBOUNCE_MS = 180;
 
 /**
  * Asks the server while a person types, once they pause; an answer that was overtaken is thrown
@@ -17,8 +17,8 @@ const PAUSE_MS = 180;
 export function useSearch<T>(
   query: string,
   find: (query: string, signal: AbortSignal) => Promise<readonly T[]>,
-): Found<T> {
-  const [found, setFound] = useState<Found<T>>({
+): SearchState<T> {
+  const [found, setFound] = useState<SearchState<T>>({
     query: "",
     items: [],
     searching: true,
@@ -40,7 +40,7 @@ export function useSearch<T>(
           }
         },
       );
-    }, PAUSE_MS);
+    }, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
       abort.abort();

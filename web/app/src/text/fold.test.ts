@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fold, match, placesOf } from "./fold";
+import { fold, matchRanges, matchRank } from "./fold";
 
 test.each([
   ["ﾀﾅｶ", "たなか"],
@@ -22,13 +22,13 @@ test.each([
   ["a\u200bb", "ab"],
   ["㍿", "株式会社"],
   ["שָׁלוֹם", "שלום"],
-])("%j and %j are the same to who looks for them", (one, other) => {
-  expect(fold(one)).toBe(fold(other));
+])("%j and %j are the same to who looks for them", (item, other) => {
+  expect(fold(item)).toBe(fold(other));
 });
 
 test.each(["かが", "はぱ", "やゃ", "ab", "한하"])("the letters of %j are two", (pair) => {
-  const [one = "", other = ""] = pair;
-  expect(fold(one)).not.toBe(fold(other));
+  const [item = "", other = ""] = pair;
+  expect(fold(item)).not.toBe(fold(other));
 });
 
 test.each([
@@ -38,8 +38,8 @@ test.each([
   ["Mei Lin", "x", undefined],
   ["森 藍子", "藍", 1],
   ["白川の家", "家", 2],
-])("%j answers to %j by %s", (text, wanted, how) => {
-  expect(match(text, wanted)).toBe(how);
+])("%j answers to %j by %s", (text, requested, how) => {
+  expect(matchRank(text, requested)).toBe(how);
 });
 
 test.each([
@@ -50,6 +50,6 @@ test.each([
   ["a  b.txt", "a b", []],
   ["a b.txt", "a b", ["a b"]],
   ["plan.txt", "", []],
-])("in %j, %j stands at %j", (text, wanted, places) => {
-  expect(placesOf(text, wanted).map(([from, to]) => text.slice(from, to))).toEqual(places);
+])("in %j, %j stands at %j", (text, requested, places) => {
+  expect(matchRanges(text, requested).map(([from, to]) => text.slice(from, to))).toEqual(places);
 });

@@ -1,5 +1,5 @@
 /** Letters that Unicode does not take apart, and what is typed for them. */
-const TYPED: Readonly<Record<string, string>> = {
+const TRANSLITERATIONS: Readonly<Record<string, string>> = {
   æ: "ae",
   ø: "o",
   œ: "oe",
@@ -13,7 +13,7 @@ const TYPED: Readonly<Record<string, string>> = {
 };
 /** Marks that any letter may have, and points that are mostly left out; not those that make が of か. */
 const ACCENTS = /(?![\u3099\u309a])(?=\p{Mn})[\p{sc=Zinh}\p{sc=Hebr}\p{sc=Arab}]/gu;
-const UNSEEN = /\p{DI}/gu;
+const INVISIBLE = /\p{DI}/gu;
 const KATAKANA = /[\u30a1-\u30f6\u30fd\u30fe]/;
 const TO_HIRAGANA = 0x60;
 
@@ -32,44 +32,47 @@ export function fold(text: string): string {
     .normalize("NFKD")
     .replace(ACCENTS, "")
     .replace(/[\s\p{Cc}]+/gu, " ")
-    .replace(UNSEEN, "");
+    .replace(INVISIBLE, "");
   return Array.from(apart, foldOne).join("").trim().normalize("NFC");
 }
 
-function foldOne(letter: string): string {
-  if (KATAKANA.test(letter)) {
-    return String.fromCharCode(letter.charCodeAt(0) - TO_HIRAGANA);
+function foldOne(char: string): string {
+  if (KATAKANA.test(char)) {
+    return String.fromCharCode(char.charCodeAt(0) - TO_HIRAGANA);
   }
-  const small = letter.toLowerCase();
-  return TYPED[small] ?? small;
+  const small = char.toLowerCase();
+  return TRANSLITERATIONS[small] ?? small;
 }
 
 /**
  * How well a text answers to what is looked for: 0 where it begins with that, 1 where one of its words
  * does, 2 where it is anywhere in it, and nothing where it is not.
  */
-export function match(text: string, wanted: string): 0 | 1 | 2 | undefined {
+export function matchRank(text: string, requested: string): 0 | 1 | 2 | undefined {
   const folded = fold(text);
-  const at = folded.indexOf(fold(wanted));
+  const at = folded.indexOf(fold(requested));
   if (at <= 0) {
     return at === 0 ? 0 : undefined;
   }
   return /[\s\p{P}]/u.test(folded[at - 1] ?? "") ? 1 : 2;
 }
 
-const letters = new Intl.Segmenter(undefined, { granularity: "grapheme" });
+const chars = new Intl.Segmenter(undefined, { granularity: "grapheme" });
 
 /** Where something that is looked for stands in a text: from and to, in UTF-16 code units. */
-export function placesOf(text: string, wanted: string): readonly (readonly [number, number])[] {
-  const sought = fold(wanted);
+export function matchRanges(
+  text: string,
+  requested: string,
+): readonly (readonly [number, number])[] {
+  const sought = fold(requested);
   let folded = "";
   /** For each unit of what is folded, the letter that it is of. */
   const from: number[] = [];
   const to: number[] = [];
-  for (const { index, segment } of letters.segment(text)) {
-    const letter = fold(segment) || (/^\s/u.test(segment) ? " " : "");
-    folded += letter;
-    for (let i = 0; i < letter.length; i++) {
+  for (const { index, segment } of chars.segment(text)) {
+    const char = fold(segment) || (/^\s/u.test(segment) ? " " : "");
+    folded += char;
+    for (let i = 0; i < char.length; i++) {
       from.push(index);
       to.push(index + segment.length);
     }

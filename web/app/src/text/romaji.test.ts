@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fold } from "./fold";
-import { romaji } from "./romaji";
+import { toRomaji } from "./romaji";
 
 test.each([
   ["いちろう", "ichiro", "itirou", "ichirou"],
@@ -15,11 +15,11 @@ test.each([
   ["しんいち", "shin'ichi", "siniti"],
   ["ふじつか", "fujitsuka", "huzituka"],
 ])("%s is found by what people type for it", (kana, ...typed) => {
-  for (const one of typed) {
-    expect(romaji(fold(one))).toBe(romaji(fold(kana)));
+  for (const item of typed) {
+    expect(toRomaji(fold(item))).toBe(toRomaji(fold(kana)));
   }
 });
 
 test("names in other letters stay", () => {
-  expect(romaji(fold("森 Ben"))).toBe("森 ben");
+  expect(toRomaji(fold("森 Ben"))).toBe("森 ben");
 });

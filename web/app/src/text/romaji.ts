@@ -25,7 +25,7 @@ const SPELLINGS: readonly (readonly [RegExp, string])[] = [
  * Kana, or what somebody types for them, in one spelling of Latin letters, to be compared: `いちろう`,
  * `ichiro` and `itirou` are one. Other letters stay. Expects what `fold` gives.
  */
-export function romaji(folded: string): string {
+export function toRomaji(folded: string): string {
   const latin = [...folded]
     .map((char) => BY_KANA.get(char) ?? char)
     .join("")

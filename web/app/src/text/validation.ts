@@ -11,7 +11,7 @@ export function isUsername(text: string): boolean {
 }
 
 export function isPassword(text: string): boolean {
-  return within(text, 8, 256);
+  return hasLength(text, 8, 256);
 }
 
 export function isDisplayName(text: string): boolean {
@@ -32,10 +32,10 @@ export function isRoomName(text: string): boolean {
 
 function isName(text: string, max: number): boolean {
   const name = text.trim();
-  return within(name, 1, max) && !CONTROL.test(name) && VISIBLE.test(name);
+  return hasLength(name, 1, max) && !CONTROL.test(name) && VISIBLE.test(name);
 }
 
-function within(text: string, min: number, max: number): boolean {
+function hasLength(text: string, min: number, max: number): boolean {
   const length = [...text].length;
   return length >= min && length <= max;
 }

@@ -1,5 +1,5 @@
 import { create } from "zustand";
-import { remember, remembered } from "../browser/storage";
+import { readStorage, writeStorage } from "../browser/storage";
 
 export type Theme = "system" | "light" | "dark";
 
@@ -8,15 +8,15 @@ const THEMES: readonly Theme[] = ["system", "light", "dark"];
 
 /** Light, dark, or what the system says, and always light on paper; the choice is kept and holds in all tabs. */
 export const useTheme = create<{ theme: Theme; choose: (theme: Theme) => void }>((set) => ({
-  theme: parse(remembered(KEY)),
+  theme: parse(readStorage(KEY)),
   choose: (theme) => {
-    remember(KEY, theme === "system" ? null : theme);
+    writeStorage(KEY, theme === "system" ? null : theme);
     set({ theme });
   },
 }));
 
 /** Keeps the page in the chosen theme; call once. */
-export function followTheme(): void {
+export function syncTheme(): void {
   const system = matchMedia("(prefers-color-scheme: dark)");
   const paper = matchMedia("print");
   const apply = () => {

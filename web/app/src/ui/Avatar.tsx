@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { useT } from "../i18n/i18n";
-import { usePicture } from "./avatars";
+import { useAvatarUrl } from "./avatars";
 import { cx } from "./classes";
 import { initials } from "./initials";
-import { person } from "./userColor";
+import { userColor } from "./userColor";
 
 const SIZES = {
   mini: "size-4.5 text-[0.625rem]",
@@ -43,10 +43,10 @@ export function Avatar({
 }) {
   const t = useT();
   const letters = initials(name);
-  const picture = usePicture(id);
+  const image = useAvatarUrl(id);
   const [missing, setMissing] = useState<string>();
   return (
-    <span {...person(id)} className={cx("relative inline-flex shrink-0", className)}>
+    <span {...userColor(id)} className={cx("relative inline-flex shrink-0", className)}>
       <span
         aria-hidden="true"
         translate="no"
@@ -55,7 +55,7 @@ export function Avatar({
           SIZES[size],
         )}
       >
-        {picture === undefined || picture === missing ? (
+        {image === undefined || image === missing ? (
           size === "mini" || size === "tiny" ? (
             firstOf(letters)
           ) : (
@@ -63,12 +63,12 @@ export function Avatar({
           )
         ) : (
           <img
-            src={size === "large" ? picture : `${picture}?size=small`}
+            src={size === "large" ? image : `${image}?size=small`}
             alt=""
             loading="lazy"
             decoding="async"
             draggable={false}
-            onError={() => setMissing(picture)}
+            onError={() => setMissing(image)}
             className="size-full rounded-full object-cover"
           />
         )}

@@ -3,7 +3,7 @@ import { cx } from "./classes";
 
 type Kind = "primary" | "plain" | "quiet" | "danger" | "quietDanger";
 
-const LOOKS: { readonly [K in Kind]: string } = {
+const VARIANTS: { readonly [K in Kind]: string } = {
   primary: "bg-accent text-accent-ink hover:bg-accent-hover",
   plain: "border border-line-strong bg-surface text-ink hover:bg-hover",
   quiet: "text-ink-soft hover:bg-hover hover:text-ink",
@@ -39,7 +39,7 @@ export function Button({
       disabled={disabled === true || busy}
       className={cx(
         "inline-flex items-center justify-center gap-2 rounded-lg font-semibold whitespace-nowrap transition-colors disabled:cursor-not-allowed disabled:opacity-50",
-        LOOKS[kind],
+        VARIANTS[kind],
         SIZES[size],
         className,
       )}

@@ -5,7 +5,7 @@ import { openLayer } from "../browser/history";
 import { useT } from "../i18n/i18n";
 import { IconButton } from "./Button";
 import { isComposing } from "./composing";
-import { focusPage, isDesk } from "./focus";
+import { focusPage, hasKeyboard } from "./focus";
 
 /**
  * A dialog over the page. Radix keeps the focus in it; afterwards it goes back to where the dialog was
@@ -27,7 +27,7 @@ export function Dialog({
 }) {
   const t = useT();
   const [openedAt] = useState(() => ({ path: location.pathname, by: opener() }));
-  useStepBack(open, onClose);
+  useCloseOnBack(open, onClose);
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>
@@ -77,7 +77,7 @@ export function Dialog({
 }
 
 /** The browser's Back closes what is open, and nothing else. */
-function useStepBack(open: boolean, onClose: () => void): void {
+function useCloseOnBack(open: boolean, onClose: () => void): void {
   const close = useRef(onClose);
   close.current = onClose;
   useEffect(() => (open ? openLayer(() => close.current()) : undefined), [open]);
@@ -91,7 +91,7 @@ function focusFirst(event: Event): void {
   event.preventDefault();
   const dialog = event.currentTarget;
   if (dialog instanceof HTMLElement) {
-    const first = isDesk() ? dialog.querySelector<HTMLElement>("[data-autofocus]") : null;
+    const first = hasKeyboard() ? dialog.querySelector<HTMLElement>("[data-autofocus]") : null;
     (first ?? dialog).focus();
   }
 }

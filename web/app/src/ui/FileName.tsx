@@ -1,25 +1,25 @@
 import { cx } from "./classes";
 
 /** So many letters of its end a long name keeps, in the width of Latin ones. */
-const END = 11;
+const TAIL_WIDTH = 11;
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\u{1f300}-\u{1faff}]/u;
 const RIGHT_TO_LEFT =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
-const letters = new Intl.Segmenter();
+const graphemes = new Intl.Segmenter();
 
 /** A name up to where it may be cut, and its end, which says which version and what kind of file it is. */
-export function ends(name: string): readonly [string, string] {
+export function splitFileName(name: string): readonly [string, string] {
   if (RIGHT_TO_LEFT.test(name)) {
     // A split inside a right-to-left word would swap its halves.
     const from = name.search(/(\.[^.]{1,10})?$/u);
     return [name.slice(0, from), name.slice(from)];
   }
-  const all = [...letters.segment(name)];
+  const all = [...graphemes.segment(name)];
   let width = 0;
   for (const { index, segment } of all.reverse()) {
     width += WIDE.test(segment) ? 2 : 1;
-    if (width > END) {
+    if (width > TAIL_WIDTH) {
       const from = index + segment.length;
       return [name.slice(0, from), name.slice(from)];
     }
@@ -40,7 +40,7 @@ export function FileName({
   readonly name: string;
   readonly className?: string;
 }) {
-  const [start, end] = ends(plainName(name));
+  const [start, end] = splitFileName(plainName(name));
   return (
     <bdi
       dir="ltr"

@@ -15,7 +15,7 @@ const MARGIN = 8;
  * Something small beside the control that opens it, over all else. It goes away when the person does
  * something else: presses elsewhere, goes on with the keyboard, or scrolls the control away.
  */
-export function Beside({
+export function Floating({
   control,
   side = "below",
   align = "end",
@@ -37,7 +37,7 @@ export function Beside({
   useLayoutEffect(() => {
     const stand = () => {
       if (layer.current && control.current) {
-        place(layer.current, control.current, side, align);
+        position(layer.current, control.current, side, align);
       }
     };
     stand();
@@ -75,7 +75,7 @@ export function Beside({
 }
 
 /** On the side that is wanted, or where there is more room, and within the window; it may still grow. */
-function place(
+function position(
   what: HTMLElement,
   control: HTMLElement,
   side: "above" | "below",

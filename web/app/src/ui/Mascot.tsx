@@ -1,5 +1,5 @@
 /** The spirit of the trees that answers who calls; without a connection only its face, asleep. */
-export function Spirit({
+export function Mascot({
   asleep = false,
   className = "",
 }: {

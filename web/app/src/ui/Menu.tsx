@@ -12,7 +12,7 @@ import {
   useState,
 } from "react";
 import { cx } from "./classes";
-import { Beside } from "./Floating";
+import { Floating } from "./Floating";
 
 const Close = createContext<() => void>(() => undefined);
 
@@ -97,7 +97,7 @@ function Items({
     }
   }, [focusesFirst]);
   return (
-    <Beside
+    <Floating
       ref={menu}
       control={button}
       align={align}
@@ -111,13 +111,13 @@ function Items({
         } else if (event.key === "Tab") {
           close(); // From the button the browser goes on by itself.
         } else {
-          go(event);
+          moveFocus(event);
         }
       }}
       className="min-w-56 rounded-xl p-1.5"
     >
       {children}
-    </Beside>
+    </Floating>
   );
 }
 
@@ -126,7 +126,7 @@ function items(menu: Element): readonly HTMLElement[] {
 }
 
 /** Goes to the item that a key means, if it means one. */
-function go(event: KeyboardEvent): void {
+function moveFocus(event: KeyboardEvent): void {
   const all = items(event.currentTarget);
   const at = all.indexOf(document.activeElement as HTMLElement);
   const target = {

@@ -6,7 +6,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { Beside } from "./Floating";
+import { Floating } from "./Floating";
 
 /** What a button shows beside itself, until the person is done with it. */
 export function Popover({
@@ -36,7 +36,7 @@ export function Popover({
     onClick: () => setOpen(!isOpen),
   });
   const contentSlot = isOpen && (
-    <Beside
+    <Floating
       control={button}
       side={side}
       onLeave={() => setOpen(false)}
@@ -51,7 +51,7 @@ export function Popover({
       className={className}
     >
       {children(close)}
-    </Beside>
+    </Floating>
   );
   return (
     <>

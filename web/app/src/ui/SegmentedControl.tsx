@@ -4,7 +4,7 @@ import { cx } from "./classes";
 import { Setting } from "./Setting";
 
 /** One of a few, all of them in sight. */
-export function Choice<T extends string>({
+export function SegmentedControl<T extends string>({
   label,
   value,
   options,

@@ -6,7 +6,7 @@ const WEEK = [1, 2, 3, 4, 5, 6, 7];
 const dateOf = (day: number) => new Date(2024, 0, day);
 
 /** Days of the week, 1 for Monday, of which any may be chosen. */
-export function Days({
+export function WeekdayPicker({
   label,
   days,
   onChange,
@@ -28,7 +28,9 @@ export function Days({
           aria-label={named(day, "long")}
           aria-pressed={days.includes(day)}
           onClick={() =>
-            onChange(days.includes(day) ? days.filter((one) => one !== day) : [...days, day].sort())
+            onChange(
+              days.includes(day) ? days.filter((item) => item !== day) : [...days, day].sort(),
+            )
           }
           className={cx(
             "size-9 rounded-lg text-fine font-semibold",

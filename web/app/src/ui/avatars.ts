@@ -1,17 +1,17 @@
 import { createContext, use, useSyncExternalStore } from "react";
 
 /** Where the pictures of people are; changes while the page is open. */
-export interface Pictures {
+export interface AvatarSource {
   /** The address of somebody's picture, if they have one. */
   of(userId: string): string | undefined;
   subscribe(listener: () => void): () => void;
 }
 
-const NONE: Pictures = { of: () => undefined, subscribe: () => () => undefined };
+const NONE: AvatarSource = { of: () => undefined, subscribe: () => () => undefined };
 
-export const PicturesContext = createContext<Pictures>(NONE);
+export const AvatarContext = createContext<AvatarSource>(NONE);
 
-export function usePicture(userId: string): string | undefined {
-  const pictures = use(PicturesContext);
-  return useSyncExternalStore(pictures.subscribe, () => pictures.of(userId));
+export function useAvatarUrl(userId: string): string | undefined {
+  const images = use(AvatarContext);
+  return useSyncExternalStore(images.subscribe, () => images.of(userId));
 }

@@ -1,15 +1,15 @@
 /** Puts a text on the clipboard, also on pages without TLS, which have none of their own; says whether it is there. */
-export async function copy(text: string): Promise<boolean> {
+export async function copyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    return copyMarked(text);
+    return copyBySelection(text);
   }
 }
 
 /** As a person would: marks the text and copies that. */
-function copyMarked(text: string): boolean {
+function copyBySelection(text: string): boolean {
   const active = document.activeElement;
   const area = document.createElement("textarea");
   area.value = text;

@@ -1,6 +1,6 @@
 import { render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import { focusTalk, isDesk } from "./focus";
+import { focusComposer, hasKeyboard } from "./focus";
 
 /** A device, by the pointers that its browser tells of. */
 function device(pointer: "fine" | "coarse" | "none"): void {
@@ -10,7 +10,7 @@ function device(pointer: "fine" | "coarse" | "none"): void {
 it("should take a computer without a mouse for a computer", () => {
   for (const pointer of ["fine", "none", "coarse"] as const) {
     device(pointer);
-    expect(isDesk(), pointer).toBe(pointer !== "coarse");
+    expect(hasKeyboard(), pointer).toBe(pointer !== "coarse");
   }
 });
 
@@ -34,8 +34,8 @@ it("should go on writing in the talk in which a message was changed", () => {
   );
   const field = (name: string) => screen.getByRole("textbox", { name });
 
-  focusTalk(field("Edit in the room"));
+  focusComposer(field("Edit in the room"));
   expect(document.activeElement).toBe(field("Room"));
-  focusTalk(field("Edit in the thread"));
+  focusComposer(field("Edit in the thread"));
   expect(document.activeElement).toBe(field("Thread"));
 });

@@ -2,7 +2,7 @@ import { act, fireEvent, render, screen } from "@testing-library/react";
 import { type ReactNode, Suspense } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Loading, useFailedLoads } from "./Loading";
-import { later, soon } from "./lazy";
+import { lazyComponent, lazyPage } from "./lazy";
 
 const reload = vi.fn();
 const server = vi.fn<() => Promise<Response>>();
@@ -21,7 +21,7 @@ afterEach(() => {
 });
 
 function show(load: () => Promise<{ default: () => ReactNode }>) {
-  const Part = later(load);
+  const Part = lazyComponent(load);
   render(
     <Suspense fallback={<p>…</p>}>
       <Part />
@@ -49,7 +49,7 @@ test("a part that does not come waits for the server, and then the page begins a
 });
 
 test("a page shows as soon as it has come, and at once when it is there", async () => {
-  const Whole = soon(async () => ({ default: () => <p>Here</p> }));
+  const Whole = lazyPage(async () => ({ default: () => <p>Here</p> }));
   const first = render(<Whole />);
   expect(first.container).toBeEmptyDOMElement();
   expect(await screen.findByText("Here")).toBeVisible();
@@ -78,7 +78,7 @@ function offline() {
 
 test("a part that cannot be loaded says so, and appears without a reload when it can", async () => {
   const { load, connect } = offline();
-  const Part = later(load);
+  const Part = lazyComponent(load);
   const onClose = vi.fn();
   render(
     <Suspense fallback={<Loading onClose={onClose} />}>
@@ -98,7 +98,7 @@ test("a part that cannot be loaded says so, and appears without a reload when it
 
 test("a page that cannot be loaded says so, and appears when it can", async () => {
   const { load, connect } = offline();
-  const Whole = soon(load);
+  const Whole = lazyPage(load);
   render(<Whole />);
   await pass(1_000);
   expect(screen.getByRole("alert")).toHaveTextContent(NOT_LOADED);
@@ -110,7 +110,7 @@ test("a page that cannot be loaded says so, and appears when it can", async () =
 test("the reload after an upgrade is left to the user while a field holds text", async () => {
   const { load } = offline();
   server.mockResolvedValue(new Response());
-  const Whole = soon(load);
+  const Whole = lazyPage(load);
   render(
     <>
       <input aria-label="Name" defaultValue="typed" />

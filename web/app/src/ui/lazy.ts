@@ -7,13 +7,13 @@ import {
   useState,
 } from "react";
 import { BASE } from "../browser/base";
-import { remember, remembered } from "../browser/storage";
-import { learnMore } from "../i18n/i18n";
+import { readStorage, writeStorage } from "../browser/storage";
+import { loadLazyTexts } from "../i18n/i18n";
 import { Unavailable, UnavailableDialog, useFailedLoads } from "./Loading";
 
 const KEY = "kodama.reloaded";
-const ONCE_MS = 60_000;
-const PAUSE_MS = 3_000;
+const RELOAD_COOLDOWN_MS = 60_000;
+const RETRY_DELAY_MS = 3_000;
 
 /**
  * A component that is loaded when it is first rendered. If that fails, it stays suspended and appears
@@ -21,7 +21,9 @@ const PAUSE_MS = 3_000;
  * with an `onClose` property is replaced by a dialog that does so.
  */
 // biome-ignore lint/suspicious/noExplicitAny: React's own bound; the properties stay those of the part
-export function later<T extends ComponentType<any>>(load: () => Promise<{ readonly default: T }>) {
+export function lazyComponent<T extends ComponentType<any>>(
+  load: () => Promise<{ readonly default: T }>,
+) {
   const loadAll = withTexts(load);
   return lazy(() =>
     loadAll().catch(() => {
@@ -42,7 +44,7 @@ export function later<T extends ComponentType<any>>(load: () => Promise<{ readon
 /** Loads a part of the page together with the texts that the page does not begin with. */
 export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
   return async () => {
-    const [part] = await Promise.all([load(), learnMore()]);
+    const [part] = await Promise.all([load(), loadLazyTexts()]);
     return part;
   };
 }
@@ -52,7 +54,7 @@ export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
  * suspend, because React delays content that arrives within 300 ms of a fallback. `onClose` leaves a
  * page that cannot be loaded.
  */
-export function soon<P extends object>(
+export function lazyPage<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
   onClose?: () => void,
 ): ComponentType<P> {
@@ -87,7 +89,7 @@ async function retry<T>(load: () => Promise<T>): Promise<T> {
       count(-1);
       return loaded;
     }
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
   }
 }
 
@@ -100,11 +102,11 @@ function reload(): undefined {
   const fields = document.querySelectorAll<HTMLInputElement>(
     "input:read-write, [role=dialog] textarea",
   );
-  const last = Number(remembered(KEY, "sessionStorage"));
-  if (Date.now() - last < ONCE_MS || [...fields].some(({ value }) => value)) {
+  const last = Number(readStorage(KEY, "sessionStorage"));
+  if (Date.now() - last < RELOAD_COOLDOWN_MS || [...fields].some(({ value }) => value)) {
     useFailedLoads.setState({ needsReload: true });
   } else {
-    remember(KEY, String(Date.now()), "sessionStorage");
+    writeStorage(KEY, String(Date.now()), "sessionStorage");
     location.reload();
   }
 }

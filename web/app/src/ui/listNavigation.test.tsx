@@ -2,20 +2,20 @@ import { fireEvent, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
-import { CHOICE, READING, useChoices } from "./listNavigation";
+import { LIST_ITEM, READABLE_ITEM, useListNavigation } from "./listNavigation";
 
 function Switcher({
   busy = false,
-  kind = CHOICE,
+  kind = LIST_ITEM,
   names,
   onChoose,
 }: {
   readonly busy?: boolean;
-  readonly kind?: typeof CHOICE | typeof READING;
+  readonly kind?: typeof LIST_ITEM | typeof READABLE_ITEM;
   readonly names: readonly string[];
   readonly onChoose: (name: string) => void;
 }) {
-  const choices = useChoices<HTMLDivElement>();
+  const choices = useListNavigation<HTMLDivElement>();
   return (
     <div ref={choices}>
       <input type="search" />
@@ -55,7 +55,7 @@ describe("useChoices", () => {
 
   it("shouldGoToWhatIsReadBeforeItIsTaken", async () => {
     const onChoose = vi.fn();
-    render(<Switcher kind={READING} names={["Ann", "Ben"]} onChoose={onChoose} />);
+    render(<Switcher kind={READABLE_ITEM} names={["Ann", "Ben"]} onChoose={onChoose} />);
     await userEvent.type(screen.getByRole("searchbox"), "an{Enter}");
     expect(screen.getByRole("button", { name: "Ann" })).toHaveFocus();
     expect(onChoose).not.toHaveBeenCalled();

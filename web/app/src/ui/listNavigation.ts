@@ -2,10 +2,10 @@ import { type RefObject, useEffect, useRef } from "react";
 import { isComposing } from "./composing";
 
 /** Marks what the keys stop at: `<button {...CHOICE}>`. */
-export const CHOICE = { "data-choice": "" } as const;
+export const LIST_ITEM = { "data-choice": "" } as const;
 
 /** The same for what is read before it is chosen: Enter in the field goes there, and takes it the next time. */
-export const READING = { "data-choice": "reading" } as const;
+export const READABLE_ITEM = { "data-choice": "reading" } as const;
 
 /**
  * For what holds a search field and a list of choices, as a quick switcher has them: arrow keys go
@@ -13,7 +13,7 @@ export const READING = { "data-choice": "reading" } as const;
  * Where the list is still being looked for (`aria-busy`) that waits for it, so that what an earlier
  * word has found is never taken for the one just typed.
  */
-export function useChoices<T extends HTMLElement>(): RefObject<T | null> {
+export function useListNavigation<T extends HTMLElement>(): RefObject<T | null> {
   const holder = useRef<T>(null);
   useEffect(() => {
     const element = holder.current;

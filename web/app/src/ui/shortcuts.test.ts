@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { en } from "../i18n/en";
-import { COMMANDS, onCommands } from "./shortcuts";
+import { onShortcuts, SHORTCUTS } from "./shortcuts";
 
 test.each(["enterSends", "enterBreaks"])("no key means two things, where %s", (setting) => {
-  const keys = COMMANDS.filter(({ when }) =>
+  const keys = SHORTCUTS.filter(({ when }) =>
     ["always", "onMessage", "whileEmpty", setting].includes(when),
   ).flatMap((command) => [...command.keys]);
 
@@ -12,7 +12,7 @@ test.each(["enterSends", "enterBreaks"])("no key means two things, where %s", (s
 });
 
 test("every command has a name that people can read", () => {
-  expect(COMMANDS.filter(({ label }) => !(label in en))).toEqual([]);
+  expect(SHORTCUTS.filter(({ label }) => !(label in en))).toEqual([]);
 });
 
 function press(key: string, init: KeyboardEventInit = {}): KeyboardEvent {
@@ -24,7 +24,7 @@ function press(key: string, init: KeyboardEventInit = {}): KeyboardEvent {
 test("a press does what the table says, and nothing while somebody converts kana", () => {
   const search = vi.fn();
   const close = vi.fn(() => false);
-  const end = onCommands({ search, close });
+  const end = onShortcuts({ search, close });
 
   expect(press("k", { ctrlKey: true }).defaultPrevented).toBe(true);
   expect(press("K", { metaKey: true }).defaultPrevented).toBe(true);

@@ -5,7 +5,7 @@ import { isComposing } from "./composing";
  * `Mod` is Ctrl, and ⌘ on a Mac. `when` says where a key has that meaning; a message's letters, for
  * one, mean nothing while somebody types.
  */
-export const COMMANDS = [
+export const SHORTCUTS = [
   { name: "search", keys: ["Mod+K"], when: "always", label: "keys.search" },
   { name: "previousRoom", keys: ["Alt+ArrowUp"], when: "always", label: "keys.rooms" },
   { name: "nextRoom", keys: ["Alt+ArrowDown"], when: "always", label: "keys.rooms" },
@@ -37,18 +37,18 @@ export const COMMANDS = [
   readonly label: string;
 }[];
 
-export type Command = (typeof COMMANDS)[number];
-type When = Command["when"];
-type NameOf<W extends When> = Extract<Command, { readonly when: W }>["name"];
+export type Shortcut = (typeof SHORTCUTS)[number];
+type Scope = Shortcut["when"];
+type NameOf<W extends Scope> = Extract<Shortcut, { readonly when: W }>["name"];
 
 /** The letter that does this on a message, if there is one. */
-export function letterOf(name: string): string | undefined {
-  const keys = COMMANDS.find((command) => command.name === name)?.keys;
+export function messageShortcutKey(name: string): string | undefined {
+  const keys = SHORTCUTS.find((command) => command.name === name)?.keys;
   return keys?.find((key) => key.length === 1);
 }
 
 /** How a press is written in the table. */
-function pressed(event: KeyboardEvent): string {
+function keyComboOf(event: KeyboardEvent): string {
   return [
     event.ctrlKey || event.metaKey ? "Mod" : "",
     event.altKey ? "Alt" : "",
@@ -64,19 +64,19 @@ function pressed(event: KeyboardEvent): string {
  * Does what the keys say that hold everywhere, or in one case, as far as there is something to do here: an action that
  * answers `false` leaves the press to others. The answer ends that.
  */
-export function onCommands<W extends When = "always">(
+export function onShortcuts<W extends Scope = "always">(
   actions: { readonly [Name in NameOf<W>]?: (event: KeyboardEvent) => unknown },
   where?: W,
 ): () => void {
-  const wanted = new Map<string, (event: KeyboardEvent) => unknown>(Object.entries(actions));
+  const requested = new Map<string, (event: KeyboardEvent) => unknown>(Object.entries(actions));
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || isComposing(event)) {
       return;
     }
-    const press = pressed(event);
-    for (const { name, keys, when } of COMMANDS) {
+    const press = keyComboOf(event);
+    for (const { name, keys, when } of SHORTCUTS) {
       const isMeant = when === (where ?? "always") && (keys as readonly string[]).includes(press);
-      const act = isMeant ? wanted.get(name) : undefined;
+      const act = isMeant ? requested.get(name) : undefined;
       if (act && act(event) !== false) {
         event.preventDefault();
       }

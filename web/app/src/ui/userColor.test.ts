@@ -1,57 +1,61 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { hue, person, recallHues, tellApart } from "./userColor";
+import { assignDistinctHues, defaultHue, restoreHues, userColor } from "./userColor";
 
 const IDS = Array.from({ length: 2_000 }, (_, i) => String(7_234_881_920_114_688n + BigInt(i)));
-const HUES = [...new Set(IDS.map(hue))].sort((a, b) => a - b);
+const HUES = [...new Set(IDS.map(defaultHue))].sort((a, b) => a - b);
 const STYLES = readFileSync(join(import.meta.dirname, "../styles.css"), "utf8");
 const [LIGHT = "", DARK = ""] = STYLES.split(':root[data-theme="dark"]');
 
 test("a person keeps their hue", () => {
-  expect(hue("42")).toBe(hue("42"));
-  expect(person("42").style).toEqual({ "--hue": `var(--hue-42, ${hue("42")})` });
+  expect(defaultHue("42")).toBe(defaultHue("42"));
+  expect(userColor("42").style).toEqual({ "--hue": `var(--hue-42, ${defaultHue("42")})` });
 });
 
 /** The hue that somebody has on the page. */
 function shown(userId: string): number {
-  return Number(document.documentElement.style.getPropertyValue(`--hue-${userId}`) || hue(userId));
+  return Number(
+    document.documentElement.style.getPropertyValue(`--hue-${userId}`) || defaultHue(userId),
+  );
 }
 
 test("people in one room differ, and the first keeps their own", () => {
-  const alike = IDS.filter((id) => hue(id) === hue(IDS[0] ?? "")).slice(0, 10);
+  const alike = IDS.filter((id) => defaultHue(id) === defaultHue(IDS[0] ?? "")).slice(0, 10);
   const [first = ""] = alike;
-  tellApart([...alike].reverse(), alike);
+  assignDistinctHues([...alike].reverse(), alike);
   const hues = alike.map(shown);
   expect(new Set(hues).size).toBe(alike.length);
-  expect(shown(first)).toBe(hue(first));
+  expect(shown(first)).toBe(defaultHue(first));
 
-  tellApart(alike, alike);
+  assignDistinctHues(alike, alike);
   expect(alike.map(shown)).toEqual(hues);
   document.documentElement.removeAttribute("style");
-  recallHues();
+  restoreHues();
   expect(alike.map(shown)).toEqual(hues);
 });
 
 test("who gets another hue gets one that nobody has who is known", () => {
-  const [one = "", other = ""] = IDS.filter((id) => hue(id) === hue(IDS[1] ?? "")).slice(20);
-  const known = IDS.filter((id) => hue(id) !== 225).slice(0, 200);
-  tellApart([one, other], known);
+  const [item = "", other = ""] = IDS.filter(
+    (id) => defaultHue(id) === defaultHue(IDS[1] ?? ""),
+  ).slice(20);
+  const known = IDS.filter((id) => defaultHue(id) !== 225).slice(0, 200);
+  assignDistinctHues([item, other], known);
   expect(shown(other)).toBe(225);
 });
 
 test("a room of more people than there are hues stays as it is", () => {
   const many = IDS.slice(1_000, 1_030);
-  tellApart(many, many);
-  expect(many.map(shown)).toEqual(many.map(hue));
+  assignDistinctHues(many, many);
+  expect(many.map(shown)).toEqual(many.map(defaultHue));
 });
 
 test("people spread evenly over hues that differ", () => {
-  const most = Math.max(...HUES.map((one) => IDS.filter((id) => hue(id) === one).length));
-  const apart = HUES.map((one, i) => ((HUES[(i + 1) % HUES.length] ?? 0) - one + 360) % 360);
+  const max = Math.max(...HUES.map((item) => IDS.filter((id) => defaultHue(id) === item).length));
+  const apart = HUES.map((item, i) => ((HUES[(i + 1) % HUES.length] ?? 0) - item + 360) % 360);
 
   expect(HUES.length).toBeGreaterThan(8);
-  expect(most).toBeLessThan((1.3 * IDS.length) / HUES.length);
+  expect(max).toBeLessThan((1.3 * IDS.length) / HUES.length);
   expect(Math.min(...apart)).toBeGreaterThanOrEqual(20);
 });
 
@@ -87,7 +91,7 @@ function contrast(a: number, b: number): number {
 
 /** Relative luminance, as WCAG 2.2 defines it. */
 function luminance(linear: readonly number[]): number {
-  const [r = 0, g = 0, b = 0] = linear.map((one) => Math.min(1, Math.max(0, one)));
+  const [r = 0, g = 0, b = 0] = linear.map((item) => Math.min(1, Math.max(0, item)));
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 

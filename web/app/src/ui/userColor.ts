@@ -1,29 +1,32 @@
 import type { CSSProperties } from "react";
-import { remember, remembered } from "../browser/storage";
+import { readStorage, writeStorage } from "../browser/storage";
 
 /**
  * The hues that people have, in degrees of OKLCH: far enough from each other to be told apart, and
  * none near the moss (155) that stands for the echo and presence.
  */
-const FIRST = 185;
-const STEP = 20;
-const COUNT = 16;
+const FIRST_HUE = 185;
+const HUE_STEP = 20;
+const HUE_COUNT = 16;
 /** Far from each other one after the other. */
-const ALL = Array.from({ length: COUNT }, (_, i) => (FIRST + STEP * ((i * 7) % COUNT)) % 360);
+const HUES = Array.from(
+  { length: HUE_COUNT },
+  (_, i) => (FIRST_HUE + HUE_STEP * ((i * 7) % HUE_COUNT)) % 360,
+);
 
 const KEY = "kodama.hues";
 /** How many people may have another hue than their own; beyond that, two may look alike. */
-const MOST_MOVED = 1_000;
-const moved = new Map<string, number>();
+const MAX_OVERRIDES = 1_000;
+const overrides = new Map<string, number>();
 
 /** The own hue of a person: always the same for the same id, and spread evenly over everybody. */
-export function hue(userId: string): number {
+export function defaultHue(userId: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < userId.length; i++) {
     hash = Math.imul(hash ^ userId.charCodeAt(i), 0x01000193);
   }
   // Ids that differ in their last digit alone are far apart only in the upper bits.
-  return (FIRST + STEP * (((hash ^ (hash >>> 15)) >>> 0) % COUNT)) % 360;
+  return (FIRST_HUE + HUE_STEP * (((hash ^ (hash >>> 15)) >>> 0) % HUE_COUNT)) % 360;
 }
 
 /**
@@ -31,31 +34,31 @@ export function hue(userId: string): number {
  * server later gets one that nobody else has who is known, or at least nobody in the room. It stays so in
  * this browser.
  */
-export function tellApart(inRoom: Iterable<string>, known: Iterable<string>): void {
-  const people = [...inRoom].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
-  if (people.length > COUNT) {
+export function assignDistinctHues(inRoom: Iterable<string>, known: Iterable<string>): void {
+  const users = [...inRoom].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  if (users.length > HUE_COUNT) {
     return;
   }
   const taken = new Set<number>();
-  let everybodys: ReadonlySet<number> | undefined;
-  for (const userId of people) {
-    const before = moved.get(userId) ?? hue(userId);
-    if (taken.has(before) && moved.size < MOST_MOVED) {
-      everybodys ??= new Set([...known].map((one) => moved.get(one) ?? hue(one)));
-      const free = ALL.filter((one) => !taken.has(one));
-      const now = free.find((one) => !everybodys?.has(one)) ?? free[0] ?? before;
-      move(userId, now);
-      remember(KEY, JSON.stringify([...moved]));
+  let shared: ReadonlySet<number> | undefined;
+  for (const userId of users) {
+    const before = overrides.get(userId) ?? defaultHue(userId);
+    if (taken.has(before) && overrides.size < MAX_OVERRIDES) {
+      shared ??= new Set([...known].map((item) => overrides.get(item) ?? defaultHue(item)));
+      const free = HUES.filter((item) => !taken.has(item));
+      const now = free.find((item) => !shared?.has(item)) ?? free[0] ?? before;
+      overrideHue(userId, now);
+      writeStorage(KEY, JSON.stringify([...overrides]));
     }
-    taken.add(moved.get(userId) ?? before);
+    taken.add(overrides.get(userId) ?? before);
   }
 }
 
 /** Those that `tellApart` gave in earlier visits; call once. */
-export function recallHues(): void {
+export function restoreHues(): void {
   try {
-    for (const [userId, degrees] of JSON.parse(remembered(KEY) ?? "[]")) {
-      move(userId, degrees);
+    for (const [userId, degrees] of JSON.parse(readStorage(KEY) ?? "[]")) {
+      overrideHue(userId, degrees);
     }
   } catch {
     // It was cut short: they are given anew.
@@ -63,8 +66,8 @@ export function recallHues(): void {
 }
 
 /** Whatever is that person's on the page changes with it. */
-function move(userId: string, degrees: number): void {
-  moved.set(userId, degrees);
+function overrideHue(userId: string, degrees: number): void {
+  overrides.set(userId, degrees);
   document.documentElement.style.setProperty(nameOf(userId), String(degrees));
 }
 
@@ -76,7 +79,7 @@ function nameOf(userId: string): string {
  * Makes an element somebody's: `<article {...person(userId)}>`. In it the colours `face` (white text
  * on it), `name`, `tint` (a bubble) and `rim` are theirs: `text-name`, `bg-tint`.
  */
-export function person(userId: string): { "data-person": ""; style: CSSProperties } {
-  const degrees = `var(${nameOf(userId)}, ${hue(userId)})`;
+export function userColor(userId: string): { "data-person": ""; style: CSSProperties } {
+  const degrees = `var(${nameOf(userId)}, ${defaultHue(userId)})`;
   return { "data-person": "", style: { "--hue": degrees } as CSSProperties };
 }

@@ -85,7 +85,7 @@ export class World {
     // The server acknowledges a message before it assigns the sequence number.
     for (;;) {
       const { messages } = await this.users[2].api.messages(roomId, { limit: 20 });
-      const message = messages.find((one) => one.clientId === clientId);
+      const message = messages.find((message) => message.clientId === clientId);
       if (message) {
         this.#messages.push(message);
         return;

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { member, OTHER, room, SELF } from "../../../test/values";
-import { RoomFacts } from "./groupMembers";
+import { GroupMemberLoader } from "./groupMembers";
 import { createChatStore } from "./store";
 
 beforeEach(() => {
@@ -15,14 +15,14 @@ test("what the list does not tell of a room is asked for once", async () => {
     members: vi.fn(async () => ({ members: [member(SELF), member(OTHER)] })),
   };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const facts = new RoomFacts(api, store, SELF);
+  const facts = new GroupMemberLoader(api, store, SELF);
 
   for (const roomId of ["1", "2", "3"]) {
-    facts.want(room({ roomId, roomType: "group", name: roomId === "3" ? null : "Tea" }));
-    facts.want(room({ roomId }));
+    facts.request(room({ roomId, roomType: "group", name: roomId === "3" ? null : "Tea" }));
+    facts.request(room({ roomId }));
   }
   await vi.runAllTimersAsync();
 
   expect(api.members).toHaveBeenCalledExactlyOnceWith("3", expect.anything());
-  expect(store.getState().company.get("3")).toEqual([OTHER]);
+  expect(store.getState().groupMembers.get("3")).toEqual([OTHER]);
 });

@@ -2,10 +2,10 @@ import type { FollowedThread, Message, PendingChange } from "@kodama/client";
 import { expect, test, vi } from "vitest";
 import { until } from "../../../test/until";
 import { message, OTHER, SELF } from "../../../test/values";
-import { Mentions, mentionsUser } from "./mentions";
+import { MentionStore, mentionsUser } from "./mentions";
 import { Refresher } from "./refresher";
-import { Saved } from "./saved";
-import { Threads } from "./threads";
+import { SavedMessageStore } from "./saved";
+import { ThreadStore } from "./threads";
 
 /** Runs waiting tasks only on `flush`. */
 const manual = () =>
@@ -23,7 +23,7 @@ function openSaved() {
     pending: { get: () => pending, subscribe: () => () => undefined },
   };
   const api = { savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
-  return { changes, pending, saved: new Saved(api, changes as never, manual()) };
+  return { changes, pending, saved: new SavedMessageStore(api, changes as never, manual()) };
 }
 
 test("what is saved last comes first, and is there at once", async () => {
@@ -79,7 +79,7 @@ test("mentions come in live, and go when an edit names nobody any more", async (
   const named = { mentions: [{ from: 0, to: 5, userId: SELF }] };
   const api = { mentions: vi.fn(async () => ({ messages: [message(1, named)] })) };
   const refresher = manual();
-  const mentions = new Mentions(api, SELF, refresher);
+  const mentions = new MentionStore(api, SELF, refresher);
   mentions.changed(message(2));
   mentions.changed(message(3, { mentions: [{ from: 0, to: 4 }], userId: SELF }));
   refresher.flush();
@@ -101,23 +101,23 @@ test("a thread that was answered comes first, with what is new in it", async () 
   const pending = { get: () => [] };
   const changes = { follow: vi.fn(), unfollow: vi.fn(), pending } as never;
   const refresher = manual();
-  const threads = new Threads({ threads: api as never }, changes, SELF, refresher);
+  const threads = new ThreadStore({ threads: api as never }, changes, SELF, refresher);
   await threads.list.load();
   const answered = [{ ...thread(2), unread: 1 }, thread(1)];
   api.list.mockResolvedValue({ threads: answered });
-  expect(threads.heard(message(6, { threadSeq: 2 }))).toBe(true);
+  expect(threads.onMessage(message(6, { threadSeq: 2 }))).toBe(true);
   refresher.flush();
   await until(() => expect(threads.list.items).toEqual(answered));
   threads.read("r1", 2, 6);
   expect(threads.list.items[0]).toEqual({ ...thread(2), readSeq: 6 });
   // Only the first reply in an unlisted thread needs a request, unless the user writes it.
-  expect(threads.heard(message(7, { threadSeq: 3 }))).toBe(true);
-  expect(threads.heard(message(8, { threadSeq: 3 }))).toBe(false);
-  expect(threads.heard(message(9, { threadSeq: 3, userId: SELF }))).toBe(true);
+  expect(threads.onMessage(message(7, { threadSeq: 3 }))).toBe(true);
+  expect(threads.onMessage(message(8, { threadSeq: 3 }))).toBe(false);
+  expect(threads.onMessage(message(9, { threadSeq: 3, userId: SELF }))).toBe(true);
   threads.follow(message(2), false);
-  expect(threads.list.items.map((one) => one.message.seq)).toEqual([1]);
+  expect(threads.list.items.map((thread) => thread.message.seq)).toEqual([1]);
   threads.follow(message(2), true);
-  expect(threads.list.items.map((one) => one.message.seq)).toEqual([2, 1]);
+  expect(threads.list.items.map((thread) => thread.message.seq)).toEqual([2, 1]);
   threads.follow(message(2), false);
   threads.changed(message(1, { rev: 3 }));
   expect(threads.list.items[0]?.message.rev).toBe(3);

@@ -29,7 +29,7 @@ export function withMembers(
 }
 
 /** Only those. */
-export function retaining(list: MemberList, userIds: ReadonlySet<string>): MemberList {
+export function retainMembers(list: MemberList, userIds: ReadonlySet<string>): MemberList {
   if ([...list.byId.keys()].every((userId) => userIds.has(userId))) {
     return list;
   }
@@ -45,10 +45,10 @@ export function withMemberRead(list: MemberList, mark: ReadMark): MemberList {
 }
 
 /** People by name; those in kanji have their place by how they are said. */
-export function byName<T extends User>(people: Iterable<T>, language: string): readonly T[] {
+export function byName<T extends User>(users: Iterable<T>, language: string): readonly T[] {
   const collator = new Intl.Collator(language, { numeric: true });
-  const said = ({ reading, displayName }: User) => reading ?? displayName;
-  return [...people].sort((a, b) => collator.compare(said(a), said(b)));
+  const text = ({ reading, displayName }: User) => reading ?? displayName;
+  return [...users].sort((a, b) => collator.compare(text(a), text(b)));
 }
 
 /** The owner, then admins, then members; each by name. */
@@ -60,7 +60,7 @@ export function byRank(list: MemberList, language: string): readonly Member[] {
  * How many others have read up to a message. It is asked for each of the caller's own messages on
  * the screen, so the marks are sorted once.
  */
-export class Readers {
+export class ReadCounter {
   /** The others' read marks, ascending. */
   readonly #marks: readonly number[];
 

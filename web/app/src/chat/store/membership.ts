@@ -1,26 +1,26 @@
 import type { KodamaApi, Role, User } from "@kodama/client";
-import { type MemberList, NO_MEMBERS, retaining, withMembers } from "./members";
+import { type MemberList, NO_MEMBERS, retainMembers, withMembers } from "./members";
 import type { RoomList } from "./roomList";
 import type { ChatStore } from "./store";
-import type { People } from "./users";
+import type { UserCache } from "./users";
 
-const AT_ONCE = 500;
+const PAGE_SIZE = 500;
 /** Larger rooms show the members of the first pages only; the rest is found by search. */
-const MOST = 2_000;
+const MAX_MEMBERS = 2_000;
 
 /** Who is in the rooms: read into the store, added, changed and removed. */
 export class Membership {
   readonly #api: KodamaApi;
   readonly #store: ChatStore;
-  readonly #people: People;
+  readonly #users: UserCache;
   readonly #rooms: RoomList;
   /** Rooms and people who were not among their members and have been looked for there. */
-  readonly #met = new Set<string>();
+  readonly #checked = new Set<string>();
 
-  constructor(api: KodamaApi, store: ChatStore, people: People, rooms: RoomList) {
+  constructor(api: KodamaApi, store: ChatStore, users: UserCache, rooms: RoomList) {
     this.#api = api;
     this.#store = store;
-    this.#people = people;
+    this.#users = users;
     this.#rooms = rooms;
   }
 
@@ -31,19 +31,19 @@ export class Membership {
     try {
       let cursor: string | undefined;
       do {
-        const page = await this.#api.members(roomId, { limit: AT_ONCE, cursor });
+        const page = await this.#api.members(roomId, { limit: PAGE_SIZE, cursor });
         cursor = page.nextCursor;
         for (const member of page.members) {
           seen.add(member.userId);
         }
-        this.#people.learn(page.members);
+        this.#users.update(page.members);
         const known = store.getState().members.get(roomId) ?? NO_MEMBERS;
         this.#putMembers(roomId, withMembers(known, page.members, cursor === undefined));
-      } while (cursor !== undefined && seen.size < MOST);
+      } while (cursor !== undefined && seen.size < MAX_MEMBERS);
       const list = store.getState().members.get(roomId);
       if (list) {
         // Who was known from an earlier time and is not there any more has left.
-        this.#putMembers(roomId, retaining(list, seen));
+        this.#putMembers(roomId, retainMembers(list, seen));
       }
     } catch {
       const { members, rooms } = store.getState();
@@ -79,7 +79,7 @@ export class Membership {
 
   /** After an absence: who is known is read again. */
   catchUp(): void {
-    this.#met.clear();
+    this.#checked.clear();
     for (const roomId of this.#store.getState().members.keys()) {
       void this.load(roomId);
     }
@@ -89,11 +89,11 @@ export class Membership {
    * Somebody does something in a room whose members are known, and is not among them: they have come
    * in since, which only they are told.
    */
-  meet(roomId: string, userId: string): void {
+  ensureMember(roomId: string, userId: string): void {
     const list = this.#store.getState().members.get(roomId);
     const pair = `${roomId} ${userId}`;
-    if (list?.complete && !list.byId.has(userId) && !this.#met.has(pair)) {
-      this.#met.add(pair);
+    if (list?.complete && !list.byId.has(userId) && !this.#checked.has(pair)) {
+      this.#checked.add(pair);
       void this.refresh(roomId);
     }
   }

@@ -1,32 +1,32 @@
 import type { KodamaApi, Message, Room } from "@kodama/client";
-import { withState } from "./messageUpdates";
+import { withUpdatedMessage } from "./messageUpdates";
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
 /** Whether another user's message mentions this user, directly or with `@all`. The server decides. */
 export function mentionsUser(message: Message, userId: string): boolean {
   return (
     message.userId !== userId &&
-    (message.mentions ?? []).some((one) => (one.userId ?? userId) === userId)
+    (message.mentions ?? []).some((mention) => (mention.userId ?? userId) === userId)
   );
 }
 
 /** Whether the room lists this message among the user's unread mentions. */
 export function isUnreadMention(room: Room | undefined, seq: number): boolean {
-  return (room?.mentions ?? []).some((one) => one.seq === seq);
+  return (room?.mentions ?? []).some((mention) => mention.seq === seq);
 }
 
 /** The messages that mention this user, newest first. */
-export class Mentions {
+export class MentionStore {
   readonly #selfId: string;
   readonly list: ServerList<Message>;
 
   constructor(api: Pick<KodamaApi, "mentions">, selfId: string, refresher: Refresher) {
     this.#selfId = selfId;
     this.list = new ServerList("mentions", refresher, async (cursor) => {
-      const { messages, nextCursor } = await api.mentions({ limit: PAGE, cursor });
+      const { messages, nextCursor } = await api.mentions({ limit: PAGE_SIZE, cursor });
       return { items: messages, nextCursor };
     });
   }
@@ -34,13 +34,13 @@ export class Mentions {
   /** Applies a new, edited or deleted message. */
   changed(message: Message): void {
     // The server also lists the user's own messages that mention them by name.
-    const isMention = (one: Message) =>
-      mentionsUser(one, this.#selfId) ||
-      !!one.mentions?.some(({ userId }) => userId === this.#selfId);
+    const isMention = (message: Message) =>
+      mentionsUser(message, this.#selfId) ||
+      !!message.mentions?.some(({ userId }) => userId === this.#selfId);
     const isListed = this.list.items.some(({ messageId }) => messageId === message.messageId);
     if (isListed !== isMention(message) || (isListed && message.editedAt)) {
       this.list.loadSoon();
     }
-    this.list.change((messages) => withState(messages, message).filter(isMention));
+    this.list.change((messages) => withUpdatedMessage(messages, message).filter(isMention));
   }
 }

@@ -1,12 +1,12 @@
 import type { KodamaClient, Message } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
 
-const AT_ONCE = 4;
+const MAX_CONCURRENT_REQUESTS = 4;
 /** The oldest are forgotten past this many. */
-const MOST = 500;
+const MAX_ENTRIES = 500;
 
 /** A message by its place; null where there is none for this person. */
-type Known = ReadonlyMap<string, Message | null>;
+type Entries = ReadonlyMap<string, Message | null>;
 
 export const keyOf = (roomId: string, seq: number) => `${roomId}/${seq}`;
 
@@ -14,12 +14,12 @@ export const keyOf = (roomId: string, seq: number) => `${roomId}/${seq}`;
  * Single messages that are shown away from their place, as quotes are: each as it is now. Those of the
  * conversation that is open are there already, the others are read one by one.
  */
-export class Passages {
-  readonly known = createStore<Known>(() => new Map());
+export class MessageCache {
+  readonly entries = createStore<Entries>(() => new Map());
   readonly #client: Pick<KodamaClient, "api" | "on">;
   readonly #find: (roomId: string, seq: number) => Message | undefined;
-  readonly #asked = new Set<string>();
-  readonly #waiting: (readonly [roomId: string, seq: number])[] = [];
+  readonly #requested = new Set<string>();
+  readonly #queue: (readonly [roomId: string, seq: number])[] = [];
   #running = 0;
 
   /** `find` looks among messages that are kept up to date elsewhere. */
@@ -35,39 +35,39 @@ export class Passages {
   listen(): () => void {
     const ends = [
       this.#client.on("changed", (message) => {
-        const known = this.known.getState().get(keyOf(message.roomId, message.seq));
+        const known = this.entries.getState().get(keyOf(message.roomId, message.seq));
         if (known && (known.rev ?? 0) < (message.rev ?? 0)) {
           this.#put(message.roomId, message.seq, message);
         }
       }),
       // What changed meanwhile is told to nobody: whoever shows one asks anew.
       this.#client.on("welcome", () => {
-        this.#asked.clear();
-        this.known.setState(new Map(this.known.getState()), true);
+        this.#requested.clear();
+        this.entries.setState(new Map(this.entries.getState()), true);
       }),
     ];
     return () => ends.forEach((end) => void end());
   }
 
   /** Somebody shows this message. */
-  want(roomId: string, seq: number): void {
+  request(roomId: string, seq: number): void {
     const key = keyOf(roomId, seq);
-    if (this.#asked.has(key)) {
+    if (this.#requested.has(key)) {
       return;
     }
-    this.#asked.add(key);
+    this.#requested.add(key);
     const here = this.#find(roomId, seq);
     if (here) {
       this.#put(roomId, seq, here);
     } else {
-      this.#waiting.push([roomId, seq]);
+      this.#queue.push([roomId, seq]);
       this.#pump();
     }
   }
 
   #pump(): void {
-    while (this.#running < AT_ONCE) {
-      const next = this.#waiting.shift();
+    while (this.#running < MAX_CONCURRENT_REQUESTS) {
+      const next = this.#queue.shift();
       if (next === undefined) {
         return;
       }
@@ -91,17 +91,17 @@ export class Passages {
   }
 
   #put(roomId: string, seq: number, message: Message | null): void {
-    const next = new Map(this.known.getState());
+    const next = new Map(this.entries.getState());
     const key = keyOf(roomId, seq);
     next.delete(key);
     next.set(key, message);
     for (const oldest of next.keys()) {
-      if (next.size <= MOST) {
+      if (next.size <= MAX_ENTRIES) {
         break;
       }
       next.delete(oldest);
-      this.#asked.delete(oldest);
+      this.#requested.delete(oldest);
     }
-    this.known.setState(next, true);
+    this.entries.setState(next, true);
   }
 }

@@ -37,7 +37,7 @@ test.each([
   const users = [member("aiko", { displayName: "Aiko Mori" }), member("other", { displayName })];
   const state = {
     ...createChatStore(member(SELF)).getState(),
-    people: new Map(users.map((user) => [user.userId, user])),
+    users: new Map(users.map((user) => [user.userId, user])),
     rooms: new Map([["r1", room()]]),
     members: new Map([["r1", withMembers(NO_MEMBERS, users.slice(0, isMember ? 2 : 1), true)]]),
   };

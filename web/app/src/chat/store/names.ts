@@ -6,18 +6,18 @@ import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";
 
 /** So many people tell a group apart. */
-const SOUGHT = 20;
+const MAX_SEARCH_MEMBERS = 20;
 
 /** For each version of the known users: the ids of all users with the same name, by user id. */
-const indexes = new WeakMap<ChatState["people"], Map<string, string[]>>();
+const indexes = new WeakMap<ChatState["users"], Map<string, string[]>>();
 
-function namesakesOf(people: ChatState["people"], userId: string): readonly string[] | undefined {
-  let index = indexes.get(people);
+function namesakesOf(users: ChatState["users"], userId: string): readonly string[] | undefined {
+  let index = indexes.get(users);
   if (!index) {
     index = new Map();
-    indexes.set(people, index);
+    indexes.set(users, index);
     const byName = new Map<string, string[]>();
-    for (const [id, { displayName }] of people) {
+    for (const [id, { displayName }] of users) {
       // Case, width and invisible characters do not tell two names apart.
       const name = displayName
         .normalize("NFKC")
@@ -37,29 +37,29 @@ function namesakesOf(people: ChatState["people"], userId: string): readonly stri
  * same name. Users that are only known from a search do not count, so searching renames no one.
  */
 export function nameOf(
-  { people, rooms, members, company }: ChatState,
+  { users, rooms, members, groupMembers }: ChatState,
   userId: string,
 ): string | undefined {
-  const user = people.get(userId);
+  const user = users.get(userId);
   const isInRooms = (id: string) =>
     [...rooms.values()].some(
       ({ roomId, peer }) =>
         peer?.userId === id ||
         members.get(roomId)?.byId.has(id) ||
-        company.get(roomId)?.includes(id),
+        groupMembers.get(roomId)?.includes(id),
     );
-  return user?.username && namesakesOf(people, userId)?.some((id) => id !== userId && isInRooms(id))
+  return user?.username && namesakesOf(users, userId)?.some((id) => id !== userId && isInRooms(id))
     ? `${user.displayName} (@${user.username})`
     : user?.displayName;
 }
 
 /** What a room is called: its name, the other person's, or those of who else is in it. */
 export function roomName(room: Room, t: Translate, others: readonly string[] = []): string {
-  return room.name ?? room.peer?.displayName ?? companyName(others, room.membersCount - 1, t);
+  return room.name ?? room.peer?.displayName ?? groupNameOf(others, room.membersCount - 1, t);
 }
 
 /** The first two by name, the rest by number; `count` is how many there are. */
-function companyName(names: readonly string[], count: number, t: Translate): string {
+function groupNameOf(names: readonly string[], count: number, t: Translate): string {
   const [first, second] = names;
   if (first === undefined) {
     return t("room.unnamed");
@@ -73,11 +73,11 @@ function companyName(names: readonly string[], count: number, t: Translate): str
 export function useRoomName(room: Room): string {
   const t = useT();
   const names = useChatState((state) => {
-    const { members, company, self } = state;
+    const { members, groupMembers, self } = state;
     if (room.name !== null || room.peer) {
       return (room.peer && nameOf(state, room.peer.userId)) ?? "";
     }
-    const known = members.get(room.roomId)?.byId.keys() ?? company.get(room.roomId) ?? [];
+    const known = members.get(room.roomId)?.byId.keys() ?? groupMembers.get(room.roomId) ?? [];
     return [...known]
       .filter((userId) => userId !== self.userId)
       .slice(0, 2)
@@ -88,13 +88,13 @@ export function useRoomName(room: Room): string {
 }
 
 /** How a search is told of a room: where it has no name, by those of the others in it. */
-export async function searchedAs(chat: Chat, room: Room): Promise<string> {
+export async function roomSearchTerm(chat: Chat, room: Room): Promise<string> {
   const name = room.name ?? room.peer?.displayName;
   if (name !== undefined) {
     return name;
   }
   const { roomId } = room;
-  const members = await chat.client.api.members(roomId, { limit: SOUGHT }).then(
+  const members = await chat.client.api.members(roomId, { limit: MAX_SEARCH_MEMBERS }).then(
     (page) => page.members,
     () => [...(chat.store.getState().members.get(roomId)?.byId.values() ?? [])],
   );
@@ -113,7 +113,7 @@ export function useName(userId: string): string {
   const name = useChatState((state) => nameOf(state, userId));
   useEffect(() => {
     if (name === undefined) {
-      chat.people.want(userId);
+      chat.users.request(userId);
     }
   }, [chat, name, userId]);
   return name ?? "…";

@@ -6,15 +6,15 @@ import {
   ProblemError,
   type Room,
 } from "@kodama/client";
-import { forget, remember, remembered } from "../../browser/storage";
+import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
 import type { Refresher } from "./refresher";
 import type { RoomList } from "./roomList";
 import { readUpTo, withMentions, withUpdate } from "./rooms";
 import type { ChatStore } from "./store";
-import { find, type Threads } from "./threads";
+import { findThread, type ThreadStore } from "./threads";
 
 /** The most mentions in one request. */
-const BATCH = 200;
+const BATCH_SIZE = 200;
 
 /** The parts of a `Chat` that reads use. */
 export interface ChatParts {
@@ -22,7 +22,7 @@ export interface ChatParts {
   readonly store: ChatStore;
   readonly refresher: Refresher;
   readonly rooms: RoomList;
-  readonly threads: Threads;
+  readonly threads: ThreadStore;
 }
 
 /** What the user has read in one room and the server has not confirmed. */
@@ -39,7 +39,7 @@ interface Pending {
  * Reports what the user has seen: room markers, thread markers and mentions, each independent of the
  * others. A read shows at once, and is kept over outages and reloads until the server has it.
  */
-export class Reads {
+export class ReadTracker {
   /** Rooms in which the user marked a message unread. Nothing in them is read until they are opened again. */
   readonly held = new Set<string>();
   readonly #chat: ChatParts;
@@ -64,7 +64,7 @@ export class Reads {
   /** For signing out. */
   clear(): void {
     this.#pending.clear();
-    forget(this.#key);
+    clearStorage(this.#key);
   }
 
   room(roomId: string, seq: number): void {
@@ -79,7 +79,7 @@ export class Reads {
   thread(roomId: string, rootSeq: number, seq: number): void {
     const { threads, store } = this.#chat;
     const key = `${roomId} ${rootSeq}`;
-    const listed = () => find(threads.list.items, roomId, rootSeq);
+    const listed = () => findThread(threads.list.items, roomId, rootSeq);
     const before = listed();
     if (seq <= Math.max(this.#threadMarkers.get(key) ?? rootSeq, before?.readSeq ?? 0)) {
       return;
@@ -113,7 +113,7 @@ export class Reads {
     const pending = this.#pending.get(roomId);
     if (pending?.seq && pending.seq <= seq) {
       pending.seq = 0;
-      this.#keep(roomId, pending);
+      this.#persist(roomId, pending);
     }
   }
 
@@ -147,8 +147,8 @@ export class Reads {
     const { store, refresher } = this.#chat;
     const pending = this.#pending.get(roomId) ?? { seq: 0, threads: {}, mentions: {} };
     change(pending);
-    if (this.#keep(roomId, pending)) {
-      refresher.soon(`reads ${roomId}`, () => this.#send(roomId));
+    if (this.#persist(roomId, pending)) {
+      refresher.enqueue(`reads ${roomId}`, () => this.#send(roomId));
     }
     store.setState(({ rooms }) => ({
       rooms: withUpdate(rooms, roomId, (room) => this.applyTo(room)),
@@ -170,7 +170,7 @@ export class Reads {
       threads.list.loadSoon();
     }
     for (;;) {
-      const seqs = Object.keys(pending.mentions).slice(0, BATCH).map(Number);
+      const seqs = Object.keys(pending.mentions).slice(0, BATCH_SIZE).map(Number);
       if (seqs.length === 0) {
         break;
       }
@@ -179,22 +179,22 @@ export class Reads {
         delete pending.mentions[seq];
       }
     }
-    this.#keep(roomId, pending);
+    this.#persist(roomId, pending);
     rooms.invalidate(roomId);
   }
 
   /** Stores a room's entry beside those of other tabs. Returns whether it needs an HTTP request. */
-  #keep(roomId: string, pending: Pending): boolean {
+  #persist(roomId: string, pending: Pending): boolean {
     const needsRequest = Object.keys({ ...pending.threads, ...pending.mentions }).length > 0;
     this.#pending.set(roomId, pending);
     const entry = needsRequest || pending.seq > 0 ? pending : undefined;
-    remember(this.#key, JSON.stringify({ ...this.#stored(), [roomId]: entry }));
+    writeStorage(this.#key, JSON.stringify({ ...this.#stored(), [roomId]: entry }));
     return needsRequest;
   }
 
   #stored(): Record<string, Pending> {
     try {
-      return { ...JSON.parse(remembered(this.#key) ?? "{}") };
+      return { ...JSON.parse(readStorage(this.#key) ?? "{}") };
     } catch {
       return {};
     }

@@ -2,21 +2,28 @@ import type { Room } from "@kodama/client";
 import { describe, expect, it } from "vitest";
 import { member, message, OTHER, room, SELF } from "../../../test/values";
 import { parseRoute, pathOf } from "../../browser/router";
-import { byRank, NO_MEMBERS, Readers, retaining, withMemberRead, withMembers } from "./members";
+import {
+  byRank,
+  NO_MEMBERS,
+  ReadCounter,
+  retainMembers,
+  withMemberRead,
+  withMembers,
+} from "./members";
 import {
   byActivity,
-  merged,
+  mergeRoom,
   nextRoom,
   nextUnread,
   type Rooms,
-  withChange,
   withMessage,
   withRead,
+  withRoomChange,
 } from "./rooms";
 import { withTyping } from "./typing";
 
 const withRooms = (known: Rooms, more: readonly Room[]): Rooms =>
-  new Map([...known, ...more.map((one) => [one.roomId, one] as const)]);
+  new Map([...known, ...more.map((room) => [room.roomId, room] as const)]);
 
 const rooms = new Map([["r1", room({ lastSeq: 5, readSeq: 5, lastMessage: message(5) })]]);
 
@@ -61,7 +68,7 @@ describe("rooms", () => {
       lastMessage: message(5),
       name: "renamed",
     });
-    expect(merged(live.get("r1"), stale)).toMatchObject({
+    expect(mergeRoom(live.get("r1"), stale)).toMatchObject({
       name: "renamed",
       lastSeq: 6,
       readSeq: 6,
@@ -71,18 +78,20 @@ describe("rooms", () => {
   });
 
   it("shouldDropARoomThatIsGone", () => {
-    expect(withChange(rooms, { roomId: "r1", change: "removed" }, SELF).size).toBe(0);
-    expect(withChange(rooms, { roomId: "r1", change: "deleted" }, SELF).size).toBe(0);
+    expect(withRoomChange(rooms, { roomId: "r1", change: "removed" }, SELF).size).toBe(0);
+    expect(withRoomChange(rooms, { roomId: "r1", change: "deleted" }, SELF).size).toBe(0);
   });
 
   it("shouldTakeOverOnlyWhatAChangeTells", () => {
-    const renamed = withChange(rooms, { roomId: "r1", change: "updated", name: "new" }, SELF).get(
-      "r1",
-    );
+    const renamed = withRoomChange(
+      rooms,
+      { roomId: "r1", change: "updated", name: "new" },
+      SELF,
+    ).get("r1");
     expect(renamed).toMatchObject({ name: "new", membersCount: 2, role: "member" });
     const other = { roomId: "r1", change: "updated", userId: OTHER, role: "admin" } as const;
-    expect(withChange(rooms, other, SELF).get("r1")?.role).toBe("member");
-    expect(withChange(rooms, { ...other, userId: SELF }, SELF).get("r1")?.role).toBe("admin");
+    expect(withRoomChange(rooms, other, SELF).get("r1")?.role).toBe("member");
+    expect(withRoomChange(rooms, { ...other, userId: SELF }, SELF).get("r1")?.role).toBe("admin");
   });
 
   it("shouldBeSortedByActivity", () => {
@@ -90,12 +99,12 @@ describe("rooms", () => {
       room({ roomId: "r2", createdAt: "2026-02-01T00:00:00.000Z" }),
       room({ roomId: "r3", createdAt: "2025-02-01T00:00:00.000Z" }),
     ]);
-    expect(byActivity(many).map((one) => one.roomId)).toEqual(["r2", "r1", "r3"]);
+    expect(byActivity(many).map((room) => room.roomId)).toEqual(["r2", "r1", "r3"]);
   });
 
   it("shouldNotListAChannelThatIsOnlyLookedAt", () => {
     const looked = withRooms(rooms, [room({ roomId: "r2", role: null })]);
-    expect(byActivity(looked).map((one) => one.roomId)).toEqual(["r1"]);
+    expect(byActivity(looked).map((room) => room.roomId)).toEqual(["r1"]);
   });
 
   it("shouldGoToTheRoomAboveOrBelowAndRoundToWhatIsUnread", () => {
@@ -128,25 +137,25 @@ describe("members", () => {
   );
 
   it("shouldCountReadersWithoutTheSender", () => {
-    const readers = new Readers(list, SELF);
+    const readers = new ReadCounter(list, SELF);
     expect([1, 3, 4, 7, 8].map((seq) => readers.of(seq))).toEqual([2, 2, 1, 1, 0]);
   });
 
   it("shouldMoveMarksOnlyForward", () => {
     const read = withMemberRead(list, { roomId: "r1", userId: "a", seq: 8 });
-    expect(new Readers(read, SELF).of(8)).toBe(1);
+    expect(new ReadCounter(read, SELF).of(8)).toBe(1);
     expect(withMemberRead(read, { roomId: "r1", userId: "a", seq: 5 })).toBe(read);
     expect(withMemberRead(read, { roomId: "r1", userId: "stranger", seq: 5 })).toBe(read);
     expect(withMembers(read, [member("a", { readSeq: 3 })], true).byId.get("a")?.readSeq).toBe(8);
   });
 
   it("shouldForgetWhoLeft", () => {
-    expect([...retaining(list, new Set(["a"])).byId.keys()]).toEqual(["a"]);
-    expect(retaining(list, new Set(list.byId.keys()))).toBe(list);
+    expect([...retainMembers(list, new Set(["a"])).byId.keys()]).toEqual(["a"]);
+    expect(retainMembers(list, new Set(list.byId.keys()))).toBe(list);
   });
 
   it("shouldNameTheOwnerFirst", () => {
-    expect(byRank(list, "en").map((one) => one.userId)).toEqual(["b", "a", SELF]);
+    expect(byRank(list, "en").map((member) => member.userId)).toEqual(["b", "a", SELF]);
   });
 });
 
@@ -154,8 +163,8 @@ describe("typing", () => {
   const signal = { roomId: "r1", userId: OTHER, isTyping: true };
 
   it("shouldKeepTheOrderAndForgetWhoStopped", () => {
-    const one = withTyping(new Map(), signal, SELF);
-    const two = withTyping(one, { ...signal, userId: "u3" }, SELF);
+    const room = withTyping(new Map(), signal, SELF);
+    const two = withTyping(room, { ...signal, userId: "u3" }, SELF);
     expect(two.get("r1")).toEqual([OTHER, "u3"]);
     expect(withTyping(two, signal, SELF)).toBe(two);
     const left = withTyping(two, { ...signal, isTyping: false }, SELF);

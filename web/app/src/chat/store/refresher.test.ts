@@ -22,9 +22,9 @@ function open() {
 test("coalesces tasks with the same key", async () => {
   const { refresher, fire } = open();
   const task = vi.fn(async () => undefined);
-  refresher.soon("a", task);
-  refresher.soon("a", task);
-  refresher.soon("b", task);
+  refresher.enqueue("a", task);
+  refresher.enqueue("a", task);
+  refresher.enqueue("b", task);
   await fire();
   expect(task).toHaveBeenCalledTimes(2);
 });
@@ -32,7 +32,7 @@ test("coalesces tasks with the same key", async () => {
 test("retries with a bounded backoff", async () => {
   vi.spyOn(Math, "random").mockReturnValue(0);
   const { refresher, fire } = open();
-  refresher.soon("a", () => Promise.reject(new Error("unavailable")));
+  refresher.enqueue("a", () => Promise.reject(new Error("unavailable")));
   const delays = [];
   for (let attempt = 0; attempt < 7; attempt++) {
     delays.push(await fire());
@@ -44,7 +44,7 @@ test("keeps tasks while offline", async () => {
   const { refresher, network, fire } = open();
   const task = vi.fn(async () => undefined);
   network.isOnline = false;
-  refresher.soon("a", task);
+  refresher.enqueue("a", task);
   await fire();
   expect(task).not.toHaveBeenCalled();
   network.isOnline = true;
@@ -56,7 +56,7 @@ test("lets a task see that a newer one has started", () => {
   const { refresher } = open();
   const checks: (() => boolean)[] = [];
   const task = async (isLatest: () => boolean) => checks.push(isLatest);
-  void refresher.now("a", task);
-  void refresher.now("a", task);
+  void refresher.runNow("a", task);
+  void refresher.runNow("a", task);
   expect(checks.map((isLatest) => isLatest())).toEqual([false, true]);
 });

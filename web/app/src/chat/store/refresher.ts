@@ -24,7 +24,7 @@ export class Refresher {
     this.#schedule = schedule;
   }
 
-  soon(key: string, task: Task): void {
+  enqueue(key: string, task: Task): void {
     this.#waiting.set(key, task);
     if (!this.#isScheduled) {
       this.#isScheduled = true;
@@ -34,7 +34,7 @@ export class Refresher {
   }
 
   /** Replaces the waiting task. Rejects if the first attempt fails; callers may ignore that. */
-  now(key: string, task: Task): Promise<unknown> {
+  runNow(key: string, task: Task): Promise<unknown> {
     const attempt = {};
     const isLatest = () => this.#latest.get(key) === attempt;
     this.cancel(key);
@@ -47,7 +47,7 @@ export class Refresher {
       () => {
         if (isLatest()) {
           this.#failedRounds += this.#isScheduled ? 0 : 1;
-          this.soon(key, this.#waiting.get(key) ?? task);
+          this.enqueue(key, this.#waiting.get(key) ?? task);
         }
       },
     );
@@ -63,7 +63,7 @@ export class Refresher {
     this.#isScheduled = false;
     if (this.#isOnline()) {
       for (const [key, task] of [...this.#waiting]) {
-        void this.now(key, task);
+        void this.runNow(key, task);
       }
     }
   }

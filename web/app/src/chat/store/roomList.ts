@@ -1,20 +1,20 @@
 import { type KodamaApi, type NewRoom, ProblemError, type Room, type User } from "@kodama/client";
 import type { Refresher } from "./refresher";
-import { merged, without } from "./rooms";
-import { heardSince } from "./snapshot";
+import { mergeRoom, withoutRoom } from "./rooms";
+import { roomsChangedSince } from "./snapshot";
 import type { ChatStore } from "./store";
-import type { People } from "./users";
+import type { UserCache } from "./users";
 
-const FOUND = 20;
+const SEARCH_LIMIT = 20;
 /** The counts cover the loaded rooms, so at least this many are loaded without scrolling. */
-const EAGER = 1_000;
-const LARGEST_PAGE = 500;
+const MIN_LOADED_ROOMS = 1_000;
+const MAX_PAGE_SIZE = 500;
 
 /** This person's rooms: read into the store, made, entered and left. */
 export class RoomList {
   readonly #api: KodamaApi;
   readonly #store: ChatStore;
-  readonly #people: People;
+  readonly #users: UserCache;
   /** Rooms that this tab is leaving or deleting: that needs no telling. */
   readonly #leaving = new Set<string>();
 
@@ -29,7 +29,7 @@ export class RoomList {
   constructor(
     api: KodamaApi,
     store: ChatStore,
-    people: People,
+    users: UserCache,
     refresher: Refresher,
     withPendingReads: (room: Room) => Room,
   ) {
@@ -37,7 +37,7 @@ export class RoomList {
     this.#withPendingReads = withPendingReads;
     this.#api = api;
     this.#store = store;
-    this.#people = people;
+    this.#users = users;
   }
 
   /** Whether this tab gave the room up by itself. */
@@ -57,10 +57,10 @@ export class RoomList {
   }
 
   /** Fetches the room soon, unless the user reads it to its end first. */
-  doubtCount(roomId: string, isInDoubt: boolean): void {
+  verifyUnreadCount(roomId: string, isInDoubt: boolean): void {
     const key = `count ${roomId}`;
     if (isInDoubt) {
-      this.#refresher.soon(key, () => this.loadOne(roomId));
+      this.#refresher.enqueue(key, () => this.loadOne(roomId));
     } else {
       this.#refresher.cancel(key);
     }
@@ -69,7 +69,7 @@ export class RoomList {
   /** Fetches the room list. A failure is retried. */
   async load(): Promise<void> {
     try {
-      await this.#refresher.now("rooms", this.#fetchAll);
+      await this.#refresher.runNow("rooms", this.#fetchAll);
     } catch {
       this.#store.setState((state) => ({
         roomsStatus: state.roomsStatus === "ready" ? "ready" : "failed",
@@ -78,23 +78,23 @@ export class RoomList {
   }
 
   loadSoon(): void {
-    this.#refresher.soon("rooms", this.#fetchAll);
+    this.#refresher.enqueue("rooms", this.#fetchAll);
   }
 
   readonly #fetchAll = async (): Promise<void> => {
     const store = this.#store;
-    const wanted = Math.max(EAGER, store.getState().rooms.size);
+    const requested = Math.max(MIN_LOADED_ROOMS, store.getState().rooms.size);
     const listed = new Set<string>();
     let cursor: string | undefined;
     do {
       const accept = this.#begin();
-      const page = await this.#api.rooms(cursor ? { cursor, limit: LARGEST_PAGE } : {});
+      const page = await this.#api.rooms(cursor ? { cursor, limit: MAX_PAGE_SIZE } : {});
       accept(page.rooms, true);
       cursor = page.nextCursor;
       for (const { roomId } of page.rooms) {
         listed.add(roomId);
       }
-    } while (cursor !== undefined && listed.size < wanted);
+    } while (cursor !== undefined && listed.size < requested);
     store.setState({ roomsCursor: cursor });
     for (const { roomId, role } of store.getState().rooms.values()) {
       if (role !== null && !listed.has(roomId)) {
@@ -124,7 +124,7 @@ export class RoomList {
       return [];
     }
     const accept = this.#begin();
-    const { rooms } = await this.#api.rooms({ query, limit: FOUND }, { signal });
+    const { rooms } = await this.#api.rooms({ query, limit: SEARCH_LIMIT }, { signal });
     accept(rooms);
     return rooms;
   }
@@ -132,13 +132,13 @@ export class RoomList {
   /** Reads one room; one that is not there for this person is remembered as absent. A failure is retried. */
   async loadOne(roomId: string): Promise<void> {
     await this.#refresher
-      .now(`room ${roomId}`, () => this.#fetchOne(roomId))
+      .runNow(`room ${roomId}`, () => this.#fetchOne(roomId))
       .catch(() => undefined);
   }
 
   #refetch(roomId: string): void {
-    this.doubtCount(roomId, false);
-    this.#refresher.soon(`room ${roomId}`, () => this.#fetchOne(roomId));
+    this.verifyUnreadCount(roomId, false);
+    this.#refresher.enqueue(`room ${roomId}`, () => this.#fetchOne(roomId));
   }
 
   async #fetchOne(roomId: string): Promise<void> {
@@ -156,8 +156,8 @@ export class RoomList {
       }
       this.#fetchedAt.set(roomId, startedAt);
       this.#store.setState((state) => ({
-        rooms: without(state.rooms, roomId),
-        absent: new Set(state.absent).add(roomId),
+        rooms: withoutRoom(state.rooms, roomId),
+        missingRooms: new Set(state.missingRooms).add(roomId),
       }));
     }
   }
@@ -172,9 +172,9 @@ export class RoomList {
     const before = store.getState().rooms;
     return (fresh, isList) => {
       const state = store.getState();
-      const { lastVisit } = state;
-      const rooms = new Map(isList ? heardSince(state.rooms, lastVisit) : state.rooms);
-      const absent = new Set(state.absent);
+      const { snapshot } = state;
+      const rooms = new Map(isList ? roomsChangedSince(state.rooms, snapshot) : state.rooms);
+      const missing = new Set(state.missingRooms);
       for (const room of fresh) {
         const { roomId } = room;
         if ((this.#fetchedAt.get(roomId) ?? 0) > startedAt) {
@@ -186,16 +186,20 @@ export class RoomList {
         if (isStale || isBehind) {
           this.#refetch(roomId);
         }
-        if (isStale && before.has(roomId) && !lastVisit) {
+        if (isStale && before.has(roomId) && !snapshot) {
           continue;
         }
         this.#fetchedAt.set(roomId, startedAt);
-        absent.delete(roomId);
+        missing.delete(roomId);
         const next = this.#withPendingReads(room);
-        rooms.set(roomId, isBehind ? merged(known, next) : next);
+        rooms.set(roomId, isBehind ? mergeRoom(known, next) : next);
       }
-      store.setState({ rooms, absent, ...(isList && { roomsStatus: "ready", lastVisit: null }) });
-      this.#people.learn(fresh.flatMap(({ roomId }) => rooms.get(roomId)?.peer ?? []));
+      store.setState({
+        rooms,
+        missingRooms: missing,
+        ...(isList && { roomsStatus: "ready", snapshot: null }),
+      });
+      this.#users.update(fresh.flatMap(({ roomId }) => rooms.get(roomId)?.peer ?? []));
     };
   }
 
@@ -241,7 +245,7 @@ export class RoomList {
     if (this.#store.getState().rooms.has(roomId)) {
       // The event is still on its way, or the user has been added again.
       this.invalidate(roomId);
-      this.#store.setState((state) => ({ rooms: without(state.rooms, roomId) }));
+      this.#store.setState((state) => ({ rooms: withoutRoom(state.rooms, roomId) }));
     }
   }
 

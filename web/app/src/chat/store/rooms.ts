@@ -17,7 +17,7 @@ import { mentionsUser } from "./mentions";
 export type Rooms = ReadonlyMap<string, Room>;
 
 /** Combines a room with a response that live events have overtaken: positions only move forward. */
-export function merged(known: Room | undefined, fresh: Room): Room {
+export function mergeRoom(known: Room | undefined, fresh: Room): Room {
   if (known === undefined) {
     return fresh;
   }
@@ -32,7 +32,7 @@ export function merged(known: Room | undefined, fresh: Room): Room {
     readSeq: Math.max(known.readSeq, fresh.readSeq),
     ...(lastMessage === undefined ? {} : { lastMessage }),
   };
-  return isOvertaken ? { ...room, unread: Math.min(known.unread, left(room)) } : room;
+  return isOvertaken ? { ...room, unread: Math.min(known.unread, maxUnread(room)) } : room;
 }
 
 /** Counts a live message. The user's own message is not counted, because its read marker usually follows. */
@@ -62,7 +62,7 @@ export function withMentions(room: Room, mentions: readonly UnreadMention[]): Ro
 }
 
 /** The newest message of a room is another now. */
-export function withChanged(rooms: Rooms, message: Message): Rooms {
+export function withChangedMessage(rooms: Rooms, message: Message): Rooms {
   const room = rooms.get(message.roomId);
   const last = room?.lastMessage;
   return room && last?.seq === message.seq && (last.rev ?? 0) < (message.rev ?? 0)
@@ -78,7 +78,7 @@ export function readUpTo(room: Room, seq: number): Room {
   const read = { ...room, readSeq: seq };
   // What follows the newest message that the room shows stands in threads.
   const isRead = seq >= (room.lastMessage?.seq ?? room.lastSeq);
-  return { ...read, unread: isRead ? 0 : Math.min(room.unread, left(read)) };
+  return { ...read, unread: isRead ? 0 : Math.min(room.unread, maxUnread(read)) };
 }
 
 /** Somebody has read; only the reader's own marks, from any of their devices, count here. */
@@ -100,13 +100,13 @@ export function withUnread(rooms: Rooms, { roomId, readSeq, unread }: MarkedUnre
 }
 
 /** A change the server told of a room; `added` and `updated` are then fetched whole. */
-export function withChange(rooms: Rooms, change: RoomChange, selfId: string): Rooms {
+export function withRoomChange(rooms: Rooms, change: RoomChange, selfId: string): Rooms {
   const room = rooms.get(change.roomId);
   if (room === undefined) {
     return rooms;
   }
   if (change.change === "removed" || change.change === "deleted") {
-    return without(rooms, change.roomId);
+    return withoutRoom(rooms, change.roomId);
   }
   return replaced(rooms, {
     ...room,
@@ -118,7 +118,7 @@ export function withChange(rooms: Rooms, change: RoomChange, selfId: string): Ro
   });
 }
 
-export function without(rooms: Rooms, roomId: string): Rooms {
+export function withoutRoom(rooms: Rooms, roomId: string): Rooms {
   if (!rooms.has(roomId)) {
     return rooms;
   }
@@ -168,6 +168,6 @@ function replaced(rooms: Rooms, room: Room): Rooms {
 }
 
 /** How many messages can be unread at most; the server leaves out those that need no reading. */
-function left({ lastSeq, readSeq }: Room): number {
+function maxUnread({ lastSeq, readSeq }: Room): number {
   return Math.max(0, lastSeq - readSeq);
 }

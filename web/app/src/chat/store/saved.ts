@@ -1,13 +1,13 @@
 import type { KodamaApi, LocalChanges, Message } from "@kodama/client";
-import { withState } from "./messageUpdates";
+import { withUpdatedMessage } from "./messageUpdates";
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 
 /** As many are known at once; who keeps more finds the others in the list, page by page. */
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 /** The messages that this person keeps for later, saved last first. */
-export class Saved {
+export class SavedMessageStore {
   readonly #changes: Pick<LocalChanges, "save" | "unsave" | "pending">;
   readonly list: ServerList<Message>;
 
@@ -18,13 +18,13 @@ export class Saved {
   ) {
     this.#changes = changes;
     this.list = new ServerList("saved", refresher, async (cursor) => {
-      const { messages, nextCursor } = await api.savedMessages({ limit: PAGE, cursor });
+      const { messages, nextCursor } = await api.savedMessages({ limit: PAGE_SIZE, cursor });
       return { items: this.#withPending(messages, cursor === undefined), nextCursor };
     });
   }
 
   has(messageId: string): boolean {
-    return this.list.items.some((one) => one.messageId === messageId);
+    return this.list.items.some((message) => message.messageId === messageId);
   }
 
   /** Keeps a message, or lets it go: at once here, and on the server as soon as that is possible. */
@@ -40,7 +40,7 @@ export class Saved {
       this.list.loadSoon(); // The next page moves up.
     }
     this.list.change((messages) =>
-      withState(messages, message).filter(({ messageType }) => messageType !== "deleted"),
+      withUpdatedMessage(messages, message).filter(({ messageType }) => messageType !== "deleted"),
     );
   }
 
@@ -53,7 +53,7 @@ export class Saved {
       }
       const isIt = ({ messageId }: Message) => messageId === deed.messageId;
       const known = list.find(isIt) ?? this.list.items.find(isIt);
-      list = list.filter((one) => !isIt(one));
+      list = list.filter((message) => !isIt(message));
       if (deed.kind === "save" && isBeginning && known) {
         list = [known, ...list];
       }

@@ -3,7 +3,7 @@ import { createStore } from "zustand/vanilla";
 import type { Refresher } from "./refresher";
 
 /** A list of the server's, as far as it is loaded. */
-export interface Listed<T> {
+export interface ListState<T> {
   readonly items: readonly T[];
   /** Where its next page begins; absent when all of it is here. */
   readonly cursor?: string | undefined;
@@ -17,7 +17,7 @@ type Update<T> = (items: readonly T[]) => readonly T[];
 
 /** Something of a person's own that the server keeps for all their devices; null until it was asked for. */
 export class ServerList<T> {
-  readonly store = createStore<{ readonly list: Listed<T> | null }>(() => ({ list: null }));
+  readonly store = createStore<{ readonly list: ListState<T> | null }>(() => ({ list: null }));
   readonly #read: Read<T>;
   readonly #key: string;
   readonly #refresher: Refresher;
@@ -32,17 +32,17 @@ export class ServerList<T> {
   }
 
   get items(): readonly T[] {
-    return this.store.getState().list?.items ?? NOTHING;
+    return this.store.getState().list?.items ?? EMPTY;
   }
 
   loadSoon(): void {
-    this.#refresher.soon(this.#key, this.#fetch);
+    this.#refresher.enqueue(this.#key, this.#fetch);
   }
 
   /** Fetches the loaded pages again, and with `more` the next one too. */
   load(more = false): Promise<unknown> {
     this.#pages += Number(more);
-    return this.#refresher.now(this.#key, this.#fetch);
+    return this.#refresher.runNow(this.#key, this.#fetch);
   }
 
   /** Applies a known change. It must be idempotent: it is also applied to a response in flight. */
@@ -80,8 +80,8 @@ export class ServerList<T> {
 }
 
 /** A part of what is loaded, or what follows from it; the same until that is another. */
-export function useListed<T, R>(list: ServerList<T>, part: (items: readonly T[]) => R): R {
-  return useStore(list.store, (state) => part(state.list?.items ?? NOTHING));
+export function useServerList<T, R>(list: ServerList<T>, part: (items: readonly T[]) => R): R {
+  return useStore(list.store, (state) => part(state.list?.items ?? EMPTY));
 }
 
-const NOTHING: readonly never[] = [];
+const EMPTY: readonly never[] = [];

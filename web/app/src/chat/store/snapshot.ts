@@ -1,34 +1,34 @@
 import type { Message, Room, TimelineView, User } from "@kodama/client";
-import { LAST_VISIT, remember, remembered } from "../../browser/storage";
+import { readStorage, SNAPSHOT_KEY, writeStorage } from "../../browser/storage";
 import { byActivity, type Rooms } from "./rooms";
 
 /** Another build of the page may think of rooms and messages in another way. */
 const BUILD = import.meta.url;
-const MOST_ROOMS = 100;
-const MOST_MESSAGES = 50;
+const MAX_ROOMS = 100;
+const MAX_MESSAGES = 50;
 
 /** The conversation that was open, read to its end. */
-export interface LastTalk {
+export interface ConversationSnapshot {
   readonly roomId: string;
   readonly messages: readonly Message[];
 }
 
 /** What somebody saw when they last left the page. It is there at once, until the server has answered. */
-export interface LastVisit {
+export interface Snapshot {
   readonly userId: string;
   readonly rooms: readonly Room[];
-  readonly talk: LastTalk | null;
+  readonly conversation: ConversationSnapshot | null;
   /** Who wrote in it, and whom rooms are called after. */
-  readonly people: readonly User[];
+  readonly users: readonly User[];
   /** What the list of rooms does not tell: it is asked for again, once the list is there. */
-  readonly company: readonly (readonly [string, readonly string[]])[];
+  readonly groupMembers: readonly (readonly [string, readonly string[]])[];
 }
 
 /**
  * Calls back whenever somebody leaves the page, and again when a page in the background ends: what was
  * deleted meanwhile is not to be seen on the next visit. Returns what ends that.
  */
-export function whenLeft(keep: () => void): () => void {
+export function onPageLeave(keep: () => void): () => void {
   const left = () => {
     if (document.visibilityState === "hidden") {
       keep();
@@ -43,61 +43,66 @@ export function whenLeft(keep: () => void): () => void {
 }
 
 /** What the next visit begins with. */
-export function keepLastVisit(
+export function saveSnapshot(
   {
     self,
     rooms,
-    people,
-    company,
+    users,
+    groupMembers,
   }: {
     readonly self: User;
     readonly rooms: Rooms;
-    readonly people: ReadonlyMap<string, User>;
-    readonly company: ReadonlyMap<string, readonly string[]>;
+    readonly users: ReadonlyMap<string, User>;
+    readonly groupMembers: ReadonlyMap<string, readonly string[]>;
   },
   open: { readonly roomId: string; readonly view: TimelineView } | null,
 ): void {
-  const talk = open && talkOf(rooms.get(open.roomId), open.view);
-  const kept = byActivity(rooms).slice(0, MOST_ROOMS);
-  const others = [...company].filter(([roomId]) => kept.some((room) => room.roomId === roomId));
+  const conversation = open && conversationOf(rooms.get(open.roomId), open.view);
+  const stored = byActivity(rooms).slice(0, MAX_ROOMS);
+  const members = [...groupMembers].filter(([roomId]) =>
+    stored.some((room) => room.roomId === roomId),
+  );
   const named = new Set([
-    ...(talk?.messages.map(({ userId }) => userId) ?? []),
-    ...others.flatMap(([, userIds]) => userIds),
+    ...(conversation?.messages.map(({ userId }) => userId) ?? []),
+    ...members.flatMap(([, userIds]) => userIds),
   ]);
-  const visit: LastVisit = {
+  const visit: Snapshot = {
     userId: self.userId,
-    rooms: kept,
-    talk,
-    people: [...named].flatMap((userId) => people.get(userId) ?? []),
-    company: others,
+    rooms: stored,
+    conversation,
+    users: [...named].flatMap((userId) => users.get(userId) ?? []),
+    groupMembers: members,
   };
-  remember(LAST_VISIT, JSON.stringify({ build: BUILD, visit }));
+  writeStorage(SNAPSHOT_KEY, JSON.stringify({ build: BUILD, visit }));
 }
 
 /** That of this person, if it was the last in this browser. */
-export function lastVisitOf(userId: string): LastVisit | null {
+export function loadSnapshot(userId: string): Snapshot | null {
   try {
-    const { build, visit } = JSON.parse(remembered(LAST_VISIT) ?? "{}");
+    const { build, visit } = JSON.parse(readStorage(SNAPSHOT_KEY) ?? "{}");
     return build === BUILD && visit.userId === userId ? visit : null;
   } catch {
     return null; // It was cut short, or somebody else's.
   }
 }
 
-export function forgetLastVisit(): void {
-  remember(LAST_VISIT, null);
+export function clearSnapshot(): void {
+  writeStorage(SNAPSHOT_KEY, null);
 }
 
 /** The rooms of which something was heard since. */
-export function heardSince(rooms: Rooms, visit: LastVisit | null): Rooms {
-  const kept = new Set(visit?.rooms);
-  return kept.size === 0 ? rooms : new Map([...rooms].filter(([, room]) => !kept.has(room)));
+export function roomsChangedSince(rooms: Rooms, visit: Snapshot | null): Rooms {
+  const stored = new Set(visit?.rooms);
+  return stored.size === 0 ? rooms : new Map([...rooms].filter(([, room]) => !stored.has(room)));
 }
 
 /** Nothing where something is unread: that is to be seen from its beginning. */
-function talkOf(room: Room | undefined, { status, messages }: TimelineView): LastTalk | null {
+function conversationOf(
+  room: Room | undefined,
+  { status, messages }: TimelineView,
+): ConversationSnapshot | null {
   const isRead = room?.unread === 0 && messages.at(-1)?.seq === room.lastSeq;
   return room && isRead && status === "ready"
-    ? { roomId: room.roomId, messages: messages.slice(-MOST_MESSAGES) }
+    ? { roomId: room.roomId, messages: messages.slice(-MAX_MESSAGES) }
     : null;
 }

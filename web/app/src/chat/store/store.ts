@@ -10,17 +10,17 @@ import type {
 import { createStore } from "zustand/vanilla";
 import type { MemberList } from "./members";
 import type { Rooms } from "./rooms";
-import type { LastVisit } from "./snapshot";
+import type { Snapshot } from "./snapshot";
 
 /** Something to tell the person in passing; `key` makes each one be told anew. */
-export interface Notice {
+export interface Toast {
   readonly key: number;
   readonly text: string;
 }
 
 /** What a program told this person alone when they ran a command; gone with the page. */
-export interface Told extends Omit<RoomEvent, "kind"> {
-  readonly kind: "told";
+export interface CommandResponse extends Omit<RoomEvent, "kind"> {
+  readonly kind: "commandResponse";
   /** The command as it was written. */
   readonly command: string;
   readonly text: string;
@@ -38,14 +38,14 @@ export interface ChatState {
   readonly rooms: Rooms;
   readonly roomsStatus: "loading" | "ready" | "failed";
   /** What the rooms are from until the server has told of them; null from then on. */
-  readonly lastVisit: LastVisit | null;
+  readonly snapshot: Snapshot | null;
   /** Where the next page of rooms begins; absent when all are there. */
   readonly roomsCursor: string | undefined;
   /** Rooms that were asked for and are not there, or not for this person. */
-  readonly absent: ReadonlySet<string>;
+  readonly missingRooms: ReadonlySet<string>;
 
   /** Some of the others in groups without a name, by room. */
-  readonly company: ReadonlyMap<string, readonly string[]>;
+  readonly groupMembers: ReadonlyMap<string, readonly string[]>;
   /** The user's general settings; null until loaded. Each room carries its own. */
   readonly notificationSettings: NotificationSettings | null;
 
@@ -53,38 +53,38 @@ export interface ChatState {
   readonly quoted: ReadonlyMap<string, Message>;
 
   /** What programs told this person alone, by room. */
-  readonly told: ReadonlyMap<string, readonly Told[]>;
+  readonly commandResponses: ReadonlyMap<string, readonly CommandResponse[]>;
 
   readonly members: ReadonlyMap<string, MemberList>;
   /** People whose names are known, by id. */
-  readonly people: ReadonlyMap<string, User>;
+  readonly users: ReadonlyMap<string, User>;
   readonly presence: ReadonlyMap<string, UserPresence>;
   /** Who is typing, by room, in the order they began. */
   readonly typing: ReadonlyMap<string, readonly string[]>;
-  readonly notice: Notice | null;
+  readonly toast: Toast | null;
 }
 
 export type ChatStore = ReturnType<typeof createChatStore>;
 
-export function createChatStore(self: Self, lastVisit: LastVisit | null = null) {
+export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
   return createStore<ChatState>(() => ({
     self,
     connection: { status: "idle" },
     wasOnline: false,
     maxContent: 4000,
-    rooms: new Map(lastVisit?.rooms.map((room) => [room.roomId, room])),
+    rooms: new Map(snapshot?.rooms.map((room) => [room.roomId, room])),
     roomsStatus: "loading",
-    lastVisit,
+    snapshot,
     roomsCursor: undefined,
-    absent: new Set(),
-    company: new Map(lastVisit?.company),
+    missingRooms: new Set(),
+    groupMembers: new Map(snapshot?.groupMembers),
     notificationSettings: null,
     quoted: new Map(),
-    told: new Map(),
+    commandResponses: new Map(),
     members: new Map(),
-    people: new Map([...(lastVisit?.people ?? []), self].map((one) => [one.userId, one])),
+    users: new Map([...(snapshot?.users ?? []), self].map((user) => [user.userId, user])),
     presence: new Map(),
     typing: new Map(),
-    notice: null,
+    toast: null,
   }));
 }

@@ -2,10 +2,10 @@ import type { FollowedThread, KodamaApi, LocalChanges, Message } from "@kodama/c
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
 /** The threads that this person follows, answered last first, with what is new in each. */
-export class Threads {
+export class ThreadStore {
   readonly #changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">;
   readonly #selfId: string;
   /** Unlisted threads for which a reply has already caused a refetch: the user does not follow them. */
@@ -21,7 +21,7 @@ export class Threads {
     this.#changes = changes;
     this.#selfId = selfId;
     this.list = new ServerList("threads", refresher, async (cursor) => {
-      const { threads, nextCursor } = await api.threads.list({ limit: PAGE, cursor });
+      const { threads, nextCursor } = await api.threads.list({ limit: PAGE_SIZE, cursor });
       for (const { message } of threads) {
         this.#unfollowed.delete(`${message.roomId} ${message.seq}`);
       }
@@ -36,13 +36,13 @@ export class Threads {
   }
 
   /** Refetches the list if a new message may be a reply in a followed thread, and returns whether it may. */
-  heard({ threadSeq, roomId, userId }: Message): boolean {
+  onMessage({ threadSeq, roomId, userId }: Message): boolean {
     const key = `${roomId} ${threadSeq}`;
     const matters =
       threadSeq !== undefined &&
       (userId === this.#selfId ||
         !this.#unfollowed.has(key) ||
-        find(this.list.items, roomId, threadSeq) !== undefined);
+        findThread(this.list.items, roomId, threadSeq) !== undefined);
     if (matters) {
       this.#unfollowed.add(key);
       this.list.loadSoon();
@@ -71,7 +71,7 @@ export class Threads {
   /** Follows a thread or no longer: at once here, and on the server as soon as that is possible. */
   follow(root: Message, follows: boolean): void {
     this.#changes[follows ? "follow" : "unfollow"](root);
-    const known = find(this.list.items, root.roomId, root.seq);
+    const known = findThread(this.list.items, root.roomId, root.seq);
     const readSeq = root.replies?.lastSeq ?? root.seq;
     this.list.change((threads) => [
       ...(follows ? [known ?? { message: root, unread: 0, readSeq }] : []),
@@ -86,10 +86,10 @@ export class Threads {
   ): readonly FollowedThread[] {
     let list = threads;
     for (const { roomId, seq, deed } of this.#changes.pending.get()) {
-      const known = find(list, roomId, seq);
-      const here = find(this.list.items, roomId, seq);
+      const known = findThread(list, roomId, seq);
+      const here = findThread(this.list.items, roomId, seq);
       if (deed.kind === "unfollow") {
-        list = list.filter((one) => one !== known);
+        list = list.filter((thread) => thread !== known);
       } else if (deed.kind === "follow" && isBeginning && here && !known) {
         list = [here, ...list];
       }
@@ -99,14 +99,14 @@ export class Threads {
 
   #update(roomId: string, rootSeq: number, next: (thread: FollowedThread) => FollowedThread): void {
     this.list.change((threads) => {
-      const known = find(threads, roomId, rootSeq);
-      return known ? threads.map((one) => (one === known ? next(one) : one)) : threads;
+      const known = findThread(threads, roomId, rootSeq);
+      return known ? threads.map((thread) => (thread === known ? next(thread) : thread)) : threads;
     });
   }
 }
 
 /** A thread among those that are followed. */
-export function find(
+export function findThread(
   threads: readonly FollowedThread[],
   roomId: string,
   rootSeq: number,

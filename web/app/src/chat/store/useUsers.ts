@@ -4,15 +4,15 @@ import { useChat, useChatState } from "../context";
 import { nameOf } from "./names";
 
 /** The people of these ids, as far as their names are known; the others are asked for. */
-export function usePeople(
+export function useUsers(
   userIds: readonly string[],
 ): readonly Pick<User, "userId" | "displayName">[] {
   const chat = useChat();
-  const known = useChatState((state) => state.people);
+  const known = useChatState((state) => state.users);
   useEffect(() => {
     for (const userId of userIds) {
       if (!known.has(userId)) {
-        chat.people.want(userId);
+        chat.users.request(userId);
       }
     }
   }, [chat, known, userIds]);

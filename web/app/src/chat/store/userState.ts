@@ -1,15 +1,15 @@
 import { isInRoom, type Message, type PendingChange, type StateChange } from "@kodama/client";
-import { isUnreadMention, type Mentions, mentionsUser } from "./mentions";
-import type { ChatParts, Reads } from "./readTracker";
-import { type Rooms, withChanged, withMessage, withRead, withUnread } from "./rooms";
-import type { Saved } from "./saved";
-import type { People } from "./users";
+import { isUnreadMention, type MentionStore, mentionsUser } from "./mentions";
+import type { ChatParts, ReadTracker } from "./readTracker";
+import { type Rooms, withChangedMessage, withMessage, withRead, withUnread } from "./rooms";
+import type { SavedMessageStore } from "./saved";
+import type { UserCache } from "./users";
 
-interface OwnStateParts extends ChatParts {
-  readonly reads: Reads;
-  readonly mentions: Mentions;
-  readonly saved: Saved;
-  readonly people: People;
+interface UserStateParts extends ChatParts {
+  readonly reads: ReadTracker;
+  readonly mentions: MentionStore;
+  readonly saved: SavedMessageStore;
+  readonly users: UserCache;
 }
 
 /**
@@ -17,7 +17,7 @@ interface OwnStateParts extends ChatParts {
  * settings and profile. A plain message is counted here. Every event whose result only the server knows
  * causes a refetch. Returns the functions that stop listening.
  */
-export function followOwnState(chat: OwnStateParts): (() => void)[] {
+export function syncUserState(chat: UserStateParts): (() => void)[] {
   const { client, store, refresher, rooms, reads, threads, mentions, saved } = chat;
   const selfId = client.userId;
   const roomOf = (roomId: string) => store.getState().rooms.get(roomId);
@@ -25,17 +25,17 @@ export function followOwnState(chat: OwnStateParts): (() => void)[] {
     store.setState((state) => ({ rooms: next(state.rooms) }));
 
   function loadSelf(): void {
-    void refresher.now("self", async (isLatest) => {
+    void refresher.runNow("self", async (isLatest) => {
       const self = await client.api.me();
       if (isLatest()) {
         store.setState({ self });
-        chat.people.learn([self]);
+        chat.users.update([self]);
       }
     });
   }
 
   function loadSettings(): void {
-    void refresher.now("settings", async (isLatest) => {
+    void refresher.runNow("settings", async (isLatest) => {
       const notificationSettings = await client.api.notificationSettings();
       if (isLatest()) {
         store.setState({ notificationSettings });
@@ -66,13 +66,13 @@ export function followOwnState(chat: OwnStateParts): (() => void)[] {
     const room = roomOf(roomId);
     update((all) => withMessage(all, message, selfId));
     mentions.changed(message);
-    const isFollowed = threads.heard(message);
+    const isFollowed = threads.onMessage(message);
     if (!room) {
       void rooms.loadOne(roomId);
     } else if (isFollowed || mentionsUser(message, selfId) || seq > room.lastSeq + 1) {
       rooms.invalidate(roomId);
     } else if (message.userId === selfId) {
-      rooms.doubtCount(roomId, true);
+      rooms.verifyUnreadCount(roomId, true);
     }
   }
 
@@ -80,7 +80,7 @@ export function followOwnState(chat: OwnStateParts): (() => void)[] {
     const { roomId, seq } = message;
     const room = roomOf(roomId);
     const isDeleted = message.messageType === "deleted";
-    update((all) => withChanged(all, message));
+    update((all) => withChangedMessage(all, message));
     for (const list of [saved, threads, mentions]) {
       list.changed(message);
     }
@@ -161,7 +161,10 @@ export function followOwnState(chat: OwnStateParts): (() => void)[] {
         rooms.touch(roomId);
         update((all) => withRead(all, mark, selfId));
         const room = roomOf(roomId);
-        rooms.doubtCount(roomId, !!room && room.readSeq < (room.lastMessage?.seq ?? room.lastSeq));
+        rooms.verifyUnreadCount(
+          roomId,
+          !!room && room.readSeq < (room.lastMessage?.seq ?? room.lastSeq),
+        );
       }
     }),
     client.on("unread", (mark) => {

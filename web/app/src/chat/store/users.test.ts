@@ -4,7 +4,7 @@ import { until } from "../../../test/until";
 import { member, OTHER, room, SELF } from "../../../test/values";
 import { NO_MEMBERS, withMembers } from "./members";
 import { createChatStore } from "./store";
-import { People } from "./users";
+import { UserCache } from "./users";
 
 const looking = (displayName: string, more: Partial<User> = {}): User => ({
   userId: OTHER,
@@ -16,26 +16,26 @@ const looking = (displayName: string, more: Partial<User> = {}): User => ({
 function setUp() {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   const user = vi.fn(async () => looking("Ken"));
-  return { store, user, people: new People({ user, findUsers: async () => [] }, store) };
+  return { store, user, users: new UserCache({ user, findUsers: async () => [] }, store) };
 }
 
 it("shouldReadAgainAfterAnAbsenceWhoWasReadOneByOne", async () => {
-  const { store, user, people } = setUp();
-  people.want(OTHER);
-  people.want(OTHER);
-  await until(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Ken"));
+  const { store, user, users } = setUp();
+  users.request(OTHER);
+  users.request(OTHER);
+  await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Ken"));
   expect(user).toHaveBeenCalledOnce();
 
   user.mockResolvedValue(looking("Kenji"));
-  people.catchUp();
+  users.catchUp();
 
-  await until(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Kenji"));
+  await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Kenji"));
 });
 
 it("shouldShowANewLookWhereverTheOldOneStood", () => {
-  const { store, people } = setUp();
+  const { store, users } = setUp();
   const before = looking("Kenji", { status: { text: "away" } });
-  people.learn([before]);
+  users.update([before]);
   const direct = room({ roomType: "direct", name: null, peer: before });
   store.setState({
     rooms: new Map([[direct.roomId, direct]]),
@@ -44,7 +44,7 @@ it("shouldShowANewLookWhereverTheOldOneStood", () => {
     ]),
   });
 
-  people.learn([looking("Ken", { pictureUrl: "/p" })]);
+  users.update([looking("Ken", { pictureUrl: "/p" })]);
 
   const { rooms, members } = store.getState();
   expect(rooms.get(direct.roomId)?.peer).toEqual(looking("Ken", { pictureUrl: "/p" }));
@@ -54,9 +54,9 @@ it("shouldShowANewLookWhereverTheOldOneStood", () => {
 });
 
 it("shouldLeaveEverythingAsItIsWhenNobodyLooksDifferent", () => {
-  const { store, people } = setUp();
-  people.learn([looking("Ken")]);
+  const { store, users } = setUp();
+  users.update([looking("Ken")]);
   const before = store.getState();
-  people.learn([looking("Ken")]);
+  users.update([looking("Ken")]);
   expect(store.getState()).toBe(before);
 });

@@ -1,18 +1,18 @@
 import type { KodamaApi, Member, User } from "@kodama/client";
 import type { ChatState, ChatStore } from "./store";
 
-const AT_ONCE = 4;
+const MAX_CONCURRENT_REQUESTS = 4;
 
 /**
  * How people look: their names, pictures and statuses. Those that no member list has told yet are read one
  * by one; the server tells what changes while there is a connection, and after an absence they are read
  * again. A person who cannot be read stays nameless until then.
  */
-export class People {
+export class UserCache {
   readonly #api: Pick<KodamaApi, "user" | "findUsers">;
   readonly #store: ChatStore;
-  readonly #asked = new Set<string>();
-  readonly #waiting: string[] = [];
+  readonly #requested = new Set<string>();
+  readonly #queue: string[] = [];
   #running = 0;
 
   constructor(api: Pick<KodamaApi, "user" | "findUsers">, store: ChatStore) {
@@ -21,19 +21,19 @@ export class People {
   }
 
   /** Learns of people from an answer that has them whole. */
-  learn(people: Iterable<User>): void {
-    const known = this.#store.getState().people;
+  update(users: Iterable<User>): void {
+    const known = this.#store.getState().users;
     const news = new Map<string, User>();
-    for (const person of people) {
+    for (const person of users) {
       const user = userOf(person);
-      if (!isAlike(user, known.get(user.userId))) {
+      if (!isSameProfile(user, known.get(user.userId))) {
         news.set(user.userId, user);
       }
     }
     if (news.size > 0) {
       this.#store.setState((state) => ({
-        people: new Map([...state.people, ...news]),
-        ...withLooks(state, news),
+        users: new Map([...state.users, ...news]),
+        ...withProfiles(state, news),
       }));
     }
   }
@@ -44,30 +44,30 @@ export class People {
     options?: Parameters<KodamaApi["findUsers"]>[1],
   ): Promise<readonly User[]> {
     const found = await this.#api.findUsers(text, options);
-    this.learn(found);
+    this.update(found);
     return found;
   }
 
   /** Sees to it that this person's name will be known. */
-  want(userId: string): void {
-    if (this.#asked.has(userId) || this.#store.getState().people.has(userId)) {
+  request(userId: string): void {
+    if (this.#requested.has(userId) || this.#store.getState().users.has(userId)) {
       return;
     }
-    this.#asked.add(userId);
-    this.#waiting.push(userId);
+    this.#requested.add(userId);
+    this.#queue.push(userId);
     this.#pump();
   }
 
   /** After an absence: who was read one by one is read again. */
   catchUp(): void {
-    const waiting = new Set(this.#waiting);
-    this.#waiting.push(...[...this.#asked].filter((userId) => !waiting.has(userId)));
+    const waiting = new Set(this.#queue);
+    this.#queue.push(...[...this.#requested].filter((userId) => !waiting.has(userId)));
     this.#pump();
   }
 
   #pump(): void {
-    while (this.#running < AT_ONCE) {
-      const userId = this.#waiting.shift();
+    while (this.#running < MAX_CONCURRENT_REQUESTS) {
+      const userId = this.#queue.shift();
       if (userId === undefined) {
         return;
       }
@@ -75,7 +75,7 @@ export class People {
       this.#api
         .user(userId)
         .then(
-          (user) => this.learn([user]),
+          (user) => this.update([user]),
           () => undefined,
         )
         .finally(() => {
@@ -100,17 +100,17 @@ const USER_FIELDS = [
 ] as const satisfies readonly (keyof User)[];
 
 /** Returns only the fields of `User`, in a fixed order. Members and the own user have more. */
-function userOf(person: User): User {
-  const fields = USER_FIELDS.map((field) => [field, person[field]]);
+function userOf(user: User): User {
+  const fields = USER_FIELDS.map((field) => [field, user[field]]);
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
-function isAlike(one: User, other: User | undefined): boolean {
-  return other !== undefined && JSON.stringify(one) === JSON.stringify(other);
+function isSameProfile(user: User, other: User | undefined): boolean {
+  return other !== undefined && JSON.stringify(user) === JSON.stringify(other);
 }
 
 /** The rooms and member lists in which somebody stands who looks different now. */
-function withLooks(
+function withProfiles(
   { rooms, members }: ChatState,
   news: ReadonlyMap<string, User>,
 ): Pick<ChatState, "rooms" | "members"> {

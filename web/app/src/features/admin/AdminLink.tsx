@@ -3,7 +3,7 @@ import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 
 /** For administrators: from the people to what only they may do. */
-export function ManageLink() {
+export function AdminLink() {
   const t = useT();
   const isAdmin = useChatState((state) => state.self.admin === true);
   return (

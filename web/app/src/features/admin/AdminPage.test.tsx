@@ -8,7 +8,7 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import ManagePage from "./AdminPage";
+import AdminPage from "./AdminPage";
 import { duration, isFixed, withValue } from "./settings/settings";
 
 const BEN: Person = {
@@ -99,7 +99,7 @@ function show(admin = true) {
     })),
   };
   store.setState({
-    people: new Map([
+    users: new Map([
       [BEN.userId, BEN],
       [SELF, { ...BEN, userId: SELF, displayName: "Self" }],
     ]),
@@ -108,11 +108,11 @@ function show(admin = true) {
   const chat = {
     client: { api: { admin: api, server: async () => ({}), access } },
     store,
-    people: { want: vi.fn() },
+    users: { request: vi.fn() },
   };
   render(
     <ChatProvider value={chat as unknown as Chat}>
-      <ManagePage actionsSlot={null} />
+      <AdminPage actionsSlot={null} />
     </ChatProvider>,
   );
   const choose = async (item: string) => {
@@ -233,11 +233,15 @@ describe("the settings of a server", () => {
 it("shouldShowWhereSomebodyIsSignedInAndEndThat", async () => {
   const { api, choose } = show();
   const phone = { signInId: "7", client: "", address: "192.0.2.0", lastUsedAt: BEN.createdAt };
-  const signIns = vi.fn(async () => [phone]).mockResolvedValueOnce([phone]);
+  const sessions = vi.fn(async () => [phone]).mockResolvedValueOnce([phone]);
   const endSignIn = vi.fn(async () => undefined);
-  Object.assign(api, { signIns, endSignIn, credentials: async () => ({ credentials: [] }) });
+  Object.assign(api, {
+    signIns: sessions,
+    endSignIn,
+    credentials: async () => ({ credentials: [] }),
+  });
   await choose("Devices and tokens");
-  signIns.mockResolvedValue([]);
+  sessions.mockResolvedValue([]);
   await userEvent.click(await screen.findByRole("button", { name: "Sign out" }));
   expect(endSignIn).toHaveBeenCalledWith("u-ben", "7");
   expect(await screen.findByText("Not signed in anywhere")).toBeVisible();
@@ -301,11 +305,11 @@ it("shouldSayThatSomebodyWasInvitedWithoutANumber", async () => {
 it("shouldAskBeforeMessagesAreKeptForLess", async () => {
   const { api } = show();
   await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
-  const kept = await screen.findByLabelText("How long messages are kept");
+  const stored = await screen.findByLabelText("How long messages are kept");
   expect(await screen.findByText(/Backups go back 7 days/)).toBeVisible();
-  await userEvent.selectOptions(kept, "3 years");
+  await userEvent.selectOptions(stored, "3 years");
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 1095 });
-  await userEvent.selectOptions(kept, "30 days");
+  await userEvent.selectOptions(stored, "30 days");
   expect(api.changeSettings).toHaveBeenCalledTimes(1);
   await userEvent.click(screen.getByRole("button", { name: "Delete older messages" }));
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 30 });

@@ -4,30 +4,30 @@ import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Empty } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
-import { Choice } from "../../ui/SegmentedControl";
-import { Holds } from "../compliance/LegalHolds";
+import { SegmentedControl } from "../../ui/SegmentedControl";
+import { LegalHolds } from "../compliance/LegalHolds";
 import { ExportChat } from "../importexport/ExportChat";
 import { ImportChat } from "../importexport/ImportChat";
 import { Bots } from "../integrations/bots/Bots";
 import { AuditLog } from "./audit/AuditLog";
-import { RoomsList } from "./rooms/AdminRoomList";
+import { AdminRoomList } from "./rooms/AdminRoomList";
 import { TeamSettings } from "./settings/TeamSettings";
-import { PeopleList } from "./users/UserList";
+import { UserList } from "./users/UserList";
 
-type Part = "people" | "rooms" | "settings" | "log";
+type Tab = "people" | "rooms" | "settings" | "log";
 
 /** For administrators: who is on the server, what holds for everybody, and who did what. */
-export default function ManagePage({
+export default function AdminPage({
   actionsSlot,
-  upkeepSlot,
+  maintenanceSlot,
 }: {
   readonly actionsSlot: ReactNode;
   /** How the server itself is, above its settings. */
-  readonly upkeepSlot?: ReactNode;
+  readonly maintenanceSlot?: ReactNode;
 }) {
   const t = useT();
   const isAdmin = useChatState((state) => state.self.admin === true);
-  const [part, setPart] = useState<Part>("people");
+  const [part, setPart] = useState<Tab>("people");
   const isNarrow = useWidth() === "narrow";
   if (!isAdmin) {
     return (
@@ -38,7 +38,7 @@ export default function ManagePage({
   }
   return (
     <Page title={t(isNarrow ? "manage.open" : "manage.title")} actionsSlot={actionsSlot}>
-      <Choice<Part>
+      <SegmentedControl<Tab>
         compact
         label={t("manage.part")}
         value={part}
@@ -51,14 +51,14 @@ export default function ManagePage({
         onChange={setPart}
       />
       <div className="mt-4">
-        {part === "people" && <PeopleList />}
-        {part === "rooms" && <RoomsList />}
+        {part === "people" && <UserList />}
+        {part === "rooms" && <AdminRoomList />}
         {part === "settings" && (
           <div className="space-y-5">
-            {upkeepSlot}
+            {maintenanceSlot}
             <TeamSettings />
             <Bots />
-            <Holds />
+            <LegalHolds />
             <ImportChat />
             <ExportChat />
           </div>

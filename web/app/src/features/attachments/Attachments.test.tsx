@@ -7,7 +7,7 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import { EmojiWords } from "../emoji/EmojiGlyph";
+import { TextWithEmoji } from "../emoji/EmojiGlyph";
 import Attachments from "./Attachments";
 
 const HOUR = 3_600_000;
@@ -169,7 +169,7 @@ test("shows a card for tiny and very tall images", async () => {
 test("retries the list of custom emoji and their images", async () => {
   const { server } = show(
     <p data-prose>
-      <EmojiWords text=":tree:" />
+      <TextWithEmoji text=":tree:" />
     </p>,
     false,
   );

@@ -2,24 +2,24 @@ import type { Attachment } from "@kodama/client";
 import { Suspense, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { FileAnchor } from "./FileAnchor";
 import { FileCard } from "./FileCard";
 import { FileImage } from "./FileImage";
 import {
   columnsFor,
+  displaySize,
   isDocument,
-  isPicture,
+  isImage,
+  MAX_WIDTH,
   MIN_SIDE,
   pageSize,
-  pictureSize,
-  WIDTH,
 } from "./imageSize";
-import { largest, sources } from "./imageSources";
-import { Player } from "./MediaPlayer";
+import { largestImageUrl, thumbnailSources } from "./imageSources";
+import { MediaPlayer } from "./MediaPlayer";
 import { useFileSource } from "./useFileSource";
 
-const Viewer = later(() => import("./ImageViewer"));
+const ImageViewer = lazyComponent(() => import("./ImageViewer"));
 
 const FRAME = "max-w-full overflow-hidden rounded-lg border border-line";
 
@@ -38,25 +38,25 @@ export default function Attachments({ files }: { readonly files: readonly Attach
         <ul
           className="grid max-w-full gap-2 pt-2"
           style={{
-            width: WIDTH,
+            width: MAX_WIDTH,
             gridTemplateColumns: `repeat(${columnsFor(tiles.length)}, minmax(0, 1fr))`,
           }}
         >
           {tiles.map((file) => (
-            <Picture key={file.fileId} file={file} isSquare onShow={setShown} />
+            <ImageThumbnail key={file.fileId} file={file} isSquare onShow={setShown} />
           ))}
         </ul>
       )}
       <ul className="flex flex-col items-start gap-2 pt-2 empty:hidden">
         {below.map((file) =>
-          isPicture(file) ? (
-            <Picture key={file.fileId} file={file} onShow={setShown} />
+          isImage(file) ? (
+            <ImageThumbnail key={file.fileId} file={file} onShow={setShown} />
           ) : (
             <li key={file.fileId} className="max-w-full">
               {/^(video|audio)\//.test(file.contentType) ? (
-                <Player file={file} />
+                <MediaPlayer file={file} />
               ) : isDocument(file) ? (
-                <Document file={file} />
+                <PdfThumbnail file={file} />
               ) : (
                 <FileCard file={file} />
               )}
@@ -66,7 +66,11 @@ export default function Attachments({ files }: { readonly files: readonly Attach
       </ul>
       {shown && (
         <Suspense>
-          <Viewer pictures={files.filter(isPicture)} first={shown} onClose={() => setShown(null)} />
+          <ImageViewer
+            images={files.filter(isImage)}
+            first={shown}
+            onClose={() => setShown(null)}
+          />
         </Suspense>
       )}
     </>
@@ -74,7 +78,7 @@ export default function Attachments({ files }: { readonly files: readonly Attach
 }
 
 /** A thumbnail that opens the viewer. An image that fails or is too thin to recognize has a card. */
-function Picture({
+function ImageThumbnail({
   file,
   isSquare = false,
   onShow,
@@ -86,7 +90,7 @@ function Picture({
   const t = useT();
   const source = useFileSource(file.fileId);
   const { hasFailed } = source;
-  const size = isSquare ? null : pictureSize(file);
+  const size = isSquare ? null : displaySize(file);
   return (
     <li className={cx("flex max-w-full flex-col gap-2", hasFailed && "col-span-full")}>
       <button
@@ -105,7 +109,7 @@ function Picture({
           source={source}
           // The server has decoded every image that has a thumbnail. It needs an optional program for AVIF.
           verifies={file.preview === undefined && file.contentType !== "image/avif"}
-          sources={(url) => ({ ...sources(file, url), src: largest(file, url) })}
+          sources={(url) => ({ ...thumbnailSources(file, url), src: largestImageUrl(file, url) })}
           className={cx("size-full object-cover", isSliver(file) && "object-top-left")}
         />
       </button>
@@ -117,7 +121,7 @@ function Picture({
 }
 
 /** The first page of a PDF, which opens the file, above its card. */
-function Document({ file }: { readonly file: Attachment }) {
+function PdfThumbnail({ file }: { readonly file: Attachment }) {
   const source = useFileSource(file.fileId);
   const { width, height } = pageSize(file);
   return (
@@ -143,11 +147,11 @@ function Document({ file }: { readonly file: Attachment }) {
 
 /** Whether an image is so tiny, tall or wide that its thumbnail alone would not identify it. */
 function isSliver(file: Attachment): boolean {
-  const size = pictureSize(file);
+  const size = displaySize(file);
   return size?.width === MIN_SIDE || size?.height === MIN_SIDE;
 }
 
 /** Whether an image belongs in the grid of a message with several images. */
 function isTile(file: Attachment): boolean {
-  return isPicture(file) && !isSliver(file);
+  return isImage(file) && !isSliver(file);
 }

@@ -3,7 +3,7 @@ import { createPortal } from "react-dom";
 import { useT } from "../../i18n/i18n";
 
 /** Over the part of the page to which files go when somebody lets them go there. */
-export function DropHint({ over, title }: { readonly over: DOMRect; readonly title: string }) {
+export function DropOverlay({ over, title }: { readonly over: DOMRect; readonly title: string }) {
   const t = useT();
   const { left, top, width, height } = over;
   return createPortal(

@@ -1,7 +1,7 @@
 import type { Attachment } from "@kodama/client";
 import { Download, FileText, FileX } from "lucide-react";
 import { useT } from "../../i18n/i18n";
-import { useSize } from "../../i18n/size";
+import { useFormatSize } from "../../i18n/size";
 import { cx } from "../../ui/classes";
 import { FileName } from "../../ui/FileName";
 import { FileAnchor } from "./FileAnchor";
@@ -20,7 +20,7 @@ export function FileCard({
   readonly isFooter?: boolean;
 }) {
   const t = useT();
-  const size = useSize();
+  const size = useFormatSize();
   const [{ status }] = useFileLink(file.fileId);
   const isDeleted = status === "deleted";
   const note = isDeleted

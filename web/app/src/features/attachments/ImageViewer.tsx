@@ -4,7 +4,7 @@ import { Dialog } from "radix-ui";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { openLayer } from "../../browser/history";
 import { useT } from "../../i18n/i18n";
-import { useSize } from "../../i18n/size";
+import { useFormatSize } from "../../i18n/size";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { FileName } from "../../ui/FileName";
@@ -12,41 +12,41 @@ import { focusPage } from "../../ui/focus";
 import { FileAnchor } from "./FileAnchor";
 import { FileCard } from "./FileCard";
 import { FileImage } from "./FileImage";
-import { largest } from "./imageSources";
+import { largestImageUrl } from "./imageSources";
 import { useFileSource } from "./useFileSource";
 
 const BUTTON = "text-white hover:bg-white/15 hover:text-white";
 
 /** A picture as large as the window, with those sent beside it one step away. */
-export default function Viewer({
-  pictures,
+export default function ImageViewer({
+  images,
   first,
   onClose,
 }: {
-  readonly pictures: readonly Attachment[];
+  readonly images: readonly Attachment[];
   readonly first: Attachment;
   readonly onClose: () => void;
 }) {
   const t = useT();
-  const [index, setIndex] = useState(() => Math.max(0, pictures.indexOf(first)));
+  const [index, setIndex] = useState(() => Math.max(0, images.indexOf(first)));
   const [isLarge, setLarge] = useState(false);
   const [opener] = useState(() => document.activeElement);
-  const picture = useRef<HTMLButtonElement>(null);
-  const file = pictures[index] ?? first;
+  const image = useRef<HTMLButtonElement>(null);
+  const file = images[index] ?? first;
   const { width = 1, height = 1 } = file;
   const source = useFileSource(file.fileId);
-  const size = useSize();
+  const size = useFormatSize();
   // biome-ignore lint/correctness/useExhaustiveDependencies: Back closes it, however often it is drawn
   useEffect(() => openLayer(onClose), []);
   useEffect(() => {
     if (source.hasFailed) {
       // The hidden image may have had the focus, which the arrow keys need.
-      picture.current?.closest<HTMLElement>("[role=dialog]")?.focus();
+      image.current?.closest<HTMLElement>("[role=dialog]")?.focus();
     }
   }, [source.hasFailed]);
   const go = (steps: number) => {
     setLarge(false);
-    setIndex((now) => Math.min(pictures.length - 1, Math.max(0, now + steps)));
+    setIndex((now) => Math.min(images.length - 1, Math.max(0, now + steps)));
   };
   const onKeyDown = ({ key }: KeyboardEvent) => {
     if (key === "ArrowLeft" || key === "ArrowRight") {
@@ -60,7 +60,7 @@ export default function Viewer({
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
             event.preventDefault();
-            picture.current?.focus();
+            image.current?.focus();
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
@@ -98,7 +98,7 @@ export default function Viewer({
             </Dialog.Close>
           </header>
           <div className="flex min-h-0 flex-1 items-center">
-            {pictures.length > 1 && (
+            {images.length > 1 && (
               <IconButton
                 label={t("file.before")}
                 disabled={index === 0}
@@ -115,7 +115,7 @@ export default function Viewer({
                 </div>
               )}
               <button
-                ref={picture}
+                ref={image}
                 type="button"
                 hidden={source.hasFailed}
                 onClick={() => setLarge(!isLarge)}
@@ -128,7 +128,7 @@ export default function Viewer({
                 <FileImage
                   key={file.fileId}
                   source={source}
-                  sources={(url) => ({ src: largest(file, url) })}
+                  sources={(url) => ({ src: largestImageUrl(file, url) })}
                   alt={file.name}
                   loading="eager"
                   className={isLarge ? "max-w-none" : "m-auto max-h-[100cqh]"}
@@ -137,10 +137,10 @@ export default function Viewer({
                 />
               </button>
             </div>
-            {pictures.length > 1 && (
+            {images.length > 1 && (
               <IconButton
                 label={t("file.after")}
-                disabled={index === pictures.length - 1}
+                disabled={index === images.length - 1}
                 onClick={() => go(1)}
                 className={BUTTON}
               >

@@ -2,15 +2,15 @@ import type { Attachment } from "@kodama/client";
 import { type SyntheticEvent, useEffect, useRef } from "react";
 import { useT } from "../../i18n/i18n";
 import { FileCard } from "./FileCard";
-import { pictureSize, WIDTH } from "./imageSize";
+import { displaySize, MAX_WIDTH } from "./imageSize";
 import { useFileSource } from "./useFileSource";
 
-const DEFAULT_SIZE = { width: WIDTH, height: 203 };
+const DEFAULT_SIZE = { width: MAX_WIDTH, height: 203 };
 
 type MediaEvent = SyntheticEvent<HTMLMediaElement>;
 
 /** A video or audio player above the file's card. It keeps its position when the URL changes. */
-export function Player({ file }: { readonly file: Attachment }) {
+export function MediaPlayer({ file }: { readonly file: Attachment }) {
   const t = useT();
   const source = useFileSource(file.fileId);
   const { url, hasFailed } = source;
@@ -82,12 +82,12 @@ export function Player({ file }: { readonly file: Attachment }) {
     },
   };
   const size = file.contentType.startsWith("video/")
-    ? (pictureSize(file) ?? DEFAULT_SIZE)
+    ? (displaySize(file) ?? DEFAULT_SIZE)
     : undefined;
   return (
     <div
       className="max-w-full overflow-hidden rounded-lg border border-line bg-raise"
-      style={{ width: size && !hasFailed ? Math.max(size.width, 240) : WIDTH }}
+      style={{ width: size && !hasFailed ? Math.max(size.width, 240) : MAX_WIDTH }}
     >
       {size ? (
         <video {...props} className="w-full bg-black" style={{ height: size.height }} />

@@ -5,9 +5,9 @@ import { useChat } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
-import { useSize } from "../../i18n/size";
+import { useFormatSize } from "../../i18n/size";
 import { useToday } from "../../i18n/today";
-import { ListEnd } from "../../requests/LoadMore";
+import { LoadMore } from "../../requests/LoadMore";
 import { usePages } from "../../requests/usePages";
 import { cx } from "../../ui/classes";
 import { FileName } from "../../ui/FileName";
@@ -18,8 +18,8 @@ import { useFileLink } from "./fileLinks";
 import { useFileSource } from "./useFileSource";
 
 /** Enough to find the one from this morning; more are a tap away. */
-const FIRST = 5;
-const MORE = 50;
+const FIRST_PAGE_SIZE = 5;
+const PAGE_SIZE = 50;
 const RETRY_MS = 5_000;
 
 /** What people have sent to a room besides text, the newest first; nothing where there is none. */
@@ -30,7 +30,7 @@ export function RoomFiles({ roomId }: { readonly roomId: string }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new function loads the list again
   const load = useCallback(
     async (cursor: string | undefined, signal: AbortSignal) => {
-      const range = { limit: cursor === undefined ? FIRST : MORE, cursor };
+      const range = { limit: cursor === undefined ? FIRST_PAGE_SIZE : PAGE_SIZE, cursor };
       const { files, nextCursor } = await client.api.files.list(roomId, range, { signal });
       return { items: files, nextCursor };
     },
@@ -66,7 +66,7 @@ export function RoomFiles({ roomId }: { readonly roomId: string }) {
           </li>
         ))}
       </ul>
-      {(pages.more || pages.loading || pages.failure != null) && <ListEnd pages={pages} />}
+      {(pages.loadMore || pages.loading || pages.failure != null) && <LoadMore pages={pages} />}
     </section>
   );
 }
@@ -84,7 +84,7 @@ function withMessage(files: readonly SentFile[], message: Message): readonly Sen
 
 function FileItem({ roomId, file }: { readonly roomId: string; readonly file: SentFile }) {
   const t = useT();
-  const size = useSize();
+  const size = useFormatSize();
   const dates = useDates();
   const today = useToday();
   const sender = useName(file.userId);

@@ -2,13 +2,13 @@ import type { StoredFiles } from "@kodama/client";
 import { useEffect, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { useSize } from "../../i18n/size";
+import { useFormatSize } from "../../i18n/size";
 import { Setting } from "../../ui/Setting";
 
 /** How much of the room for their files a person has used, where there is a limit. */
-export function OwnFiles() {
+export function StorageUsage() {
   const t = useT();
-  const size = useSize();
+  const size = useFormatSize();
   const { api } = useChat().client;
   const [stored, setStored] = useState<StoredFiles>();
   const isOnline = useChatState((state) => state.connection.status === "online");

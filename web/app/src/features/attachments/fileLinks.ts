@@ -16,7 +16,7 @@ const MAX_RETRY_MS = 30_000;
 const BATCH_SIZE = 200;
 
 /** The result of the latest request for a file's URL. Each response creates a new object. */
-export interface Link {
+export interface FileLink {
   /** `deleted` also covers a file that the user may no longer read. */
   readonly status: "loading" | "ready" | "failed" | "deleted";
   /** After a failed request, the previous URL. */
@@ -25,10 +25,10 @@ export interface Link {
   readonly requestedAt?: readonly [number, number];
 }
 
-const LOADING: Link = { status: "loading" };
+const LOADING: FileLink = { status: "loading" };
 
 /** The wall clock can be set back and the monotonic clock can stop in sleep, so both must agree. */
-export function isFresh({ requestedAt }: Link): boolean {
+export function isFresh({ requestedAt }: FileLink): boolean {
   return (
     requestedAt !== undefined &&
     Math.abs(Date.now() - requestedAt[0]) < MAX_AGE_MS &&
@@ -42,11 +42,11 @@ export function isFresh({ requestedAt }: Link): boolean {
  */
 export class FileLinks {
   readonly #chat: Chat;
-  readonly #links = new Map<string, Link>();
+  readonly #links = new Map<string, FileLink>();
   readonly #listeners = new Map<string, Set<() => void>>();
   /** Requests that are queued or in flight. */
-  readonly #pending = new Map<string, Promise<Link>>();
-  readonly #queue = new Map<string, (link: Link) => void>();
+  readonly #pending = new Map<string, Promise<FileLink>>();
+  readonly #queue = new Map<string, (link: FileLink) => void>();
   #failures = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #stop: (() => void) | undefined;
@@ -55,7 +55,7 @@ export class FileLinks {
     this.#chat = chat;
   }
 
-  get(fileId: string): Link {
+  get(fileId: string): FileLink {
     return this.#links.get(fileId) ?? LOADING;
   }
 
@@ -81,10 +81,10 @@ export class FileLinks {
   }
 
   /** Requests the URL from the server once. Never rejects. */
-  renew(fileId: string): Promise<Link> {
+  renew(fileId: string): Promise<FileLink> {
     const request =
       this.#pending.get(fileId) ??
-      new Promise<Link>((resolve) => {
+      new Promise<FileLink>((resolve) => {
         if (this.#queue.size === 0) {
           setTimeout(() => void this.#flush(), 0);
         }
@@ -115,7 +115,7 @@ export class FileLinks {
     };
   }
 
-  #renewIf(isDue: (link: Link) => boolean): void {
+  #renewIf(isDue: (link: FileLink) => boolean): void {
     for (const fileId of this.#listeners.keys()) {
       if (isDue(this.get(fileId))) {
         void this.renew(fileId);
@@ -141,11 +141,11 @@ export class FileLinks {
     }
   }
 
-  async #request(fileIds: readonly string[]): Promise<(fileId: string) => Link> {
+  async #request(fileIds: readonly string[]): Promise<(fileId: string) => FileLink> {
     const { api } = this.#chat.client;
     const requestedAt = [Date.now(), performance.now()] as const;
     try {
-      const urls = new Map((await api.files.links(fileIds)).map((one) => [one.fileId, one.url]));
+      const urls = new Map((await api.files.links(fileIds)).map((link) => [link.fileId, link.url]));
       this.#failures = 0;
       return (fileId) => {
         const url = urls.get(fileId);
@@ -169,7 +169,7 @@ export class FileLinks {
 const instances = new WeakMap<Chat, FileLinks>();
 
 /** Returns a file's current link, and a function that requests it again. */
-export function useFileLink(fileId: string): readonly [Link, () => Promise<Link>] {
+export function useFileLink(fileId: string): readonly [FileLink, () => Promise<FileLink>] {
   const chat = useChat();
   const links = instances.get(chat) ?? new FileLinks(chat);
   instances.set(chat, links);

@@ -1,9 +1,9 @@
 import type { Attachment } from "@kodama/client";
 
 /** How wide a picture is at most, and several together are. */
-export const WIDTH = 360;
-const HEIGHT = 300;
-const LINE = 56;
+export const MAX_WIDTH = 360;
+const MAX_HEIGHT = 300;
+const CARD_HEIGHT = 56;
 const GAP = 8;
 /** The shortest side of a thumbnail that is easy to click. */
 export const MIN_SIDE = 48;
@@ -16,10 +16,10 @@ const PAGE_HEIGHT = 200;
 const HEIC = /^image\/hei[cf]/;
 
 /** More than this and a browser shows nothing, or fails for lack of memory. */
-const MOST_PIXELS = 100_000_000;
+const MAX_PIXELS = 100_000_000;
 
 /** Several pictures stand in rows, as wide together as one alone. */
-const FEW = 4;
+const SMALL_GRID = 4;
 
 export interface Size {
   readonly width: number;
@@ -27,17 +27,17 @@ export interface Size {
 }
 
 /** Whether it is shown as a picture: its size is known, and the browser or the server can read it. */
-export function isPicture(file: Attachment): boolean {
+export function isImage(file: Attachment): boolean {
   const { contentType, width, preview } = file;
   return (
     contentType.startsWith("image/") &&
     width !== undefined &&
-    (preview !== undefined || isForBrowsers(file))
+    (preview !== undefined || isBrowserDecodable(file))
   );
 }
 
-export function isForBrowsers({ contentType, width = 0, height = 0 }: Attachment): boolean {
-  return !HEIC.test(contentType) && width * height <= MOST_PIXELS;
+export function isBrowserDecodable({ contentType, width = 0, height = 0 }: Attachment): boolean {
+  return !HEIC.test(contentType) && width * height <= MAX_PIXELS;
 }
 
 /** Whether its first page is there to be shown. */
@@ -54,11 +54,11 @@ export function pageSize({ width = PAGE_WIDTH, height = PAGE_HEIGHT }: Attachmen
 }
 
 /** How large a picture or film stands in the talk, known before any of it is there. */
-export function pictureSize({ width, height }: Attachment): Size | null {
+export function displaySize({ width, height }: Attachment): Size | null {
   if (width === undefined || height === undefined) {
     return null;
   }
-  const scale = Math.min(1, WIDTH / width, HEIGHT / height);
+  const scale = Math.min(1, MAX_WIDTH / width, MAX_HEIGHT / height);
   return {
     width: Math.max(MIN_SIDE, Math.round(width * scale)),
     height: Math.max(MIN_SIDE, Math.round(height * scale)),
@@ -66,28 +66,28 @@ export function pictureSize({ width, height }: Attachment): Size | null {
 }
 
 /** How many of several pictures stand beside each other. */
-export function columnsFor(pictures: number): number {
-  return pictures <= FEW ? 2 : 3;
+export function columnsFor(images: number): number {
+  return images <= SMALL_GRID ? 2 : 3;
 }
 
 /** How much room files take: several pictures in rows of squares, the rest below each other. */
-export function heightOf(files: readonly Attachment[]): number {
-  const pictures = files.filter(isPicture).length;
-  if (pictures < 2) {
+export function attachmentsHeight(files: readonly Attachment[]): number {
+  const images = files.filter(isImage).length;
+  if (images < 2) {
     return files.reduce((sum, file) => sum + GAP + heightOfOne(file), 0);
   }
-  const columns = columnsFor(pictures);
-  const rows = Math.ceil(pictures / columns);
-  const others = files.filter((file) => !isPicture(file));
-  return Math.round((rows * (WIDTH + GAP)) / columns) + heightOf(others);
+  const columns = columnsFor(images);
+  const rows = Math.ceil(images / columns);
+  const others = files.filter((file) => !isImage(file));
+  return Math.round((rows * (MAX_WIDTH + GAP)) / columns) + attachmentsHeight(others);
 }
 
 function heightOfOne(file: Attachment): number {
   if (isDocument(file)) {
-    return pageSize(file).height + LINE;
+    return pageSize(file).height + CARD_HEIGHT;
   }
   if (/^(video|audio)/.test(file.contentType)) {
-    return (pictureSize(file)?.height ?? LINE) + LINE;
+    return (displaySize(file)?.height ?? CARD_HEIGHT) + CARD_HEIGHT;
   }
-  return (isPicture(file) && pictureSize(file)?.height) || LINE;
+  return (isImage(file) && displaySize(file)?.height) || CARD_HEIGHT;
 }

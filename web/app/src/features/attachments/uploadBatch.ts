@@ -11,15 +11,15 @@ export interface Upload {
   readonly attachment?: Attachment;
   readonly arrivedAtMs?: number;
   /** Why it will not arrive. */
-  readonly trouble?: "tooLarge" | "full" | "refused";
+  readonly failure?: "tooLarge" | "full" | "refused";
   /** With `full`, what it does not fit in. */
   readonly quota?: FullQuota | undefined;
   /** It would be lost with this page. */
-  readonly isFleeting?: boolean;
+  readonly isMemoryOnly?: boolean;
 }
 
 /** A message that goes by itself once its files have arrived. */
-export interface Letter {
+export interface PendingMessage {
   readonly content: string;
   readonly options: Pick<SendOptions, "quoteSeq" | "threadSeq" | "inRoom">;
   /** How many files it goes with. */
@@ -29,8 +29,8 @@ export interface Letter {
 }
 
 /** What is to be sent at a place: in a room, or in a thread of it. */
-export interface Parcel {
+export interface UploadBatch {
   readonly roomId: string;
   readonly uploads: readonly Upload[];
-  readonly letter?: Letter | undefined;
+  readonly message?: PendingMessage | undefined;
 }

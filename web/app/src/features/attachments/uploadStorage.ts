@@ -1,16 +1,16 @@
 import { Database, done, LeaseLocks, type Locks, randomUuid, WebLocks } from "@kodama/client";
-import type { Letter, Parcel, Upload } from "./uploadBatch";
+import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
 
 /** All of a person's together; browsers have at least that much for a page, as a rule. */
-const MOST_BYTES = 512 * 1024 * 1024;
+const MAX_BYTES = 512 * 1024 * 1024;
 /** Files of a page that is gone are looked for that often. */
-const LOOK_EVERY_MS = 30_000;
+const ORPHAN_POLL_MS = 30_000;
 /** A page that is being reloaded still holds its lock for a moment. */
-const LEAVING_MS = 3_000;
+const RELOAD_GRACE_MS = 3_000;
 
 const FILES = "files";
 const STATES = "states";
-const LETTERS = "letters";
+const MESSAGES = "letters";
 
 /** What is known of a file beside its bytes; these are written once. */
 interface State extends Pick<Upload, "upload" | "attachment" | "arrivedAtMs"> {
@@ -25,21 +25,21 @@ interface State extends Pick<Upload, "upload" | "attachment" | "arrivedAtMs"> {
   readonly size: number;
 }
 
-interface KeptLetter extends Letter {
+interface StoredMessage extends PendingMessage {
   readonly userId: string;
   readonly place: string;
   readonly owner: string;
 }
 
 /** Who takes over what another page has left. */
-export interface Heir {
+export interface Adopter {
   /**
    * Whether something fits in at a place.
    *
    * @param content of the message that waits there, if one does
    */
   hasRoom(place: string, content: string | undefined): boolean;
-  take(place: string, parcel: Parcel): void;
+  take(place: string, batch: UploadBatch): void;
 }
 
 /**
@@ -47,13 +47,13 @@ export interface Heir {
  * another version, which older pages in other tabs must be able to open. Each page has what is its own, and
  * takes over what others have left when they are gone. Calls are made one after the other.
  */
-export class KeptFiles {
+export class UploadStorage {
   readonly #userId: string;
   readonly #database: Database;
   readonly #locks: Locks;
   readonly #owner = randomUuid();
   #release: (() => void) | undefined;
-  #looking: ReturnType<typeof setInterval> | undefined;
+  #pollTimer: ReturnType<typeof setInterval> | undefined;
   #isClosed = false;
 
   constructor(userId: string, database: Database, locks: Locks) {
@@ -65,10 +65,10 @@ export class KeptFiles {
   /** False when there is no room for it. */
   async add(where: Pick<State, "id" | "place" | "roomId">, file: File): Promise<boolean> {
     try {
-      const kept = await this.#states();
-      const bytes = kept.reduce((sum, { size }) => sum + size, file.size);
-      const { quota = MOST_BYTES, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {};
-      if (bytes > MOST_BYTES || file.size > (quota - usage) * 0.9) {
+      const stored = await this.#states();
+      const bytes = stored.reduce((sum, { size }) => sum + size, file.size);
+      const { quota = MAX_BYTES, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {};
+      if (bytes > MAX_BYTES || file.size > (quota - usage) * 0.9) {
         return false;
       }
       await this.#own();
@@ -85,7 +85,7 @@ export class KeptFiles {
     }
   }
 
-  async note(id: string, change: Partial<State>): Promise<void> {
+  async update(id: string, change: Partial<State>): Promise<void> {
     const state = await this.#read<State | undefined>(STATES, (states) =>
       states.get([this.#userId, id]),
     );
@@ -104,12 +104,12 @@ export class KeptFiles {
     });
   }
 
-  async keepLetter(place: string, letter: Letter | undefined): Promise<void> {
+  async saveMessage(place: string, message: PendingMessage | undefined): Promise<void> {
     const key = [this.#userId, this.#owner, place];
-    await this.#write([LETTERS], (letters) =>
-      letter
-        ? letters?.put({ ...letter, userId: this.#userId, owner: this.#owner, place })
-        : letters?.delete(key),
+    await this.#write([MESSAGES], (messages) =>
+      message
+        ? messages?.put({ ...message, userId: this.#userId, owner: this.#owner, place })
+        : messages?.delete(key),
     );
   }
 
@@ -117,16 +117,16 @@ export class KeptFiles {
    * Hands on what pages that are gone have left, now and from time to time. What has no room at its place
    * waits there. Says whether there is anything of this person at all.
    */
-  async adopt(heir: Heir): Promise<boolean> {
-    const look = (patienceMs: number) => this.#adopt(heir, patienceMs).catch(() => undefined);
-    this.#looking ??= setInterval(() => void look(0), LOOK_EVERY_MS);
-    await look(LEAVING_MS);
+  async adopt(adopter: Adopter): Promise<boolean> {
+    const scan = (timeoutMs: number) => this.#adopt(adopter, timeoutMs).catch(() => undefined);
+    this.#pollTimer ??= setInterval(() => void scan(0), ORPHAN_POLL_MS);
+    await scan(RELOAD_GRACE_MS);
     return (await this.#states()).length > 0;
   }
 
   async clear(): Promise<void> {
     this.close();
-    await this.#write([FILES, STATES, LETTERS], (...stores) => {
+    await this.#write([FILES, STATES, MESSAGES], (...stores) => {
       for (const store of stores) {
         store.delete(IDBKeyRange.bound([this.#userId], [this.#userId, []]));
       }
@@ -135,19 +135,19 @@ export class KeptFiles {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#looking);
+    clearInterval(this.#pollTimer);
     this.#release?.();
   }
 
-  async #adopt(heir: Heir, patienceMs: number): Promise<void> {
+  async #adopt(adopter: Adopter, timeoutMs: number): Promise<void> {
     const owners = new Set((await this.#states()).map(({ owner }) => owner));
     owners.delete(this.#owner);
     await Promise.all(
       [...owners].map(async (owner) => {
-        const release = await this.#locks.take(this.#lock(owner), patienceMs);
+        const release = await this.#locks.take(this.#lock(owner), timeoutMs);
         try {
           if (release && !this.#isClosed) {
-            await this.#adoptFrom(owner, heir);
+            await this.#adoptFrom(owner, adopter);
           }
         } finally {
           release?.();
@@ -156,17 +156,17 @@ export class KeptFiles {
     );
   }
 
-  async #adoptFrom(owner: string, heir: Heir): Promise<void> {
+  async #adoptFrom(owner: string, adopter: Adopter): Promise<void> {
     await this.#own();
-    const all = await this.#read<KeptLetter[]>(LETTERS, (kept) => kept.getAll(this.#all()));
-    const left = all.filter((letter) => letter.owner === owner);
+    const all = await this.#read<StoredMessage[]>(MESSAGES, (stored) => stored.getAll(this.#all()));
+    const left = all.filter((message) => message.owner === owner);
     const hasRoom = ({ place }: { readonly place: string }) =>
-      heir.hasRoom(place, left.find((letter) => letter.place === place)?.content);
+      adopter.hasRoom(place, left.find((message) => message.place === place)?.content);
     const states = (await this.#states())
       .filter((state) => state.owner === owner && hasRoom(state))
       .sort((a, b) => a.order - b.order);
-    const letters = left.filter(hasRoom);
-    const parcels = new Map<string, Parcel>();
+    const messages = left.filter(hasRoom);
+    const batches = new Map<string, UploadBatch>();
     for (const { id, place, roomId, name, upload, attachment, arrivedAtMs } of states) {
       const bytes = await this.#read<Blob | undefined>(FILES, (files) =>
         files.get([this.#userId, id]),
@@ -174,23 +174,23 @@ export class KeptFiles {
       if (bytes) {
         const file = new File([bytes], name, { type: bytes.type });
         const known = { ...(upload && { upload }), ...(attachment && { attachment, arrivedAtMs }) };
-        const one = { id, file, sentBytes: attachment ? file.size : 0, ...known } as Upload;
-        const { uploads = [] } = parcels.get(place) ?? {};
-        parcels.set(place, { roomId, uploads: [...uploads, one] });
+        const item = { id, file, sentBytes: attachment ? file.size : 0, ...known } as Upload;
+        const { uploads = [] } = batches.get(place) ?? {};
+        batches.set(place, { roomId, uploads: [...uploads, item] });
       }
     }
-    await this.#write([STATES, LETTERS], (kept, posted) => {
+    await this.#write([STATES, MESSAGES], (stored, posted) => {
       for (const state of states) {
-        kept?.put({ ...state, owner: this.#owner });
+        stored?.put({ ...state, owner: this.#owner });
       }
-      for (const letter of letters) {
-        posted?.delete([this.#userId, owner, letter.place]);
-        posted?.put({ ...letter, owner: this.#owner });
+      for (const message of messages) {
+        posted?.delete([this.#userId, owner, message.place]);
+        posted?.put({ ...message, owner: this.#owner });
       }
     });
-    for (const [place, parcel] of parcels) {
-      const letter = letters.find((one) => one.place === place);
-      heir.take(place, { ...parcel, letter });
+    for (const [place, batch] of batches) {
+      const message = messages.find((candidate) => candidate.place === place);
+      adopter.take(place, { ...batch, message });
     }
   }
 
@@ -230,11 +230,11 @@ export class KeptFiles {
 function create(database: IDBDatabase): void {
   database.createObjectStore(FILES);
   database.createObjectStore(STATES, { keyPath: ["userId", "id"] });
-  database.createObjectStore(LETTERS, { keyPath: ["userId", "owner", "place"] });
+  database.createObjectStore(MESSAGES, { keyPath: ["userId", "owner", "place"] });
 }
 
 /** Undefined where a browser keeps nothing for pages, or not for this one. */
-export async function openKeptFiles(userId: string): Promise<KeptFiles | undefined> {
+export async function openUploadStorage(userId: string): Promise<UploadStorage | undefined> {
   if (globalThis.indexedDB === undefined) {
     return undefined;
   }
@@ -244,5 +244,5 @@ export async function openKeptFiles(userId: string): Promise<KeptFiles | undefin
   }
   const manager = navigator.locks as LockManager | undefined;
   const locks = manager ? new WebLocks(manager) : new LeaseLocks(new Database(indexedDB));
-  return new KeptFiles(userId, database, locks);
+  return new UploadStorage(userId, database, locks);
 }

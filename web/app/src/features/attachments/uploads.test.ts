@@ -7,11 +7,11 @@ import { until } from "../../../test/until";
 import { SELF } from "../../../test/values";
 import { createChatStore } from "../../chat/store/store";
 import { Drafts } from "../drafts/drafts";
-import { type Desk, Uploads } from "./uploads";
+import { type UploadContext, Uploads } from "./uploads";
 
 type Send = (roomId: string, file: globalThis.File, options: UploadOptions) => Promise<Attachment>;
 
-const letter = { content: "look", options: { inRoom: false } };
+const pendingMessage = { content: "look", options: { inRoom: false } };
 const plan = () =>
   new File(["x".repeat(9)], "花見.txt", { type: "text/plain" }) as unknown as globalThis.File;
 
@@ -30,9 +30,14 @@ function page(send: Send, userId = SELF) {
   const self = { userId, username: "self", displayName: "Self" };
   const notify = vi.fn();
   const drafts = new Drafts(userId);
-  const desk = { client, store: createChatStore(self), drafts, notify } as unknown as Desk;
-  const uploads = new Uploads(desk);
-  const at = (place: string) => uploads.parcels.getState().get(place);
+  const context = {
+    client,
+    store: createChatStore(self),
+    drafts,
+    notify,
+  } as unknown as UploadContext;
+  const uploads = new Uploads(context);
+  const at = (place: string) => uploads.batches.getState().get(place);
   return { uploads, client, notify, drafts, at };
 }
 
@@ -74,7 +79,7 @@ describe("Uploads", () => {
     const shown = vi.fn();
     drafts.watch("r1", shown);
     uploads.add("r1", "r1", [plan()]);
-    uploads.post("r1", letter);
+    uploads.post("r1", pendingMessage);
     expect(client.send).not.toHaveBeenCalled();
 
     arrive(attachment("7"));
@@ -90,9 +95,9 @@ describe("Uploads", () => {
   it("should go on after a reload where it stopped", async () => {
     const before = page(never);
     before.uploads.add("r1/3", "r1", [plan()]);
-    before.uploads.post("r1/3", letter);
+    before.uploads.post("r1/3", pendingMessage);
     await until(() => expect(before.at("r1/3")?.uploads[0]?.upload).toBeDefined());
-    const { clientId } = before.at("r1/3")?.letter ?? {};
+    const { clientId } = before.at("r1/3")?.message ?? {};
     await before.uploads.close();
 
     const after = page(async () => attachment("8"));
@@ -114,25 +119,25 @@ describe("Uploads", () => {
 
   it("should send no message without a file that was lost with its page", async () => {
     const before = page(never);
-    const film = plan();
-    Object.defineProperty(film, "size", { value: 1e9 });
-    before.uploads.add("r1", "r1", [plan(), film]);
-    before.uploads.post("r1", letter);
-    await until(() => expect(before.at("r1")?.uploads[1]?.isFleeting).toBe(true));
+    const video = plan();
+    Object.defineProperty(video, "size", { value: 1e9 });
+    before.uploads.add("r1", "r1", [plan(), video]);
+    before.uploads.post("r1", pendingMessage);
+    await until(() => expect(before.at("r1")?.uploads[1]?.isMemoryOnly).toBe(true));
     await before.uploads.close();
 
     const after = page(async () => attachment("8"));
     after.uploads.resume();
     await until(() => expect(after.at("r1")?.uploads[0]?.attachment).toBeDefined());
-    expect(after.at("r1")).toMatchObject({ letter: undefined, uploads: [{}] });
+    expect(after.at("r1")).toMatchObject({ message: undefined, uploads: [{}] });
     expect(after.client.send).not.toHaveBeenCalled();
-    await after.uploads.forget();
+    await after.uploads.clear();
   });
 
   it("should leave what somebody writes here to them, whatever another page has left", async () => {
     const before = page(never);
     before.uploads.add("r1", "r1", [plan()]);
-    before.uploads.post("r1", letter);
+    before.uploads.post("r1", pendingMessage);
     await until(() => expect(before.at("r1")?.uploads[0]?.upload).toBeDefined());
     await before.uploads.close();
 
@@ -147,7 +152,7 @@ describe("Uploads", () => {
     next.drafts.put("r1", "look");
     next.uploads.resume();
     await until(() => expect(next.client.send).toHaveBeenCalledOnce());
-    await next.uploads.forget();
+    await next.uploads.clear();
   });
 
   it("should send a file again that the server has forgotten before its message went", async () => {
@@ -164,9 +169,9 @@ describe("Uploads", () => {
       )
       .mockResolvedValueOnce(attachment("9"));
     uploads.add("r1", "r1", [plan(), plan()]);
-    uploads.post("r1", letter);
+    uploads.post("r1", pendingMessage);
     await until(() =>
-      expect(uploads.parcels.getState().get("r1")?.uploads[0]?.attachment).toBeDefined(),
+      expect(uploads.batches.getState().get("r1")?.uploads[0]?.attachment).toBeDefined(),
     );
     vi.setSystemTime(Date.now() + 48 * 3_600_000);
     arrive(attachment("8"));
@@ -174,7 +179,7 @@ describe("Uploads", () => {
     await until(() => expect(client.send).toHaveBeenCalledOnce());
     vi.useRealTimers();
     expect(client.send.mock.lastCall?.[2].files).toEqual([attachment("9"), attachment("8")]);
-    await uploads.forget();
+    await uploads.clear();
   });
 
   it("should leave alone what another tab is sending, and other people's", async () => {
@@ -190,13 +195,13 @@ describe("Uploads", () => {
     }
     expect(tab.at("r1")).toBeUndefined();
     expect(other.at("r1")).toBeUndefined();
-    await here.uploads.forget();
+    await here.uploads.clear();
   });
 
   it("should keep nothing of who signs out", async () => {
     const before = page(never);
     before.uploads.add("r1", "r1", [plan()]);
-    await before.uploads.forget();
+    await before.uploads.clear();
     localStorage.setItem(`kodama.files.${SELF}`, "1");
 
     const after = page(never);
@@ -208,11 +213,11 @@ describe("Uploads", () => {
 
   it("should say when a file is too large to be kept", async () => {
     const { uploads, at } = page(never);
-    const film = plan();
-    Object.defineProperty(film, "size", { value: 1e9 });
-    uploads.add("r1", "r1", [film]);
-    await until(() => expect(at("r1")?.uploads[0]?.isFleeting).toBe(true));
-    await uploads.forget();
+    const video = plan();
+    Object.defineProperty(video, "size", { value: 1e9 });
+    uploads.add("r1", "r1", [video]);
+    await until(() => expect(at("r1")?.uploads[0]?.isMemoryOnly).toBe(true));
+    await uploads.clear();
   });
 
   it("should tell wherever one is when a message stays behind", async () => {
@@ -220,9 +225,9 @@ describe("Uploads", () => {
       throw new ProblemError(413, "too_large", "too large", undefined);
     });
     uploads.add("r1", "r1", [plan()]);
-    uploads.post("r1", letter);
+    uploads.post("r1", pendingMessage);
     await until(() => expect(notify).toHaveBeenCalledOnce());
-    expect(at("r1")).toMatchObject({ letter: undefined, uploads: [{ trouble: "tooLarge" }] });
+    expect(at("r1")).toMatchObject({ message: undefined, uploads: [{ failure: "tooLarge" }] });
     expect(client.send).not.toHaveBeenCalled();
   });
 
@@ -233,13 +238,13 @@ describe("Uploads", () => {
     const { uploads, client, notify, at } = page(async () => attachment("7"));
     client.api.files.send.mockRejectedValueOnce(new DOMException("gone", "NotFoundError"));
     uploads.add("r1", "r1", [plan(), ...others]);
-    uploads.post("r1", letter);
+    uploads.post("r1", pendingMessage);
 
     await until(() => expect(client.send).toHaveBeenCalledOnce());
     expect(client.send).toHaveBeenCalledWith("r1", "look", expect.objectContaining({ files }));
     expect(notify).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("cannot be read"));
     expect(at("r1")).toBeUndefined();
-    await uploads.forget();
+    await uploads.clear();
   });
 
   it("should try again while there is no connection", async () => {
@@ -250,6 +255,6 @@ describe("Uploads", () => {
     await vi.advanceTimersByTimeAsync(3_000);
     vi.useRealTimers();
     expect(client.api.files.send).toHaveBeenCalledTimes(2);
-    expect(at("r1")?.uploads[0]?.trouble).toBeUndefined();
+    expect(at("r1")?.uploads[0]?.failure).toBeUndefined();
   });
 });

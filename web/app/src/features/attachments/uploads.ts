@@ -7,22 +7,22 @@ import {
   randomUuid,
 } from "@kodama/client";
 import { createStore } from "zustand";
-import { forget, remember, remembered } from "../../browser/storage";
+import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
 import type { ChatStore } from "../../chat/store/store";
-import { translatorNow } from "../../i18n/i18n";
+import { currentTranslator } from "../../i18n/i18n";
 import type { Drafts } from "../drafts/drafts";
-import { quote } from "../drafts/quoting";
-import type { Letter, Parcel, Upload } from "./uploadBatch";
-import type { KeptFiles } from "./uploadStorage";
+import { setQuote } from "../drafts/quoting";
+import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
+import type { UploadStorage } from "./uploadStorage";
 
 /** As many as one message has. */
-export const MOST_FILES = 10;
+export const MAX_FILES = 10;
 
-const PAUSE_MS = 3_000;
-const NOTHING: readonly Upload[] = [];
+const RETRY_DELAY_MS = 3_000;
+const EMPTY: readonly Upload[] = [];
 
 /** What files and messages are sent with. */
-export interface Desk {
+export interface UploadContext {
   readonly client: KodamaClient;
   readonly store: ChatStore;
   readonly drafts: Drafts;
@@ -30,7 +30,7 @@ export interface Desk {
 }
 
 /** After a day without a message the server forgets a file. */
-const GOOD_MS = 20 * 3_600_000;
+const MAX_ATTACHMENT_AGE_MS = 20 * 3_600_000;
 
 /**
  * The files that somebody adds to what they write, and the messages that wait for them. They go wherever
@@ -38,26 +38,26 @@ const GOOD_MS = 20 * 3_600_000;
  * after it, as far as there is room to keep it.
  */
 export class Uploads {
-  readonly parcels = createStore<ReadonlyMap<string, Parcel>>(() => new Map());
-  readonly #desk: Desk;
-  readonly #going = new Map<string, AbortController>();
-  #kept: Promise<KeptFiles | undefined> | undefined;
+  readonly batches = createStore<ReadonlyMap<string, UploadBatch>>(() => new Map());
+  readonly #context: UploadContext;
+  readonly #inFlight = new Map<string, AbortController>();
+  #storage: Promise<UploadStorage | undefined> | undefined;
   #written: Promise<unknown> = Promise.resolve();
 
-  constructor(desk: Desk) {
-    this.#desk = desk;
+  constructor(context: UploadContext) {
+    this.#context = context;
   }
 
   /** Goes on with what earlier pages left. */
   resume(): void {
-    if (remembered(this.#mark) !== null) {
-      void this.#write(async (kept) => {
-        const hasAny = await kept.adopt({
-          hasRoom: (place, content) => this.#hasRoom(place, content),
-          take: (place, parcel) => this.#adopt(place, parcel),
+    if (readStorage(this.#markerKey) !== null) {
+      void this.#write(async (storage) => {
+        const hasAny = await storage.adopt({
+          hasRoom: (draftKey, content) => this.#hasRoom(draftKey, content),
+          take: (draftKey, batch) => this.#adopt(draftKey, batch),
         });
         if (!hasAny) {
-          forget(this.#mark);
+          clearStorage(this.#markerKey);
         }
       });
     }
@@ -67,95 +67,95 @@ export class Uploads {
   async close(): Promise<void> {
     this.#stop();
     await this.#written;
-    (await this.#kept)?.close();
+    (await this.#storage)?.close();
   }
 
   /** Stops, and keeps nothing. For signing out. */
-  async forget(): Promise<void> {
+  async clear(): Promise<void> {
     this.#stop();
-    this.parcels.setState(new Map(), true);
-    if (remembered(this.#mark) !== null) {
-      await this.#write((kept) => kept.clear());
-      forget(this.#mark);
+    this.batches.setState(new Map(), true);
+    if (readStorage(this.#markerKey) !== null) {
+      await this.#write((storage) => storage.clear());
+      clearStorage(this.#markerKey);
     }
   }
 
   /** Says whether there was room for all of them. */
-  add(place: string, roomId: string, files: readonly File[]): boolean {
-    const uploads = this.parcels.getState().get(place)?.uploads ?? NOTHING;
-    const taken = files.slice(0, Math.max(0, MOST_FILES - uploads.length));
-    this.post(place, undefined);
+  add(draftKey: string, roomId: string, files: readonly File[]): boolean {
+    const uploads = this.batches.getState().get(draftKey)?.uploads ?? EMPTY;
+    const taken = files.slice(0, Math.max(0, MAX_FILES - uploads.length));
+    this.post(draftKey, undefined);
     for (const file of taken) {
       const upload: Upload = { id: randomUuid(), file, sentBytes: 0 };
-      this.#change(place, (parcel) => ({
-        ...(parcel ?? { roomId }),
-        uploads: [...(parcel?.uploads ?? NOTHING), upload],
+      this.#change(draftKey, (batch) => ({
+        ...(batch ?? { roomId }),
+        uploads: [...(batch?.uploads ?? EMPTY), upload],
       }));
-      void this.#keep(place, roomId, upload);
-      void this.#send(place, upload);
+      void this.#persist(draftKey, roomId, upload);
+      void this.#send(draftKey, upload);
     }
     return taken.length === files.length;
   }
 
-  remove(place: string, { id, upload, attachment }: Upload): void {
-    this.#going.get(id)?.abort();
-    this.post(place, undefined);
+  remove(draftKey: string, { id, upload, attachment }: Upload): void {
+    this.#inFlight.get(id)?.abort();
+    this.post(draftKey, undefined);
     this.#change(
-      place,
-      (parcel) => parcel && { ...parcel, uploads: parcel.uploads.filter((one) => one.id !== id) },
+      draftKey,
+      (batch) => batch && { ...batch, uploads: batch.uploads.filter((upload) => upload.id !== id) },
     );
-    void this.#write((kept) => kept.remove([id]));
+    void this.#write((storage) => storage.remove([id]));
     if (attachment) {
       // Without an answer the server forgets it by itself.
-      this.#desk.client.api.files.remove(attachment.fileId).catch(() => undefined);
+      this.#context.client.api.files.remove(attachment.fileId).catch(() => undefined);
     } else if (upload) {
-      this.#desk.client.api.files.giveUp(upload).catch(() => undefined);
+      this.#context.client.api.files.giveUp(upload).catch(() => undefined);
     }
   }
 
   /** Sends a message as soon as its files have arrived; undefined: not yet, somebody writes on. */
-  post(place: string, letter: Pick<Letter, "content" | "options"> | undefined): void {
-    const before = this.parcels.getState().get(place);
-    if (before && (letter || before.letter)) {
+  post(draftKey: string, message: Pick<PendingMessage, "content" | "options"> | undefined): void {
+    const before = this.batches.getState().get(draftKey);
+    if (before && (message || before.message)) {
       const count = before.uploads.length;
-      const posted = letter && { ...letter, count, clientId: randomUuid() };
-      this.#change(place, () => ({ ...before, letter: posted }));
-      void this.#write((kept) => kept.keepLetter(place, posted));
-      this.#deliver(place);
+      const posted = message && { ...message, count, clientId: randomUuid() };
+      this.#change(draftKey, () => ({ ...before, message: posted }));
+      void this.#write((storage) => storage.saveMessage(draftKey, posted));
+      this.#deliver(draftKey);
     }
   }
 
   /** A message has them. */
-  #sent(place: string): void {
-    const parcel = this.parcels.getState().get(place);
-    this.#change(place, () => undefined);
-    const ids = parcel?.uploads.map(({ id }) => id) ?? [];
-    void this.#write(async (kept) => {
-      await this.#desk.client.kept(); // the message, before its files are let go
-      await kept.keepLetter(place, undefined);
-      await kept.remove(ids);
+  #sent(draftKey: string): void {
+    const batch = this.batches.getState().get(draftKey);
+    this.#change(draftKey, () => undefined);
+    const ids = batch?.uploads.map(({ id }) => id) ?? [];
+    void this.#write(async (storage) => {
+      await this.#context.client.kept(); // the message, before its files are let go
+      await storage.saveMessage(draftKey, undefined);
+      await storage.remove(ids);
     });
   }
 
-  get #mark(): string {
-    return `kodama.files.${this.#desk.client.userId}`;
+  get #markerKey(): string {
+    return `kodama.files.${this.#context.client.userId}`;
   }
 
   #stop(): void {
-    for (const end of this.#going.values()) {
+    for (const end of this.#inFlight.values()) {
       end.abort();
     }
   }
 
   /** One after the other; undefined where nothing can be kept. */
-  #write<T>(work: (kept: KeptFiles) => Promise<T>): Promise<T | undefined> {
+  #write<T>(work: (storage: UploadStorage) => Promise<T>): Promise<T | undefined> {
     const written = this.#written.then(async () => {
-      this.#kept ??= import("./uploadStorage").then(({ openKeptFiles }) =>
-        openKeptFiles(this.#desk.client.userId),
+      this.#storage ??= import("./uploadStorage").then(({ openUploadStorage }) =>
+        openUploadStorage(this.#context.client.userId),
       );
       try {
-        const kept = await this.#kept;
-        return kept && (await work(kept));
+        const storage = await this.#storage;
+        return storage && (await work(storage));
       } catch {
         return undefined; // It goes on its way all the same, only unkept.
       }
@@ -164,197 +164,210 @@ export class Uploads {
     return written;
   }
 
-  async #keep(place: string, roomId: string, { id, file }: Upload): Promise<void> {
-    remember(this.#mark, "1");
-    const isKept = await this.#write((kept) => kept.add({ id, place, roomId }, file));
+  async #persist(draftKey: string, roomId: string, { id, file }: Upload): Promise<void> {
+    writeStorage(this.#markerKey, "1");
+    const isKept = await this.#write((storage) =>
+      storage.add({ id, place: draftKey, roomId }, file),
+    );
     if (!isKept) {
-      this.#become(place, id, { isFleeting: true });
+      this.#update(draftKey, id, { isMemoryOnly: true });
     }
   }
 
   /** Not where somebody writes something else here, or where other files are. */
-  #hasRoom(place: string, content: string | undefined): boolean {
-    const draft = this.#desk.drafts.get(place).trim();
+  #hasRoom(draftKey: string, content: string | undefined): boolean {
+    const draft = this.#context.drafts.get(draftKey).trim();
     return (
-      !this.parcels.getState().has(place) && (draft === "" || !content || draft === content.trim())
+      !this.batches.getState().has(draftKey) &&
+      (draft === "" || !content || draft === content.trim())
     );
   }
 
-  #adopt(place: string, parcel: Parcel): void {
-    const here = this.parcels.getState().get(place);
-    const { uploads } = parcel;
-    const isWhole = !here && parcel.letter?.count === uploads.length;
-    this.#change(place, () => ({
-      ...parcel,
-      uploads: [...(here?.uploads ?? NOTHING), ...uploads],
+  #adopt(draftKey: string, batch: UploadBatch): void {
+    const here = this.batches.getState().get(draftKey);
+    const { uploads } = batch;
+    const isWhole = !here && batch.message?.count === uploads.length;
+    this.#change(draftKey, () => ({
+      ...batch,
+      uploads: [...(here?.uploads ?? EMPTY), ...uploads],
       // It does not go by itself where a file was lost, or where somebody has begun to write meanwhile.
-      letter: isWhole ? parcel.letter : undefined,
+      message: isWhole ? batch.message : undefined,
     }));
     if (!isWhole) {
-      void this.#write((kept) => kept.keepLetter(place, undefined));
+      void this.#write((storage) => storage.saveMessage(draftKey, undefined));
     }
     for (const upload of uploads) {
       if (!upload.attachment) {
-        void this.#send(place, upload);
+        void this.#send(draftKey, upload);
       }
     }
-    this.#deliver(place);
+    this.#deliver(draftKey);
   }
 
-  #change(place: string, next: (parcel: Parcel | undefined) => Parcel | undefined): void {
-    this.parcels.setState((parcels) => {
-      const changed = new Map(parcels);
-      const parcel = next(parcels.get(place));
-      if (parcel && parcel.uploads.length > 0) {
-        changed.set(place, parcel);
+  #change(
+    draftKey: string,
+    next: (batch: UploadBatch | undefined) => UploadBatch | undefined,
+  ): void {
+    this.batches.setState((batches) => {
+      const changed = new Map(batches);
+      const batch = next(batches.get(draftKey));
+      if (batch && batch.uploads.length > 0) {
+        changed.set(draftKey, batch);
       } else {
-        changed.delete(place);
+        changed.delete(draftKey);
       }
       return changed;
     }, true);
   }
 
-  #become(place: string, id: string, change: Partial<Upload>): void {
+  #update(draftKey: string, id: string, change: Partial<Upload>): void {
     this.#change(
-      place,
-      (parcel) =>
-        parcel && {
-          ...parcel,
-          uploads: parcel.uploads.map((one) => (one.id === id ? { ...one, ...change } : one)),
+      draftKey,
+      (batch) =>
+        batch && {
+          ...batch,
+          uploads: batch.uploads.map((upload) =>
+            upload.id === id ? { ...upload, ...change } : upload,
+          ),
         },
     );
   }
 
   /** The message goes when all of its files are there. */
-  #deliver(place: string): void {
-    const old = Date.now() - GOOD_MS;
-    for (const { id, file, arrivedAtMs = old } of this.parcels.getState().get(place)?.uploads ??
+  #deliver(draftKey: string): void {
+    const old = Date.now() - MAX_ATTACHMENT_AGE_MS;
+    for (const { id, file, arrivedAtMs = old } of this.batches.getState().get(draftKey)?.uploads ??
       []) {
       if (arrivedAtMs < old) {
-        this.#sendAgain(place, { id, file, sentBytes: 0 });
+        this.#sendAgain(draftKey, { id, file, sentBytes: 0 });
       }
     }
-    const parcel = this.parcels.getState().get(place);
-    const files = parcel?.uploads.flatMap(({ attachment }) => attachment ?? []) ?? [];
-    if (parcel?.letter && files.length === parcel.uploads.length) {
-      this.#sendMessage(place, parcel.roomId, parcel.letter, files);
+    const batch = this.batches.getState().get(draftKey);
+    const files = batch?.uploads.flatMap(({ attachment }) => attachment ?? []) ?? [];
+    if (batch?.message && files.length === batch.uploads.length) {
+      this.#sendMessage(draftKey, batch.roomId, batch.message, files);
     }
   }
 
-  #sendMessage(place: string, roomId: string, letter: Letter, files: readonly Attachment[]): void {
-    const { client, drafts, store } = this.#desk;
-    const { content, options, clientId } = letter;
+  #sendMessage(
+    draftKey: string,
+    roomId: string,
+    message: PendingMessage,
+    files: readonly Attachment[],
+  ): void {
+    const { client, drafts, store } = this.#context;
+    const { content, options, clientId } = message;
     try {
       client.send(roomId, content, { ...options, clientId, files });
     } catch (error) {
-      this.post(place, undefined);
+      this.post(draftKey, undefined);
       if (error instanceof OutboxFullError) {
-        this.#desk.notify(translatorNow()("composer.full"));
+        this.#context.notify(currentTranslator()("composer.full"));
         return; // What was written stays there.
       }
       throw error;
     }
-    quote(store, place, null);
-    this.#sent(place);
-    drafts.gone(place, content);
+    setQuote(store, draftKey, null);
+    this.#sent(draftKey);
+    drafts.discard(draftKey, content);
   }
 
   /** The server has forgotten it. */
-  #sendAgain(place: string, upload: Upload): void {
+  #sendAgain(draftKey: string, upload: Upload): void {
     this.#change(
-      place,
-      (parcel) =>
-        parcel && {
-          ...parcel,
-          uploads: parcel.uploads.map((one) => (one.id === upload.id ? upload : one)),
+      draftKey,
+      (batch) =>
+        batch && {
+          ...batch,
+          uploads: batch.uploads.map((item) => (item.id === upload.id ? upload : item)),
         },
     );
-    void this.#send(place, upload);
+    void this.#send(draftKey, upload);
   }
 
-  async #send(place: string, { id, file, upload }: Upload): Promise<void> {
+  async #send(draftKey: string, { id, file, upload }: Upload): Promise<void> {
     const end = new AbortController();
-    this.#going.set(id, end);
+    this.#inFlight.set(id, end);
     let known = upload;
     const note = (change: Pick<Upload, "upload" | "attachment" | "arrivedAtMs">) => {
-      this.#become(place, id, change);
-      void this.#write((kept) => kept.note(id, change));
+      this.#update(draftKey, id, change);
+      void this.#write((storage) => storage.update(id, change));
     };
     while (!end.signal.aborted) {
       try {
-        const { roomId = "" } = this.parcels.getState().get(place) ?? {};
-        const attachment = await this.#desk.client.api.files.send(roomId, file, {
+        const { roomId = "" } = this.batches.getState().get(draftKey) ?? {};
+        const attachment = await this.#context.client.api.files.send(roomId, file, {
           name: file.name,
           signal: end.signal,
           upload: known,
-          onUpload: (begun) => {
-            known = begun;
-            note({ upload: begun });
+          onUpload: (started) => {
+            known = started;
+            note({ upload: started });
           },
-          onProgress: (sentBytes) => this.#become(place, id, { sentBytes }),
+          onProgress: (sentBytes) => this.#update(draftKey, id, { sentBytes }),
         });
-        this.#become(place, id, { sentBytes: file.size });
+        this.#update(draftKey, id, { sentBytes: file.size });
         note({ attachment, arrivedAtMs: Date.now() });
-        this.#deliver(place);
+        this.#deliver(draftKey);
         break;
       } catch (error) {
-        const waitMs = pauseAfter(error);
+        const waitMs = retryDelayOf(error);
         if (end.signal.aborted) {
           break;
         }
         if (waitMs === undefined) {
-          this.#fail(place, id, file, error);
+          this.#fail(draftKey, id, file, error);
           break;
         }
         await new Promise((resolve) => setTimeout(resolve, waitMs));
       }
     }
-    this.#going.delete(id);
+    this.#inFlight.delete(id);
   }
 
-  #fail(place: string, id: string, file: File, error: unknown): void {
-    const parcel = this.parcels.getState().get(place);
-    const upload = parcel?.uploads.find((one) => one.id === id);
-    if (!parcel || !upload) {
+  #fail(draftKey: string, id: string, file: File, error: unknown): void {
+    const batch = this.batches.getState().get(draftKey);
+    const upload = batch?.uploads.find((upload) => upload.id === id);
+    if (!batch || !upload) {
       return;
     }
-    const { roomId, letter, uploads } = parcel;
+    const { roomId, message, uploads } = batch;
     const notify = (reason: "unreadable" | "stuck") => {
       const name = file.name.replace(/\p{Bidi_C}/gu, "");
-      this.#desk.notify(translatorNow()(`composer.file.${reason}`, { name }));
+      this.#context.notify(currentTranslator()(`composer.file.${reason}`, { name }));
     };
     if (error instanceof DOMException) {
       // A folder, or a file that was deleted or changed. The message is sent without it.
-      this.remove(place, upload);
+      this.remove(draftKey, upload);
       notify("unreadable");
       if (uploads.length > 1) {
-        this.post(place, letter);
-      } else if (letter?.content) {
-        this.#sendMessage(place, roomId, letter, []);
+        this.post(draftKey, message);
+      } else if (message?.content) {
+        this.#sendMessage(draftKey, roomId, message, []);
       }
       return;
     }
-    this.#become(place, id, troubleOf(error));
-    if (letter) {
-      this.post(place, undefined);
+    this.#update(draftKey, id, failureOf(error));
+    if (message) {
+      this.post(draftKey, undefined);
       notify("stuck");
     }
   }
 }
 
-function troubleOf(error: unknown): Partial<Upload> {
+function failureOf(error: unknown): Partial<Upload> {
   if (error instanceof ProblemError && error.status === 413) {
-    return error.quota ? { trouble: "full", quota: error.quota } : { trouble: "tooLarge" };
+    return error.quota ? { failure: "full", quota: error.quota } : { failure: "tooLarge" };
   }
-  return { trouble: "refused" };
+  return { failure: "refused" };
 }
 
 /** How long until it may arrive; undefined when it never will. */
-function pauseAfter(error: unknown): number | undefined {
+function retryDelayOf(error: unknown): number | undefined {
   if (error instanceof NetworkError) {
-    return PAUSE_MS;
+    return RETRY_DELAY_MS;
   }
   return error instanceof ProblemError && [408, 409, 429, 503].includes(error.status)
-    ? Math.max(PAUSE_MS, error.retryAfterMs ?? 0)
+    ? Math.max(RETRY_DELAY_MS, error.retryAfterMs ?? 0)
     : undefined;
 }

@@ -49,6 +49,8 @@ export function useDroppedFiles(
 
 function composerUnder(target: EventTarget | null): Element | undefined {
   const composers = [...document.querySelectorAll("[data-composer]")];
-  const over = composers.findLast((one) => one.parentElement?.contains(target as Node | null));
+  const over = composers.findLast((element) =>
+    element.parentElement?.contains(target as Node | null),
+  );
   return over ?? composers[0];
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { isFresh, type Link, useFileLink } from "./fileLinks";
+import { type FileLink, isFresh, useFileLink } from "./fileLinks";
 
 /** The wait before each reload. After the last one, only a renewal of the URL causes another. */
 const RETRY_MS = [0, 3_000, 15_000, 60_000];
@@ -27,7 +27,7 @@ interface State {
   readonly errors: number;
   readonly isBroken?: boolean;
   /** The link at the time of the last error. The next load waits for a newer one. */
-  readonly failedLink?: Link;
+  readonly failedLink?: FileLink;
 }
 
 /** Gives an element a file's URL. After an error, renews the URL and has the element load again. */

@@ -2,15 +2,15 @@ import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
 import type { Upload } from "./uploadBatch";
 
-const NOTHING: readonly Upload[] = [];
+const EMPTY: readonly Upload[] = [];
 
 /** The files beside what is written in a place, and whether that waits for them. */
-export function useUploads(place: string) {
+export function useUploads(draftKey: string) {
   const { uploads: all } = useChat();
-  const parcel = useStore(all.parcels, (parcels) => parcels.get(place));
+  const batch = useStore(all.batches, (batches) => batches.get(draftKey));
   return {
     all,
-    uploads: parcel?.uploads ?? NOTHING,
-    isWaiting: parcel?.letter !== undefined,
+    uploads: batch?.uploads ?? EMPTY,
+    isWaiting: batch?.message !== undefined,
   };
 }

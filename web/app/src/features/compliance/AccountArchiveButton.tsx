@@ -1,4 +1,4 @@
-import { saveFile } from "../../browser/download";
+import { downloadFile } from "../../browser/download";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
@@ -7,7 +7,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { Setting } from "../../ui/Setting";
 
 /** All that the server has of this person, as a file. */
-export function TakeAlong() {
+export function AccountArchiveButton() {
   const t = useT();
   const { api } = useChat().client;
   const saving = useAction();
@@ -16,7 +16,9 @@ export function TakeAlong() {
       <Setting label={t("data.save")} hint={t("data.save.hint")}>
         <Button
           busy={saving.busy}
-          onClick={() => void saving.run(async () => saveFile("kodama.zip", await api.archive()))}
+          onClick={() =>
+            void saving.run(async () => downloadFile("kodama.zip", await api.archive()))
+          }
         >
           {t("data.save.do")}
         </Button>

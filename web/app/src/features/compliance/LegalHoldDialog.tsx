@@ -7,10 +7,10 @@ import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 
-const MAX_REASON = 500;
+const MAX_REASON_LENGTH = 500;
 
 /** Places a legal hold on a room, or on what a person writes. */
-export function HoldDialog({
+export function LegalHoldDialog({
   of,
   name,
   onClose,
@@ -42,7 +42,7 @@ export function HoldDialog({
             data-autofocus
             label={t("hold.reason")}
             value={reason}
-            maxLength={MAX_REASON}
+            maxLength={MAX_REASON_LENGTH}
             autoComplete="off"
             onChange={(event) => setReason(event.target.value)}
           />

@@ -1,6 +1,6 @@
 import type { Hold } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
-import { saveFile } from "../../browser/download";
+import { downloadFile } from "../../browser/download";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
@@ -10,7 +10,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { Setting, SettingGroup } from "../../ui/Setting";
 
 /** The legal holds that stand, if any: what is under one can be saved, and each released. */
-export function Holds() {
+export function LegalHolds() {
   const t = useT();
   const { api } = useChat().client;
   const [holds, setHolds] = useState<readonly Hold[]>([]);
@@ -36,7 +36,7 @@ export function Holds() {
             busy={saving.busy}
             onClick={() =>
               void saving.run(async () =>
-                saveFile(
+                downloadFile(
                   `kodama-hold-${hold.holdId}.zip`,
                   await api.admin.archiveOfHold(hold.holdId),
                 ),

@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import { saveFile } from "../../browser/download";
+import { downloadFile } from "../../browser/download";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
@@ -7,7 +7,7 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 
 /** All messages and files of the room, as pages to read without a server. */
-export function SaveRoom({ room }: { readonly room: Room }) {
+export function RoomArchiveButton({ room }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
   const saving = useAction();
@@ -19,7 +19,7 @@ export function SaveRoom({ room }: { readonly room: Room }) {
         busy={saving.busy}
         onClick={() =>
           void saving.run(async () =>
-            saveFile("kodama-pages.zip", await api.exportRoom(room.roomId, "html")),
+            downloadFile("kodama-pages.zip", await api.exportRoom(room.roomId, "html")),
           )
         }
       >

@@ -4,10 +4,10 @@ import { useChat } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { ErrorNotice } from "../../ui/Notice";
-import { Keeping, span } from "./RetentionField";
+import { formatRetention, RetentionField } from "./RetentionField";
 
 /** For how long the room keeps its messages: to choose for who may, else to know where it is not for good. */
-export function RoomKeeping({ room }: { readonly room: Room }) {
+export function RoomRetention({ room }: { readonly room: Room }) {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const { api } = useChat().client;
@@ -25,14 +25,14 @@ export function RoomKeeping({ room }: { readonly room: Room }) {
   if (!held.mayChange) {
     return held.retentionDays === 0 ? null : (
       <p className="phrases px-5 pt-3 text-fine text-ink-faint">
-        {t("keep.told", { time: span(held.retentionDays, language) })}
+        {t("keep.told", { time: formatRetention(held.retentionDays, language) })}
       </p>
     );
   }
   return (
     <div className="px-5 pt-3">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
-      <Keeping
+      <RetentionField
         label={t("keep.label")}
         days={held.own ? held.retentionDays : undefined}
         serverDays={held.serverRetentionDays}

@@ -4,12 +4,12 @@ import { act, createEvent, fireEvent, render, screen, waitFor } from "@testing-l
 import userEvent from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { entry, OTHER, room, SELF } from "../../../test/values";
-import { prefer } from "../../browser/preferences";
+import { setPreferences } from "../../browser/preferences";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import { type Desk, Uploads } from "../attachments/uploads";
+import { type UploadContext, Uploads } from "../attachments/uploads";
 import { Drafts } from "../drafts/drafts";
 import { Composer } from "./Composer";
 import { codePoints } from "./content";
@@ -29,8 +29,13 @@ function setUp(roomId = "r1") {
     api: { files },
   };
   const store = createChatStore(self);
-  const desk = { client, store, drafts: new Drafts(SELF), notify: vi.fn() } as unknown as Desk;
-  const chat = { ...desk, uploads: new Uploads(desk) } as unknown as Chat;
+  const context = {
+    client,
+    store,
+    drafts: new Drafts(SELF),
+    notify: vi.fn(),
+  } as unknown as UploadContext;
+  const chat = { ...context, uploads: new Uploads(context) } as unknown as Chat;
   const view = render(
     <ChatProvider value={chat}>
       <Composer room={room({ roomId })} />
@@ -161,7 +166,7 @@ describe("Composer", () => {
     expect(box).toHaveValue("old\ndraft");
     await userEvent.type(box, "{Enter}");
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "old\ndraft");
-    expect(new Drafts(SELF).places()).toEqual([]);
+    expect(new Drafts(SELF).keys()).toEqual([]);
   });
 
   it("shouldExplainAnEmptyCodeBlockAndKeepTheText", () => {
@@ -184,25 +189,25 @@ describe("Composer", () => {
   });
 
   it("shouldBreakTheLineOnEnterWhereThatIsWanted", async () => {
-    prefer({ enterSends: false });
+    setPreferences({ enterSends: false });
     const { client, box } = setUp();
     await userEvent.type(box, "one{Enter}two");
     expect(box).toHaveValue("one\ntwo");
     expect(client.send).not.toHaveBeenCalled();
     await userEvent.type(box, "{Control>}{Enter}{/Control}");
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "one\ntwo");
-    prefer({ enterSends: true });
+    setPreferences({ enterSends: true });
   });
 
   it("shouldNameAMemberByPartOfTheirName", async () => {
     const { client, store, box } = setUp();
     const member = { role: "member", readSeq: 0 } as const;
-    const people = [
+    const users = [
       { userId: SELF, username: "self", displayName: "Self" },
       { userId: OTHER, username: "haru", displayName: "佐藤 はる" },
       { userId: "u3", username: "ben", displayName: "Ben Carter" },
     ];
-    const byId = new Map(people.map((one) => [one.userId, { ...one, ...member }]));
+    const byId = new Map(users.map((item) => [item.userId, { ...item, ...member }]));
     act(() =>
       store.setState({ members: new Map([["r1", { status: "ready", byId, complete: true }]]) }),
     );
@@ -255,8 +260,8 @@ describe("Composer", () => {
         arrive = resolve;
       }),
     );
-    const picture = new File(["x"], "花見.txt");
-    fireEvent.paste(box, { clipboardData: { files: [picture], getData: () => "" } });
+    const image = new File(["x"], "花見.txt");
+    fireEvent.paste(box, { clipboardData: { files: [image], getData: () => "" } });
     expect(await screen.findByText("花見.txt")).toBeInTheDocument();
     await userEvent.type(box, "look{Enter}");
     expect(screen.getByText("Goes as soon as the files have arrived")).toBeInTheDocument();
@@ -278,8 +283,8 @@ describe("Composer", () => {
         arrive = resolve;
       }),
     );
-    const picture = new File(["x"], "7.txt");
-    fireEvent.paste(box, { clipboardData: { files: [picture], getData: () => "" } });
+    const image = new File(["x"], "7.txt");
+    fireEvent.paste(box, { clipboardData: { files: [image], getData: () => "" } });
     await userEvent.type(box, "look{Enter} here");
     await act(async () => arrive(file("7")));
     expect(client.send).not.toHaveBeenCalled();

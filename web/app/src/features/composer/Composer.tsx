@@ -13,22 +13,22 @@ import { useChat, useChatState } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
-import { isDesk } from "../../ui/focus";
-import { later } from "../../ui/lazy";
-import { DropHint } from "../attachments/DropOverlay";
+import { hasKeyboard } from "../../ui/focus";
+import { lazyComponent } from "../../ui/lazy";
+import { DropOverlay } from "../attachments/DropOverlay";
 import { useDroppedFiles } from "../attachments/useDroppedFiles";
 import { useUploads } from "../attachments/useUploads";
-import { placeOf, quote } from "../drafts/quoting";
-import { useCommands } from "../integrations/bots/useSlashCommands";
-import { toMessages } from "../messages/messageFocus";
+import { draftKeyOf, setQuote } from "../drafts/quoting";
+import { useSlashCommands } from "../integrations/bots/useSlashCommands";
+import { focusLastMessage } from "../messages/messageFocus";
 import { ComposerNote } from "./ComposerNote";
 import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "./content";
 import { MessageInput } from "./MessageInput";
-import { trimmed } from "./paste";
+import { trimContent } from "./paste";
 import { useDraft } from "./useDraft";
 
-const ComposerFiles = later(() => import("./ComposerFiles"));
-const ComposerQuote = later(() => import("./ComposerQuote"));
+const ComposerFiles = lazyComponent(() => import("./ComposerFiles"));
+const ComposerQuote = lazyComponent(() => import("./ComposerQuote"));
 
 /** The input in which the user last typed. */
 let lastTyped: HTMLTextAreaElement | null = null;
@@ -48,17 +48,17 @@ export function Composer({
   const title = useRoomTitle(room);
   const maxContent = useChatState((state) => state.maxContent);
   const isReply = rootSeq !== undefined;
-  const place = placeOf(roomId, rootSeq);
+  const place = draftKeyOf(roomId, rootSeq);
   const { draft, write: keep, sent } = useDraft(place);
   const [inRoom, setInRoom] = useState(false);
-  const [trouble, setTrouble] = useState<string | null>(null);
+  const [failure, setFailure] = useState<string | null>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const noteId = useId();
   const mayBeCommand = !isReply && /^[/／]/.test(draft.text);
-  const commands = useCommands(roomId, mayBeCommand);
+  const commands = useSlashCommands(roomId, mayBeCommand);
   const quoted = useChatState((state) => state.quoted.get(place));
   const endQuote = () => {
-    quote(chat.store, place, null);
+    setQuote(chat.store, place, null);
     area.current?.focus();
   };
 
@@ -69,7 +69,7 @@ export function Composer({
   }, [quoted]);
   const { uploads, isWaiting, all: allUploads } = useUploads(place);
   const attach = (added: readonly File[]) => {
-    setTrouble(allUploads.add(place, roomId, added) ? null : t("composer.files"));
+    setFailure(allUploads.add(place, roomId, added) ? null : t("composer.files"));
     area.current?.focus();
   };
   const chooser = useRef<HTMLInputElement>(null);
@@ -84,7 +84,7 @@ export function Composer({
     // Where there is a keyboard on the desk, writing can begin at once; on a phone one would pop up.
     // A thread that loads late must not take the rest of a sentence from the room's input.
     const isTyping = lastTyped === document.activeElement && lastTyped?.value;
-    if (isDesk() && !isTyping) {
+    if (hasKeyboard() && !isTyping) {
       area.current?.focus();
     }
   }, []);
@@ -92,7 +92,7 @@ export function Composer({
   const write = (next: Draft) => {
     lastTyped = area.current;
     keep(next);
-    setTrouble(null);
+    setFailure(null);
     allUploads.post(place, undefined);
     type(next.text !== "");
   };
@@ -100,7 +100,7 @@ export function Composer({
   const length = codePoints(content);
   const sendable =
     (content.trim() !== "" || uploads.length > 0) &&
-    uploads.every(({ trouble }) => trouble === undefined) &&
+    uploads.every(({ failure }) => failure === undefined) &&
     length <= maxContent;
 
   /** Sends it, or has a program do what it says. */
@@ -115,33 +115,33 @@ export function Composer({
     } else if (outcome === "done") {
       sent();
     } else {
-      setTrouble(outcome.failure); // What was written stays here.
+      setFailure(outcome.failure); // What was written stays here.
     }
   };
 
   const send = () => {
     if (hasEmptyCodeBlock(content)) {
-      setTrouble(t("composer.emptyCode"));
+      setFailure(t("composer.emptyCode"));
       return;
     }
     const placement = { quoteSeq: quoted?.seq, threadSeq: rootSeq, inRoom };
     if (uploads.length > 0) {
-      allUploads.post(place, { content: trimmed(content), options: placement });
+      allUploads.post(place, { content: trimContent(content), options: placement });
       return;
     }
     try {
       const isPlain = !quoted && !isReply;
-      chat.client.send(roomId, trimmed(content), ...(isPlain ? [] : [placement]));
+      chat.client.send(roomId, trimContent(content), ...(isPlain ? [] : [placement]));
     } catch (error) {
       if (error instanceof OutboxFullError) {
-        setTrouble(t("composer.full"));
+        setFailure(t("composer.full"));
         return; // What was written stays here.
       }
       throw error;
     }
     type(false);
     setInRoom(false);
-    quote(chat.store, place, null);
+    setQuote(chat.store, place, null);
     sent();
   };
 
@@ -160,7 +160,7 @@ export function Composer({
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    if (event.key === "Tab" && event.shiftKey && toMessages(event.currentTarget)) {
+    if (event.key === "Tab" && event.shiftKey && focusLastMessage(event.currentTarget)) {
       event.preventDefault(); // What lies between is reached from there, forwards.
     } else if (quoted && event.key === "Escape") {
       event.preventDefault();
@@ -256,11 +256,11 @@ export function Composer({
       )}
       <ComposerNote
         id={noteId}
-        trouble={trouble}
-        progress={isWaiting ? t("composer.waiting") : commands.told(content)}
-        left={maxContent - length}
+        error={failure}
+        progress={isWaiting ? t("composer.waiting") : commands.statusOf(content)}
+        remaining={maxContent - length}
       />
-      {over && <DropHint over={over} title={isReply ? t("thread.title") : title} />}
+      {over && <DropOverlay over={over} title={isReply ? t("thread.title") : title} />}
     </form>
   );
 }

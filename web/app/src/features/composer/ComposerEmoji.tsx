@@ -3,10 +3,10 @@ import { Suspense } from "react";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { Loading } from "../../ui/Loading";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { Popover } from "../../ui/Popover";
 
-const EmojiPanel = later(() => import("../emoji/EmojiPicker"));
+const EmojiPicker = lazyComponent(() => import("../emoji/EmojiPicker"));
 
 /** The emoji and short answers behind the face in the composer. */
 export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) => void }) {
@@ -24,7 +24,7 @@ export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) 
     >
       {(close) => (
         <Suspense fallback={<Loading />}>
-          <EmojiPanel
+          <EmojiPicker
             onChoose={(text) => {
               close();
               onChoose(text); // The field takes the focus.

@@ -1,7 +1,7 @@
 import { FileText, X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { useT } from "../../i18n/i18n";
-import { useSize } from "../../i18n/size";
+import { useFormatSize } from "../../i18n/size";
 import { IconButton } from "../../ui/Button";
 import { FileName, plainName } from "../../ui/FileName";
 import type { Upload } from "../attachments/uploadBatch";
@@ -25,8 +25,8 @@ export default function ComposerFiles({
 
 function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove: () => void }) {
   const t = useT();
-  const size = useSize();
-  const { file, sentBytes, attachment, trouble, quota, isFleeting } = upload;
+  const size = useFormatSize();
+  const { file, sentBytes, attachment, failure, quota, isMemoryOnly } = upload;
   const part = file.size === 0 ? 1 : sentBytes / file.size;
   return (
     <li className="relative flex max-w-full items-center gap-2.5 overflow-hidden rounded-lg bg-wash p-1.5">
@@ -34,20 +34,20 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
         aria-hidden="true"
         className="flex size-10 shrink-0 items-center justify-center overflow-hidden rounded-md bg-raise text-ink-soft"
       >
-        <Look file={file} />
+        <ImagePreview file={file} />
       </span>
       <span className="flex min-w-0 max-w-44 flex-col text-fine leading-snug">
         <FileName name={file.name} className="font-semibold" />
-        <span role="status" className={trouble ? "phrases text-danger" : "truncate text-ink-soft"}>
+        <span role="status" className={failure ? "phrases text-danger" : "truncate text-ink-soft"}>
           {quota
             ? t(`composer.file.full.${quota.of}`, { left: size(quota.left) })
-            : trouble && trouble !== "full"
-              ? t(`composer.file.${trouble}`)
+            : failure && failure !== "full"
+              ? t(`composer.file.${failure}`)
               : attachment
                 ? size(file.size)
                 : t("composer.file.sending", { percent: Math.floor(part * 100) })}
         </span>
-        {isFleeting && !attachment && !trouble && (
+        {isMemoryOnly && !attachment && !failure && (
           <span className="text-ink-soft">{t("composer.file.fleeting")}</span>
         )}
       </span>
@@ -57,7 +57,7 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
       >
         <X size={16} aria-hidden="true" />
       </IconButton>
-      {!attachment && !trouble && (
+      {!attachment && !failure && (
         <span
           aria-hidden="true"
           className="absolute bottom-0 left-0 h-0.5 bg-accent transition-[width]"
@@ -69,15 +69,15 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
 }
 
 /** A picture as it is, before it has gone anywhere. */
-function Look({ file }: { readonly file: Upload["file"] }) {
+function ImagePreview({ file }: { readonly file: Upload["file"] }) {
   const [url, setUrl] = useState<string | null>(null);
   useEffect(() => {
     if (!/^image\/(png|jpeg|gif|webp|avif)$/.test(file.type)) {
       return undefined;
     }
-    const made = URL.createObjectURL(file);
-    setUrl(made);
-    return () => URL.revokeObjectURL(made);
+    const created = URL.createObjectURL(file);
+    setUrl(created);
+    return () => URL.revokeObjectURL(created);
   }, [file]);
   return url ? (
     <img

@@ -1,30 +1,30 @@
-import { prefer } from "../../browser/preferences";
+import { setPreferences } from "../../browser/preferences";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { useEnterSends } from "./enterKey";
 
 /** From here on it is told how many characters are left. */
-const WARN_BELOW = 200;
+const WARN_BELOW_REMAINING = 200;
 
 /** The line below the field: what went wrong, how much room is left, or else what Enter does. */
 export function ComposerNote({
   id,
-  trouble,
+  error,
   progress,
-  left,
+  remaining,
 }: {
   readonly id: string;
   /** Why something was not taken. */
-  readonly trouble: string | null;
+  readonly error: string | null;
   /** What it waits for, or will do instead of going as a message. */
   readonly progress?: string | undefined;
   /** How many characters there is room for. */
-  readonly left: number;
+  readonly remaining: number;
 }) {
   const t = useT();
   const enterSends = useEnterSends();
-  const isWrong = trouble !== null || left < 0;
-  const isTold = isWrong || progress !== undefined || left <= WARN_BELOW;
+  const isWrong = error !== null || remaining < 0;
+  const isTold = isWrong || progress !== undefined || remaining <= WARN_BELOW_REMAINING;
   return (
     <p
       id={id}
@@ -35,19 +35,19 @@ export function ComposerNote({
         !isTold && "hidden md:block",
       )}
     >
-      {trouble !== null ? (
-        trouble
-      ) : left < 0 ? (
-        t("composer.tooLong", { count: -left })
+      {error !== null ? (
+        error
+      ) : remaining < 0 ? (
+        t("composer.tooLong", { count: -remaining })
       ) : progress !== undefined ? (
         progress
       ) : isTold ? (
-        t("composer.left", { count: left })
+        t("composer.left", { count: remaining })
       ) : (
         <button
           type="button"
           title={t("composer.enter")}
-          onClick={() => prefer({ enterSends: !enterSends })}
+          onClick={() => setPreferences({ enterSends: !enterSends })}
           className="max-w-full truncate underline decoration-dotted underline-offset-3 hover:text-ink"
         >
           {enterSends ? t("composer.hint") : t("composer.hint.breaks", { key: modifier() })}

@@ -2,7 +2,7 @@ import type { Message } from "@kodama/client";
 import { X } from "lucide-react";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
-import { person } from "../../ui/userColor";
+import { userColor } from "../../ui/userColor";
 import { Excerpt } from "../messages/Excerpt";
 
 /** What is being answered, above the answer. */
@@ -17,7 +17,7 @@ export default function ComposerQuote({
   return (
     <div className="flex items-center gap-1 pt-1.5 pr-1 pl-3">
       <p
-        {...person(message.userId)}
+        {...userColor(message.userId)}
         className="flex min-w-0 flex-1 border-l-3 border-name/60 pl-2.5 text-fine"
       >
         <span className="sr-only">{t("message.quoted")}</span>

@@ -3,8 +3,8 @@ import { useLayoutEffect, useRef } from "react";
 import { type Translate, useLanguage, useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
-import { EmojiSign } from "../emoji/EmojiGlyph";
-import { BotMark } from "../users/UserBadges";
+import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { BotBadge } from "../users/UserBadges";
 import { optionId, type Suggestion, type Suggestions } from "./useSuggestions";
 
 /** What is suggested, above the field. The focus stays in the field, which has the keys. */
@@ -85,7 +85,7 @@ const LABELS = {
 function keyOf(item: Suggestion): string {
   switch (item.kind) {
     case "emoji":
-      return item.emoji.sign;
+      return item.emoji.glyph;
     case "command":
       return item.command.name;
     case "person":
@@ -107,7 +107,7 @@ function Option({
     return (
       <>
         <span className="w-7 text-center text-xl">
-          <EmojiSign sign={item.emoji.sign} />
+          <EmojiGlyph glyph={item.emoji.glyph} />
         </span>
         <span translate="no" className="truncate">
           {language === "ja" ? item.emoji.japanese : item.emoji.name}
@@ -141,7 +141,7 @@ function Option({
       <bdi translate="no" className="truncate font-semibold">
         {displayName}
       </bdi>
-      {bot && <BotMark />}
+      {bot && <BotBadge />}
       <span translate="no" className="max-w-1/2 shrink-0 truncate text-ink-faint">
         {username}
       </span>

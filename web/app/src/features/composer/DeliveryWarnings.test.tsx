@@ -5,7 +5,7 @@ import { member, message, room, SELF } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
-import { People } from "../../chat/store/users";
+import { UserCache } from "../../chat/store/users";
 import { useLanguage } from "../../i18n/i18n";
 import DeliveryWarnings from "./DeliveryWarnings";
 
@@ -14,7 +14,7 @@ const MEI = member("mei");
 
 function show(shown: Room, members = [member(SELF), KEN]) {
   const store = createChatStore(member(SELF));
-  const byId = new Map(members.map((one) => [one.userId, one]));
+  const byId = new Map(members.map((member) => [member.userId, member]));
   store.setState({ members: new Map([["r1", { status: "ready", byId, complete: true }]]) });
   const listeners = new Map<string, (value: unknown) => void>();
   const empty = { get: () => [], subscribe: () => undefined };
@@ -24,9 +24,9 @@ function show(shown: Room, members = [member(SELF), KEN]) {
     changes: { pending: empty },
     on: (event: string, listener: (value: unknown) => void) => listeners.set(event, listener),
   };
-  const people = new People({ user: async () => MEI, findUsers: async () => [MEI] }, store);
+  const users = new UserCache({ user: async () => MEI, findUsers: async () => [MEI] }, store);
   render(
-    <ChatProvider value={{ store, client, people } as unknown as Chat}>
+    <ChatProvider value={{ store, client, users } as unknown as Chat}>
       <DeliveryWarnings room={shown} />
     </ChatProvider>,
   );

@@ -6,7 +6,7 @@ import { useRoute } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { useName, useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
+import { isolateName, Sentence } from "../../i18n/Sentence";
 import { useAction } from "../../requests/useAction";
 import { Button, IconButton } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
@@ -32,7 +32,7 @@ export default function DeliveryWarnings({
       ((message.threadSeq ?? message.seq) === openRoot) === (rootSeq !== undefined),
   );
   const dismiss = (warning: MentionWarning) =>
-    store.setState((all) => all.filter((one) => one !== warning), true);
+    store.setState((all) => all.filter((item) => item !== warning), true);
   return (
     <div
       aria-live="polite"
@@ -54,7 +54,7 @@ export default function DeliveryWarnings({
 /** Shown while every other member of the room is deactivated or removed. */
 function NoRecipient({ room }: { readonly room: Room }) {
   const t = useT();
-  const name = named(useRoomName(room));
+  const name = isolateName(useRoomName(room));
   const allDeactivated = useChatState(({ members, self }) => {
     const list = members.get(room.roomId);
     if (!list?.complete || list.byId.size < 2) {
@@ -88,8 +88,8 @@ function MissedMention({
   const t = useT();
   const chat = useChat();
   const adding = useAction();
-  const name = named(useName(userId));
-  const user = useChatState((state) => state.people.get(userId));
+  const name = isolateName(useName(userId));
+  const user = useChatState((state) => state.users.get(userId));
   const isMember = useChatState((state) => state.members.get(room.roomId)?.byId.has(userId));
   if (!user || user.former) {
     return null;

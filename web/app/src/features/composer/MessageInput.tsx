@@ -11,19 +11,19 @@ import {
   useState,
 } from "react";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/lazy";
-import { repair } from "../drafts/sanitize";
-import type { RoomCommands } from "../integrations/bots/slashCommands";
+import { lazyComponent } from "../../ui/lazy";
+import { sanitizeText } from "../drafts/sanitize";
+import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { ComposerEmoji } from "./ComposerEmoji";
 import type { Draft } from "./content";
-import { isOwnPress, sends, useEnterSends } from "./enterKey";
-import { insert } from "./insertText";
-import { type Tile, tileOf } from "./paste";
-import { useGrowing } from "./useAutoGrow";
+import { isNonImePress, shouldSend, useEnterSends } from "./enterKey";
+import { insertText } from "./insertText";
+import { type PastedBlock, pastedBlockOf } from "./paste";
+import { useAutoGrow } from "./useAutoGrow";
 import { optionId, useSuggestions } from "./useSuggestions";
 
-const ComposerSuggestions = later(() => import("./ComposerSuggestions"));
-const ComposerTray = later(() => import("./PastedBlocks"));
+const ComposerSuggestions = lazyComponent(() => import("./ComposerSuggestions"));
+const PastedBlocks = lazyComponent(() => import("./PastedBlocks"));
 
 interface MessageInputProps
   extends Omit<ComponentProps<"textarea">, "ref" | "onChange" | "onSubmit"> {
@@ -31,7 +31,7 @@ interface MessageInputProps
   readonly area: RefObject<HTMLTextAreaElement | null>;
   readonly draft: Draft;
   /** The slash commands to suggest. */
-  readonly commands?: RoomCommands | undefined;
+  readonly commands?: SlashCommands | undefined;
   readonly onChange: (draft: Draft) => void;
   readonly onSubmit: () => void;
   readonly onPasteFiles: (files: readonly File[]) => void;
@@ -49,7 +49,7 @@ interface MessageInputProps
 export function MessageInput({
   room,
   area,
-  draft: { text, tiles },
+  draft: { text, blocks },
   commands,
   onChange,
   onSubmit,
@@ -67,16 +67,16 @@ export function MessageInput({
   const listId = useId();
   const suggestions = useSuggestions(room, area, text, caret, commands);
   const isOpen = suggestions.items.length > 0;
-  useGrowing(area, text);
+  useAutoGrow(area, text);
 
   const handleKey = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    if (!isOwnPress(event.nativeEvent, compositionEndedAt.current)) {
+    if (!isNonImePress(event.nativeEvent, compositionEndedAt.current)) {
       return;
     }
     if (suggestions.press(event)) {
       event.preventDefault();
       event.stopPropagation();
-    } else if (sends(event.nativeEvent, compositionEndedAt.current, enterSends)) {
+    } else if (shouldSend(event.nativeEvent, compositionEndedAt.current, enterSends)) {
       event.preventDefault();
       onSubmit();
     } else {
@@ -86,17 +86,17 @@ export function MessageInput({
 
   const insertHere = (added: string) => {
     if (area.current) {
-      insert(area.current, added, area.current.selectionStart, area.current.selectionEnd);
+      insertText(area.current, added, area.current.selectionStart, area.current.selectionEnd);
     }
   };
 
   const onPaste = (event: ClipboardEvent) => {
     const { clipboardData } = event;
     const pasted = clipboardData.getData("text/plain");
-    const plain = repair(pasted);
-    const tile = tileOf(plain, clipboardData.getData("text/html"));
-    if (tile) {
-      onChange({ text, tiles: [...tiles, tile] });
+    const plain = sanitizeText(pasted);
+    const block = pastedBlockOf(plain, clipboardData.getData("text/html"));
+    if (block) {
+      onChange({ text, blocks: [...blocks, block] });
     } else if (plain === "" && clipboardData.files.length > 0) {
       onPasteFiles([...clipboardData.files]);
     } else if (plain !== pasted) {
@@ -107,8 +107,11 @@ export function MessageInput({
     event.preventDefault();
   };
 
-  const removeTile = (tile: Tile) => {
-    onChange({ text: area.current?.value ?? text, tiles: tiles.filter((one) => one !== tile) });
+  const removeBlock = (block: PastedBlock) => {
+    onChange({
+      text: area.current?.value ?? text,
+      blocks: blocks.filter((item) => item !== block),
+    });
     area.current?.focus();
   };
 
@@ -130,13 +133,13 @@ export function MessageInput({
       </Suspense>
       {aboveSlot}
       <Suspense>
-        {tiles.length > 0 && (
-          <ComposerTray
-            tiles={tiles}
-            onRemove={removeTile}
-            onTakeOut={(tile) => {
-              insertHere(tile.text);
-              removeTile(tile);
+        {blocks.length > 0 && (
+          <PastedBlocks
+            blocks={blocks}
+            onRemove={removeBlock}
+            onMoveToInput={(block) => {
+              insertHere(block.text);
+              removeBlock(block);
             }}
           />
         )}
@@ -155,7 +158,7 @@ export function MessageInput({
           enterKeyHint={enterSends ? "send" : "enter"}
           autoCapitalize="sentences"
           onChange={({ target }) => {
-            onChange({ text: target.value, tiles });
+            onChange({ text: target.value, blocks });
             setCaret(target.selectionStart);
           }}
           onSelect={({ currentTarget }) => setCaret(caret && currentTarget.selectionStart)}

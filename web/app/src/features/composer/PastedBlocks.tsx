@@ -1,23 +1,23 @@
 import { AlignLeft, Table2, X } from "lucide-react";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
-import type { Tile } from "./paste";
+import type { PastedBlock } from "./paste";
 
 /** What was pasted and goes out below the text, each with a way back into the field. */
-export default function ComposerTray({
-  tiles,
-  onTakeOut,
+export default function PastedBlocks({
+  blocks,
+  onMoveToInput,
   onRemove,
 }: {
-  readonly tiles: readonly Tile[];
-  readonly onTakeOut: (tile: Tile) => void;
-  readonly onRemove: (tile: Tile) => void;
+  readonly blocks: readonly PastedBlock[];
+  readonly onMoveToInput: (block: PastedBlock) => void;
+  readonly onRemove: (block: PastedBlock) => void;
 }) {
   const t = useT();
   return (
     <ul className="flex flex-wrap gap-2 p-2 pb-0">
-      {tiles.map((tile, index) => {
-        const { rows, text } = tile;
+      {blocks.map((block, index) => {
+        const { rows, text } = block;
         const Icon = rows ? Table2 : AlignLeft;
         return (
           <li
@@ -39,7 +39,7 @@ export default function ComposerTray({
               </span>
               <button
                 type="button"
-                onClick={() => onTakeOut(tile)}
+                onClick={() => onMoveToInput(block)}
                 className="text-ink-soft underline decoration-dotted underline-offset-3 hover:text-ink"
               >
                 {t("composer.asText")}
@@ -47,7 +47,7 @@ export default function ComposerTray({
             </span>
             <IconButton
               label={rows ? t("composer.table.remove") : t("composer.text.remove")}
-              onClick={() => onRemove(tile)}
+              onClick={() => onRemove(block)}
             >
               <X size={16} aria-hidden="true" />
             </IconButton>

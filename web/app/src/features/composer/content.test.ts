@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "../../markdown/parse";
-import { repair } from "../drafts/sanitize";
+import { sanitizeText } from "../drafts/sanitize";
 import { hasEmptyCodeBlock } from "./content";
 
 /** Returns 300 seeded random sequences of the parts. */
@@ -37,11 +37,11 @@ test("the check for empty code blocks agrees with the Markdown parser", () => {
 test("repair makes any text sendable and changes nothing else", () => {
   const valid = ["a", "\n", "\t", "👩‍🌾", "𠮷", "\u00a0"];
   for (const parts of sequences(valid)) {
-    expect(repair(parts.join(""))).toBe(parts.join(""));
+    expect(sanitizeText(parts.join(""))).toBe(parts.join(""));
   }
   for (const parts of sequences([...valid, "\0", "\v", "\u2028", "\ud83d", "\udc00"])) {
-    const repaired = repair(parts.join(""));
+    const repaired = sanitizeText(parts.join(""));
     expect(repaired).not.toMatch(/[\0\v\u2028\p{Surrogate}]/u);
-    expect(repair(repaired)).toBe(repaired);
+    expect(sanitizeText(repaired)).toBe(repaired);
   }
 });

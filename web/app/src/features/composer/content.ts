@@ -1,10 +1,10 @@
-import { repair } from "../drafts/sanitize";
-import { composed, type Tile } from "./paste";
+import { sanitizeText } from "../drafts/sanitize";
+import { joinContent, type PastedBlock } from "./paste";
 
 /** Unsent input: the typed text, and the tables and long texts that were pasted beside it. */
 export interface Draft {
   readonly text: string;
-  readonly tiles: readonly Tile[];
+  readonly blocks: readonly PastedBlock[];
 }
 
 /** A closed code block. The groups are its quote markers, its fence and its code. */
@@ -12,7 +12,7 @@ const CODE_BLOCK = /^((?:> ?)*) {0,3}(`{3,})[\w+#. \t-]*\n([\s\S]*?)^\1 {0,3}\2`
 
 /** The text of a draft as it is stored and sent. */
 export function contentOf(draft: Draft): string {
-  return repair(composed(draft));
+  return sanitizeText(joinContent(draft));
 }
 
 /** Does not use the Markdown parser, which may not be loaded when the user presses Enter. */

@@ -1,4 +1,4 @@
-import { useMedia } from "../../browser/page";
+import { useMediaQuery } from "../../browser/page";
 import { usePreferences } from "../../browser/preferences";
 import { isComposing } from "../../ui/composing";
 
@@ -23,7 +23,7 @@ const SAME_PRESS_MS = 30;
  * composition first and tells the press after it, no longer composing but with key code 229; where
  * even that is missing, the press comes in the same moment as the end of the composition.
  */
-export function isOwnPress(press: KeyPress, compositionEndedAt: number): boolean {
+export function isNonImePress(press: KeyPress, compositionEndedAt: number): boolean {
   return !isComposing(press) && press.timeStamp - compositionEndedAt > SAME_PRESS_MS;
 }
 
@@ -31,16 +31,20 @@ export function isOwnPress(press: KeyPress, compositionEndedAt: number): boolean
  * Whether a press sends the message: Enter with Ctrl or ⌘ always, and Enter alone where that is wanted.
  * Otherwise it breaks the line, as it does on keyboards of phones, which have no Shift+Enter.
  */
-export function sends(press: KeyPress, compositionEndedAt: number, enterSends: boolean): boolean {
+export function shouldSend(
+  press: KeyPress,
+  compositionEndedAt: number,
+  enterSends: boolean,
+): boolean {
   return (
     press.key === "Enter" &&
-    isOwnPress(press, compositionEndedAt) &&
+    isNonImePress(press, compositionEndedAt) &&
     (press.ctrlKey || press.metaKey || (enterSends && !press.shiftKey))
   );
 }
 
 /** Whether Enter alone sends. It never does on a touch screen. */
 export function useEnterSends(): boolean {
-  const isTouch = useMedia("(pointer: coarse)");
+  const isTouch = useMediaQuery("(pointer: coarse)");
   return usePreferences((preferences) => preferences.enterSends) && !isTouch;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mentionedBy } from "./mentionCandidates";
+import { findMentionCandidates } from "./mentionCandidates";
 
 const people = [
   "佐藤 はる haru",
@@ -11,8 +11,8 @@ const people = [
   const at = line.lastIndexOf(" ");
   return { userId: `${i}`, displayName: line.slice(0, at), username: line.slice(at + 1) };
 });
-const names = (wanted: string) =>
-  mentionedBy(wanted, people, ["all", "everyone", "全員", "ぜんいん"]).map((who) =>
+const names = (requested: string) =>
+  findMentionCandidates(requested, people, ["all", "everyone", "全員", "ぜんいん"]).map((who) =>
     who === "all" ? who : who.username,
   );
 
@@ -35,6 +35,6 @@ test.each([
   ["ぜん", ["all"]],
   ["全", ["all"]],
   ["nobody", []],
-])("%j finds %j", (wanted, expected) => {
-  expect(names(wanted)).toEqual(expected);
+])("%j finds %j", (requested, expected) => {
+  expect(names(requested)).toEqual(expected);
 });

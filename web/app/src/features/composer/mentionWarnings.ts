@@ -42,7 +42,7 @@ function watch(chat: Chat): Warnings {
       return;
     }
     checked.set(messageId, content);
-    const missed = await missedMentions(message, (...query) => chat.people.find(...query)).catch(
+    const missed = await missedMentions(message, (...query) => chat.users.find(...query)).catch(
       () => {
         checked.delete(messageId);
         failed.set(messageId, message);
@@ -54,7 +54,7 @@ function watch(chat: Chat): Warnings {
     }
     // A newer mention of a user replaces the warning about an older one.
     const mentioned = new Set([...missed, ...(message.mentions ?? [])].map(({ userId }) => userId));
-    const kept = store
+    const stored = store
       .getState()
       .filter(
         (old) =>
@@ -62,7 +62,7 @@ function watch(chat: Chat): Warnings {
           !(old.message.roomId === roomId && mentioned.has(old.user.userId)),
       );
     const added = missed.map((user) => ({ message, user }));
-    store.setState([...kept, ...added].slice(-MAX_WARNINGS), true);
+    store.setState([...stored, ...added].slice(-MAX_WARNINGS), true);
   };
   const received = (message: Message) => {
     const { userId, clientId, roomId, seq, messageId } = message;

@@ -4,7 +4,7 @@ import { tokenize } from "../../markdown/tokenize";
 /** The most mentions of one message that are looked up. */
 const MAX_LOOKUPS = 20;
 /** The largest page of the user search. */
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
 /** `@` and the characters that a username can have, unless it is part of an email address. */
 const MENTION = /(?<![a-z0-9])@([\p{L}\p{N}\p{M}._-]{1,64})/gu;
@@ -39,20 +39,18 @@ async function resolve(
   typed: string,
   findUsers: KodamaApi["findUsers"],
 ): Promise<User | undefined> {
-  const letters = [...typed];
+  const chars = [...typed];
   // A name does not end within an ASCII word or before a combining mark.
-  const candidates = letters.flatMap((letter, i) =>
-    /^\w\w|\p{M}$/u.test(letter + (letters[i + 1] ?? " "))
-      ? []
-      : [letters.slice(0, i + 1).join("")],
+  const candidates = chars.flatMap((char, i) =>
+    /^\w\w|\p{M}$/u.test(char + (chars[i + 1] ?? " ")) ? [] : [chars.slice(0, i + 1).join("")],
   );
   let best: User | undefined;
   for (const [i, candidate] of candidates.entries()) {
-    const found = typed === "all" ? [] : await findUsers(candidate, { limit: PAGE });
+    const found = typed === "all" ? [] : await findUsers(candidate, { limit: PAGE_SIZE });
     for (const name of candidates.slice(i)) {
       best = found.find(({ username }) => normalize(username) === name) ?? best;
     }
-    if (found.length < PAGE) {
+    if (found.length < PAGE_SIZE) {
       break; // The page has every username that starts with this candidate.
     }
   }

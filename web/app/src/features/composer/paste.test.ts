@@ -1,17 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { composed, tileOf, trimmed } from "./paste";
+import { joinContent, pastedBlockOf, trimContent } from "./paste";
 
 const HTML = "<html><table><tr><td>";
 
 describe("what is pasted", () => {
   it("shouldBecomeATableWhereItIsCells", () => {
-    const tile = tileOf('部材\t数量\t\r\n杉 | 柱\t48\tx\r\n"二行\nです"\t1,200\t\r\n', HTML);
-    expect(tile?.rows).toEqual([
+    const block = pastedBlockOf(
+      '部材\t数量\t\r\n杉 | 柱\t48\tx\r\n"二行\nです"\t1,200\t\r\n',
+      HTML,
+    );
+    expect(block?.rows).toEqual([
       ["部材", "数量", ""],
       ["杉 | 柱", "48", "x"],
       ["二行\nです", "1,200", ""],
     ]);
-    expect(composed({ text: "見積です", tiles: tile ? [tile] : [] })).toBe(
+    expect(joinContent({ text: "見積です", blocks: block ? [block] : [] })).toBe(
       "見積です\n| 部材 | 数量 |  |\n| --- | --: | --- |\n| 杉 \\| 柱 | 48 | x |\n| 二行 です | 1,200 |  |",
     );
   });
@@ -23,13 +26,13 @@ describe("what is pasted", () => {
     ["hello", "<p>hello</p>"],
     ["", ""],
   ])("shouldStayInTheField: %j", (text, html) => {
-    expect(tileOf(text, html)).toBeNull();
+    expect(pastedBlockOf(text, html)).toBeNull();
   });
 
   it("shouldStandApartWhereItIsLong", () => {
     const log = "line\n".repeat(100);
-    expect(tileOf(log, "")).toEqual({ text: log, rows: null });
-    expect(composed({ text: "", tiles: [{ text: log, rows: null }] })).toBe(log);
+    expect(pastedBlockOf(log, "")).toEqual({ text: log, rows: null });
+    expect(joinContent({ text: "", blocks: [{ text: log, rows: null }] })).toBe(log);
   });
 });
 
@@ -41,6 +44,6 @@ describe("what is sent", () => {
     ["\ta", "\ta"],
     ["　字下げ", "字下げ"],
   ])("shouldHaveNoBlanksAround %j", (written, expected) => {
-    expect(trimmed(written)).toBe(expected);
+    expect(trimContent(written)).toBe(expected);
   });
 });

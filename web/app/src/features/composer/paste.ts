@@ -1,7 +1,7 @@
 import { isLong } from "../../markdown/excerpt";
 
 /** Something that was pasted and stands beside what is written: cells of a spreadsheet, or a long text. */
-export interface Tile {
+export interface PastedBlock {
   /** As it was on the clipboard. */
   readonly text: string;
   /** Null for a text. */
@@ -9,7 +9,7 @@ export interface Tile {
 }
 
 /** What is better kept apart from the field, of what is pasted; null for the rest. */
-export function tileOf(text: string, html: string): Tile | null {
+export function pastedBlockOf(text: string, html: string): PastedBlock | null {
   const rows = cellsOf(text);
   const [first = []] = rows;
   const isTable =
@@ -21,8 +21,14 @@ export function tileOf(text: string, html: string): Tile | null {
 }
 
 /** What is sent: the text, and below it what was pasted, cells as a table of Markdown. */
-export function composed({ text, tiles }: { text: string; tiles: readonly Tile[] }): string {
-  return [text, ...tiles.map((tile) => (tile.rows ? tableOf(tile.rows) : tile.text))]
+export function joinContent({
+  text,
+  blocks,
+}: {
+  text: string;
+  blocks: readonly PastedBlock[];
+}): string {
+  return [text, ...blocks.map((block) => (block.rows ? tableOf(block.rows) : block.text))]
     .filter((part) => part.trim() !== "")
     .join("\n");
 }
@@ -31,7 +37,7 @@ export function composed({ text, tiles }: { text: string; tiles: readonly Tile[]
  * Without the blanks around it. Before several lines or cells they stay, because they put the first one in
  * its place.
  */
-export function trimmed(content: string): string {
+export function trimContent(content: string): string {
   const text = content.trimEnd().replace(/^(?:[^\S\n]*\n)+/, "");
   return /[\n\t]\s*\S/.test(text) ? text : text.trim();
 }

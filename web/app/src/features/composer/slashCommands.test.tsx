@@ -7,7 +7,7 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import { type Desk, Uploads } from "../attachments/uploads";
+import { type UploadContext, Uploads } from "../attachments/uploads";
 import { Drafts } from "../drafts/drafts";
 import { Composer } from "./Composer";
 
@@ -24,8 +24,13 @@ function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DE
   const client = { send, typing: vi.fn(), api: { bots: { commands, run }, files: {} } };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   store.setState({ rooms: new Map([["r1", room({ lastSeq: 7 })]]) });
-  const desk = { client, store, drafts: new Drafts(SELF), notify: vi.fn() } as unknown as Desk;
-  const chat = { ...desk, uploads: new Uploads(desk) } as unknown as Chat;
+  const context = {
+    client,
+    store,
+    drafts: new Drafts(SELF),
+    notify: vi.fn(),
+  } as unknown as UploadContext;
+  const chat = { ...context, uploads: new Uploads(context) } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
       <Composer room={room()} />
@@ -50,7 +55,7 @@ test("a command is offered, runs, and its answer stands in the room for who ran 
   expect(run).toHaveBeenCalledExactlyOnceWith("r1", "deploy", "staging");
   await waitFor(() => expect(box).toHaveValue(""));
   expect(send).not.toHaveBeenCalled();
-  expect(store.getState().told.get("r1")).toMatchObject([
+  expect(store.getState().commandResponses.get("r1")).toMatchObject([
     { userId: "u-bot", afterSeq: 7, command: "/deploy staging", text: "Under way" },
   ]);
 });
@@ -61,7 +66,7 @@ test("what a program does not answer can be written on", async () => {
   await userEvent.type(box, "/deploy staging{Enter}");
   expect(await screen.findByRole("alert")).toHaveTextContent("The program did not answer.");
   expect(box).toHaveValue("/deploy staging");
-  expect(store.getState().told.size).toBe(0);
+  expect(store.getState().commandResponses.size).toBe(0);
 });
 
 test.each(["/etc/hosts is wrong", "/shrug"])("%s is a message", async (text) => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { namedEmoji, tokenAt } from "./token";
+import { shortcodeAt, tokenAt } from "./token";
 
 test.each([
   ["@", "person", ""],
@@ -18,20 +18,20 @@ test.each([
   ["件名:予定", null, ""],
   ["https://a", null, ""],
   ["::ab", null, ""],
-])("%j is about %s %j", (text, kind, wanted) => {
+])("%j is about %s %j", (text, kind, requested) => {
   const token = tokenAt(text, text.length);
   expect(token?.kind ?? null).toBe(kind);
-  expect(token?.wanted ?? "").toBe(wanted);
+  expect(token?.query ?? "").toBe(requested);
   if (token) {
-    expect(text.slice(token.from + 1, token.to)).toBe(wanted);
+    expect(text.slice(token.from + 1, token.to)).toBe(requested);
   }
 });
 
 test("an emoji may be named to its end", () => {
-  expect(namedEmoji("ありがとう:祈り:", 9)).toEqual({ from: 5, name: "祈り" });
-  expect(namedEmoji("a :tada:", 8)).toEqual({ from: 2, name: "tada" });
-  expect(namedEmoji("12:30:", 6)).toBeNull();
-  expect(namedEmoji("a: b:", 5)).toBeNull();
+  expect(shortcodeAt("ありがとう:祈り:", 9)).toEqual({ from: 5, name: "祈り" });
+  expect(shortcodeAt("a :tada:", 8)).toEqual({ from: 2, name: "tada" });
+  expect(shortcodeAt("12:30:", 6)).toBeNull();
+  expect(shortcodeAt("a: b:", 5)).toBeNull();
 });
 
 /** Returns the suggestions and replacements that occur while a text is typed. */
@@ -39,7 +39,7 @@ function whileTyping(text: string) {
   const prefixes = Array.from(text, (_, index) => text.slice(0, index + 1));
   return {
     suggested: prefixes.flatMap((typed) => tokenAt(typed, typed.length)?.kind ?? []),
-    replaced: prefixes.flatMap((typed) => namedEmoji(typed, typed.length)?.name ?? []),
+    replaced: prefixes.flatMap((typed) => shortcodeAt(typed, typed.length)?.name ?? []),
   };
 }
 
@@ -73,5 +73,5 @@ test.each([":smile:", "a :smile:", "ありがとう:smile:", "`a` :smile:", "```
 
 test("nothing is suggested when the caret returns into code", () => {
   expect(tokenAt("`a @an` b", 6)).toBeNull();
-  expect(namedEmoji("```\n:tada:\n```", 10)).toBeNull();
+  expect(shortcodeAt("```\n:tada:\n```", 10)).toBeNull();
 });

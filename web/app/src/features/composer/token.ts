@@ -7,12 +7,12 @@ export interface Token {
   readonly from: number;
   readonly to: number;
   /** What stands behind the sign. */
-  readonly wanted: string;
+  readonly query: string;
 }
 
 const MAX_LENGTH = 40;
 /** Japanese may stand right before the sign, an address of mail may not. */
-const PERSON = /(?<![A-Za-z0-9._+-])[@＠]([^\s@＠]*)$/;
+const MENTION = /(?<![A-Za-z0-9._+-])[@＠]([^\s@＠]*)$/;
 /** Not 件名:予定 or the port :8080, and at least two Latin letters because of :D and :p. */
 const EMOJI =
   /(?<!\p{L})[:：](?!(?!100$)\d+$)((?:[a-z0-9_+-]{2}|(?![a-z])\p{L})[\p{L}\p{M}\p{N}_+ー-]*)$/iu;
@@ -25,7 +25,7 @@ export function tokenAt(text: string, caret: number): Token | null {
   const before = text.slice(Math.max(0, caret - MAX_LENGTH), caret);
   for (const [kind, pattern] of [
     ["command", COMMAND],
-    ["person", PERSON],
+    ["person", MENTION],
     ["emoji", EMOJI],
   ] as const) {
     const found = pattern.exec(before);
@@ -35,14 +35,14 @@ export function tokenAt(text: string, caret: number): Token | null {
       (kind === "command" ? from === 0 : plainTextTest(text, true)(from)) &&
       (kind !== "emoji" || mayStartShortcode(text, from))
     ) {
-      return { kind, from, to: caret, wanted: found[1] ?? "" };
+      return { kind, from, to: caret, query: found[1] ?? "" };
     }
   }
   return null;
 }
 
 /** Returns the shortcode that ends at the caret, such as `:tada:`. A number needs a space before it. */
-export function namedEmoji(text: string, caret: number): { from: number; name: string } | null {
+export function shortcodeAt(text: string, caret: number): { from: number; name: string } | null {
   const found = shortcodesIn(text, true).find(({ to }) => to === caret);
   return found && (/\P{N}/u.test(found.name) || !text[found.from - 1]?.trim())
     ? { from: found.from, name: found.name }

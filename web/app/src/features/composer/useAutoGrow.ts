@@ -1,14 +1,14 @@
 import { type RefObject, useLayoutEffect } from "react";
 
 /** Whether the browser does it by itself, which spares it to lay out the page twice more for each key. */
-const GROWS = globalThis.CSS?.supports?.("field-sizing", "content") === true;
+const HAS_FIELD_SIZING = globalThis.CSS?.supports?.("field-sizing", "content") === true;
 
 /** Keeps a text area as high as what is written in it; its style bounds that. */
-export function useGrowing(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
+export function useAutoGrow(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text is what makes it grow
   useLayoutEffect(() => {
     const element = area.current;
-    if (element && !GROWS) {
+    if (element && !HAS_FIELD_SIZING) {
       element.style.height = "auto";
       element.style.height = `${element.scrollHeight}px`;
     }

@@ -11,17 +11,17 @@ import {
 import { useChat, useChatState } from "../../chat/context";
 import { NO_MEMBERS } from "../../chat/store/members";
 import { useT } from "../../i18n/i18n";
-import { loadReader, useReader } from "../../markdown/parse";
+import { loadParser, useParser } from "../../markdown/parse";
 import { useSearch } from "../../requests/useSearch";
-import { asEmoji, useOwnEmoji } from "../emoji/customEmoji";
+import { asEmoji, useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
-import type { RoomCommands } from "../integrations/bots/slashCommands";
-import { insert } from "./insertText";
-import { type Mentioned, mentionedBy } from "./mentionCandidates";
-import { namedEmoji, type Token, tokenAt } from "./token";
+import type { SlashCommands } from "../integrations/bots/slashCommands";
+import { insertText } from "./insertText";
+import { findMentionCandidates, type MentionCandidate } from "./mentionCandidates";
+import { shortcodeAt, type Token, tokenAt } from "./token";
 
 export type Suggestion =
-  | { readonly kind: "person"; readonly who: Mentioned }
+  | { readonly kind: "person"; readonly who: MentionCandidate }
   | { readonly kind: "emoji"; readonly emoji: Emoji }
   | { readonly kind: "command"; readonly command: RoomCommand };
 
@@ -38,8 +38,8 @@ export function optionId(listId: string, index: number): string {
   return `${listId}-${index}`;
 }
 
-const MOST = 8;
-const NOBODY: readonly User[] = [];
+const MAX_SUGGESTIONS = 8;
+const NO_USERS: readonly User[] = [];
 
 /**
  * What somebody may be about to name where the cursor stands: people behind `@`, emoji behind `:`, and behind a
@@ -50,34 +50,34 @@ export function useSuggestions(
   area: RefObject<HTMLTextAreaElement | null>,
   text: string,
   caret: number,
-  commands: RoomCommands | undefined,
+  commands: SlashCommands | undefined,
 ): Suggestions {
-  useReader(); // `tokenAt` needs the parser for text with code or addresses.
+  useParser(); // `tokenAt` needs the parser for text with code or addresses.
   const token = tokenAt(text, caret);
-  const key = token && `${token.from}${token.kind}${token.wanted}`;
-  const people = usePeople(room, token?.kind === "person" ? token.wanted : null);
-  const emoji = useEmoji(token?.kind === "emoji" ? token.wanted : null);
-  useNamedEmoji(area, text);
+  const key = token && `${token.from}${token.kind}${token.query}`;
+  const users = useMentionCandidates(room, token?.kind === "person" ? token.query : null);
+  const emoji = useEmoji(token?.kind === "emoji" ? token.query : null);
+  useShortcodeReplacement(area, text);
   /** The one that is marked, and for what; the mark begins at the first one again with each letter. */
   const [marked, setMarked] = useState({ key, index: 0 });
   const [closed, setClosed] = useState<number | null>(null);
 
   const found =
     token?.kind === "command"
-      ? (commands?.beginning(token.wanted) ?? []).map((command) => ({
+      ? (commands?.startingWith(token.query) ?? []).map((command) => ({
           kind: "command" as const,
           command,
         }))
       : token?.kind === "person"
-        ? people
+        ? users
         : emoji;
-  const items = token === null || token.from === closed || isWritten(found, token) ? [] : found;
+  const items = token === null || token.from === closed || isComplete(found, token) ? [] : found;
   const active = marked.key === key ? Math.min(marked.index, items.length - 1) : 0;
 
   const choose = (index: number) => {
     const item = items[index];
     if (item && token && area.current) {
-      insert(area.current, textOf(item), token.from, token.to);
+      insertText(area.current, textOf(item), token.from, token.to);
     }
   };
   const press = (event: KeyboardEvent) => {
@@ -102,7 +102,7 @@ export function useSuggestions(
 function textOf(item: Suggestion): string {
   switch (item.kind) {
     case "emoji":
-      return item.emoji.sign;
+      return item.emoji.glyph;
     case "command":
       return `/${item.command.name} `;
     case "person":
@@ -111,53 +111,53 @@ function textOf(item: Suggestion): string {
 }
 
 /** A name that stands there whole needs no suggestion, and Enter sends. */
-function isWritten(items: readonly Suggestion[], { wanted }: Token): boolean {
+function isComplete(items: readonly Suggestion[], { query }: Token): boolean {
   const [first] = items;
   return (
     first !== undefined &&
     items.length === 1 &&
     first.kind !== "emoji" &&
-    textOf(first).slice(1) === `${wanted} `
+    textOf(first).slice(1) === `${query} `
   );
 }
 
 /** People of the room first, then others; nobody where nobody is asked for. */
-function usePeople(room: Room, wanted: string | null): readonly Suggestion[] {
+function useMentionCandidates(room: Room, query: string | null): readonly Suggestion[] {
   const t = useT();
   const chat = useChat();
   const selfId = useChatState((state) => state.self.userId);
   const members = useChatState((state) => state.members.get(room.roomId)) ?? NO_MEMBERS;
   const find = useCallback(
     async (name: string, signal: AbortSignal) =>
-      name === "" ? NOBODY : chat.client.api.findUsers(name, { signal, limit: MOST }),
+      name === "" ? NO_USERS : chat.client.api.findUsers(name, { signal, limit: MAX_SUGGESTIONS }),
     [chat],
   );
-  const others = useSearch<User>(wanted ?? "", find).items;
+  const others = useSearch<User>(query ?? "", find).items;
   return useMemo(() => {
-    if (wanted === null) {
+    if (query === null) {
       return [];
     }
     const here = [...members.byId.values()].filter(({ userId }) => userId !== selfId);
     const names = room.roomType === "direct" ? null : ["all", t("composer.all")];
-    const found = mentionedBy(wanted, here, names);
+    const found = findMentionCandidates(query, here, names);
     const elsewhere = others.filter(({ userId }) => userId !== selfId && !members.byId.has(userId));
-    return [...found, ...mentionedBy(wanted, elsewhere, null)]
-      .slice(0, MOST)
+    return [...found, ...findMentionCandidates(query, elsewhere, null)]
+      .slice(0, MAX_SUGGESTIONS)
       .map((who) => ({ kind: "person", who }));
-  }, [wanted, members, others, room.roomType, selfId, t]);
+  }, [query, members, others, room.roomType, selfId, t]);
 }
 
 /** Loads the emoji, the code that searches them, and the tokenizer. */
 async function loadEmojiSearch() {
-  const [search] = await Promise.all([import("../emoji/emoji"), loadReader()]);
+  const [search] = await Promise.all([import("../emoji/emoji"), loadParser()]);
   // Without a network only custom emoji are suggested.
   return { ...search, all: await search.loadEmoji().catch(() => []) };
 }
 
-function useEmoji(wanted: string | null): readonly Suggestion[] {
+function useEmoji(query: string | null): readonly Suggestion[] {
   const [search, setSearch] = useState<Awaited<ReturnType<typeof loadEmojiSearch>>>();
-  const isWanted = wanted !== null;
-  const { byName } = useOwnEmoji(isWanted);
+  const isWanted = query !== null;
+  const { byName } = useCustomEmoji(isWanted);
   useEffect(() => {
     if (isWanted) {
       loadEmojiSearch().then(setSearch, () => undefined);
@@ -165,12 +165,16 @@ function useEmoji(wanted: string | null): readonly Suggestion[] {
   }, [isWanted]);
   return useMemo(
     () =>
-      wanted === null || !search
+      query === null || !search
         ? []
         : search
-            .findEmoji([...[...byName.values()].map(asEmoji), ...search.all], wanted, MOST)
+            .findEmoji(
+              [...[...byName.values()].map(asEmoji), ...search.all],
+              query,
+              MAX_SUGGESTIONS,
+            )
             .map((emoji) => ({ kind: "emoji", emoji })),
-    [search, byName, wanted],
+    [search, byName, query],
   );
 }
 
@@ -178,7 +182,7 @@ function useEmoji(wanted: string | null): readonly Suggestion[] {
  * Replaces a shortcode with its emoji when the user types the closing colon. Moving the caret, deleting
  * and opening a draft or an edit never change the text.
  */
-function useNamedEmoji(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
+function useShortcodeReplacement(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
   const previous = useRef(text);
   useEffect(() => {
     const before = previous.current;
@@ -188,13 +192,13 @@ function useNamedEmoji(area: RefObject<HTMLTextAreaElement | null>, text: string
     const typed = text.slice(0, caret);
     if (field && !before.startsWith(typed) && /[:：][^\s:：]+[:：]$/.test(typed)) {
       loadEmojiSearch().then(
-        ({ all, emojiNamed }) => {
-          const named = namedEmoji(text, caret);
-          const emoji = named && emojiNamed(all, named.name);
+        ({ all, findEmojiByName }) => {
+          const named = shortcodeAt(text, caret);
+          const emoji = named && findEmojiByName(all, named.name);
           // A room and a thread can show the same editor. Only the one with the focus inserts.
           const isTyping = document.activeElement === field && field.selectionStart === caret;
           if (emoji && isTyping && field.value === text) {
-            insert(field, emoji.sign, named.from, caret);
+            insertText(field, emoji.glyph, named.from, caret);
           }
         },
         () => undefined,

@@ -1,5 +1,5 @@
-import { forget, keysOf, remember, remembered } from "../../browser/storage";
-import { repair } from "./sanitize";
+import { clearStorage, readStorage, storageKeys, writeStorage } from "../../browser/storage";
+import { sanitizeText } from "./sanitize";
 
 /**
  * What is written in a room and not sent yet; kept over reloads, per person, on this device.
@@ -26,22 +26,22 @@ export class Drafts {
     if (own !== "") {
       return own;
     }
-    const offered = remembered(this.#key(roomId)) ?? "";
+    const offered = readStorage(this.#key(roomId)) ?? "";
     this.#offered.set(roomId, offered);
     return offered;
   }
 
   /** Like `get`, for callers that do not show the draft in a composer. Has no side effects. */
-  peek(place: string): string {
-    return this.#ownIn(place) || (remembered(this.#key(place)) ?? "");
+  peek(draftKey: string): string {
+    return this.#ownIn(draftKey) || (readStorage(this.#key(draftKey)) ?? "");
   }
 
   /** The rooms, threads and edited messages that have a draft. */
-  places(): readonly string[] {
+  keys(): readonly string[] {
     const prefix = this.#key("");
-    const stored = [...keysOf(prefix), ...keysOf(prefix, "sessionStorage")];
+    const stored = [...storageKeys(prefix), ...storageKeys(prefix, "sessionStorage")];
     const all = new Set([...stored.map((key) => key.slice(prefix.length)), ...this.#own.keys()]);
-    return [...all].filter((place) => this.peek(place) !== "").sort();
+    return [...all].filter((draftKey) => this.peek(draftKey) !== "").sort();
   }
 
   /** Calls the listener after any draft changes, in any tab. Returns a function that unsubscribes. */
@@ -51,38 +51,38 @@ export class Drafts {
   };
 
   /** Adds text on a new line after the draft, and updates the composer that shows it. */
-  append(place: string, added: string): void {
-    const text = [this.peek(place), added].filter(Boolean).join("\n");
-    this.put(place, text);
-    this.#watchers.get(place)?.(text);
+  append(draftKey: string, added: string): void {
+    const text = [this.peek(draftKey), added].filter(Boolean).join("\n");
+    this.put(draftKey, text);
+    this.#watchers.get(draftKey)?.(text);
   }
 
   /** Somebody has written this here. */
   put(roomId: string, text: string): void {
     const before = this.#ownIn(roomId) || this.#offered.get(roomId);
-    this.#keep(roomId, text);
+    this.#persist(roomId, text);
     if (text !== "") {
-      remember(this.#key(roomId), text);
+      writeStorage(this.#key(roomId), text);
       this.#changed();
       return;
     }
-    if (remembered(this.#key(roomId)) === before) {
-      remember(this.#key(roomId), null);
+    if (readStorage(this.#key(roomId)) === before) {
+      writeStorage(this.#key(roomId), null);
     }
-    this.#tell(roomId, "");
+    this.#broadcast(roomId, "");
   }
 
   /** It was sent from here: there is nothing left to send, in any tab. */
   sent(roomId: string, text: string): void {
-    this.#keep(roomId, "");
-    if (repair(remembered(this.#key(roomId)) ?? "").trim() === repair(text).trim()) {
-      remember(this.#key(roomId), null);
+    this.#persist(roomId, "");
+    if (sanitizeText(readStorage(this.#key(roomId)) ?? "").trim() === sanitizeText(text).trim()) {
+      writeStorage(this.#key(roomId), null);
     }
-    this.#tell(roomId, text.trim());
+    this.#broadcast(roomId, text.trim());
   }
 
   /** The same for what went by itself: where it is still shown, it is so no more. */
-  gone(roomId: string, text: string): void {
+  discard(roomId: string, text: string): void {
     this.sent(roomId, text);
     this.#watchers.get(roomId)?.("");
   }
@@ -99,60 +99,60 @@ export class Drafts {
 
   /** Begins to hear other tabs; returns what ends that. */
   listen(): () => void {
-    const heard = ({ key, newValue }: StorageEvent) => {
+    const received = ({ key, newValue }: StorageEvent) => {
       const written = this.#roomOf(key, this.#key(""));
       const done = this.#roomOf(key, this.#note(""));
       if (written !== undefined && this.#offered.get(written)) {
         this.#offered.set(written, newValue ?? "");
         this.#watchers.get(written)?.(newValue ?? "");
       } else if (done === "" && newValue !== null) {
-        this.#forgetOwn();
+        this.#removeOwn();
       } else if (done !== undefined && newValue !== null) {
-        this.#doneElsewhere(done, newValue);
+        this.#clearedElsewhere(done, newValue);
       }
       this.#changed();
     };
-    addEventListener("storage", heard);
-    return () => removeEventListener("storage", heard);
+    addEventListener("storage", received);
+    return () => removeEventListener("storage", received);
   }
 
   /** Forgets all of this person's, in all tabs, for signing out. */
   clear(): void {
-    this.#forgetOwn();
-    forget(this.#key(""));
-    this.#tell("", "");
+    this.#removeOwn();
+    clearStorage(this.#key(""));
+    this.#broadcast("", "");
   }
 
   /** Another tab has sent this, or given up what it showed (then it is empty). */
-  #doneElsewhere(roomId: string, sent: string): void {
+  #clearedElsewhere(roomId: string, sent: string): void {
     const own = this.#ownIn(roomId);
     if (own === "") {
       return;
     }
     // What was sent may have been this draft, with more written after it.
     if (sent.startsWith(own.trim())) {
-      this.#keep(roomId, "");
+      this.#persist(roomId, "");
       this.#watchers.get(roomId)?.("");
-    } else if (remembered(this.#key(roomId)) === null) {
+    } else if (readStorage(this.#key(roomId)) === null) {
       // The place that all tabs share is free again, for who opens the room later.
-      remember(this.#key(roomId), own);
+      writeStorage(this.#key(roomId), own);
     }
   }
 
   #ownIn(roomId: string): string {
-    return this.#own.get(roomId) ?? remembered(this.#key(roomId), "sessionStorage") ?? "";
+    return this.#own.get(roomId) ?? readStorage(this.#key(roomId), "sessionStorage") ?? "";
   }
 
-  #keep(roomId: string, text: string): void {
+  #persist(roomId: string, text: string): void {
     this.#offered.delete(roomId);
     this.#own.set(roomId, text);
-    remember(this.#key(roomId), text === "" ? null : text, "sessionStorage");
+    writeStorage(this.#key(roomId), text === "" ? null : text, "sessionStorage");
   }
 
-  #forgetOwn(): void {
+  #removeOwn(): void {
     this.#own.clear();
     this.#offered.clear();
-    forget(this.#key(""), "sessionStorage");
+    clearStorage(this.#key(""), "sessionStorage");
   }
 
   #key(roomId: string): string {
@@ -164,9 +164,9 @@ export class Drafts {
     return `kodama.sent.${this.#userId}.${roomId}`;
   }
 
-  #tell(roomId: string, text: string): void {
-    remember(this.#note(roomId), text);
-    remember(this.#note(roomId), null);
+  #broadcast(roomId: string, text: string): void {
+    writeStorage(this.#note(roomId), text);
+    writeStorage(this.#note(roomId), null);
     this.#changed();
   }
 

@@ -16,7 +16,7 @@ export function useEditing(messageId: string): Editing | null {
 }
 
 /** Opens the editor of a message and closes any other. */
-export function edit({ messageId }: Message): void {
+export function startEdit({ messageId }: Message): void {
   open.setState({ messageId, wantsFocus: true }, true);
 }
 
@@ -25,6 +25,6 @@ export function endEdit(): void {
 }
 
 /** The key of a message's unsaved edit in `Drafts`. */
-export function editPlaceOf({ roomId, seq }: Message): string {
+export function editDraftKey({ roomId, seq }: Message): string {
   return `${roomId}/${seq}/edit`;
 }

@@ -2,18 +2,18 @@ import type { Message } from "@kodama/client";
 import type { ChatStore } from "../../chat/store/store";
 
 /** Where something is written: a room, or a thread in it. */
-export function placeOf(roomId: string, rootSeq?: number): string {
+export function draftKeyOf(roomId: string, rootSeq?: number): string {
   return rootSeq === undefined ? roomId : `${roomId}/${rootSeq}`;
 }
 
 /** What is written next at a place answers this message; null for none. */
-export function quote(store: ChatStore, place: string, message: Message | null): void {
+export function setQuote(store: ChatStore, draftKey: string, message: Message | null): void {
   store.setState(({ quoted }) => {
     const next = new Map(quoted);
     if (message === null) {
-      next.delete(place);
+      next.delete(draftKey);
     } else {
-      next.set(place, message);
+      next.set(draftKey, message);
     }
     return { quoted: next };
   });

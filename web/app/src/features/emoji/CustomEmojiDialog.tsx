@@ -9,16 +9,16 @@ import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
-import { askAgain, useOwnEmoji } from "./customEmoji";
-import { type Emoji, emojiNamed, loadEmoji } from "./emoji";
+import { reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
+import { type Emoji, findEmojiByName, loadEmoji } from "./emoji";
 
-const MOST_BYTES = 256 * 1024;
-const FORM = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;
+const MAX_BYTES = 256 * 1024;
+const NAME_PATTERN = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;
 
 /** The server's own emoji: adds some, and removes those that this person may. */
-export default function EmojiDialog({ onClose }: { readonly onClose: () => void }) {
+export default function CustomEmojiDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
-  const { byName } = useOwnEmoji();
+  const { byName } = useCustomEmoji();
   return (
     <Dialog open onClose={onClose} title={t("emoji.title")} hint={t("emoji.hint")}>
       <DialogBody>
@@ -37,9 +37,9 @@ function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> 
   const t = useT();
   const chat = useChat();
   const [all, setAll] = useState<readonly Emoji[]>([]);
-  const [picture, setPicture] = useState<File | null>(null);
+  const [image, setImage] = useState<File | null>(null);
   const [typed, setTyped] = useState("");
-  const [trouble, setTrouble] = useState<"emoji.large" | "emoji.unreadable" | null>(null);
+  const [failure, setFailure] = useState<"emoji.large" | "emoji.unreadable" | null>(null);
   const adding = useAction();
   useEffect(() => {
     loadEmoji().then(setAll, () => undefined);
@@ -49,51 +49,51 @@ function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> 
     .trim()
     .toLowerCase()
     .replace(/^:(.*):$/u, "$1");
-  const other = FORM.test(name) ? emojiNamed(all, name) : undefined;
+  const other = NAME_PATTERN.test(name) ? findEmojiByName(all, name) : undefined;
   const wrong =
-    name !== "" && !FORM.test(name)
+    name !== "" && !NAME_PATTERN.test(name)
       ? t("emoji.name.form")
       : other
-        ? t("emoji.name.other", { sign: other.sign })
+        ? t("emoji.name.other", { sign: other.glyph })
         : taken.has(name)
           ? t("emoji.name.taken")
           : undefined;
   const choose = (file: File | undefined) => {
     if (file) {
       adding.clear();
-      setTrouble(file.size > MOST_BYTES ? "emoji.large" : null);
-      setPicture(file.size > MOST_BYTES ? null : file);
+      setFailure(file.size > MAX_BYTES ? "emoji.large" : null);
+      setImage(file.size > MAX_BYTES ? null : file);
       setTyped((before) => before || nameOf(file));
     }
   };
   const add = async (event: FormEvent) => {
     event.preventDefault();
-    if (picture === null || name === "" || wrong !== undefined) {
+    if (image === null || name === "" || wrong !== undefined) {
       return;
     }
     const done = await adding.run(async () => {
       try {
-        await chat.client.api.emoji.put(name, picture);
-        await askAgain(chat);
+        await chat.client.api.emoji.put(name, image);
+        await reloadCustomEmoji(chat);
       } catch (error) {
-        const isPicture = error instanceof ProblemError && error.code === "invalid";
+        const isImage = error instanceof ProblemError && error.code === "invalid";
         const isLarge = error instanceof ProblemError && error.status === 413;
-        if (!isPicture && !isLarge) {
+        if (!isImage && !isLarge) {
           throw error;
         }
-        setPicture(null);
-        setTrouble(isPicture ? "emoji.unreadable" : "emoji.large");
+        setImage(null);
+        setFailure(isImage ? "emoji.unreadable" : "emoji.large");
       }
     });
-    if (done && trouble === null) {
-      setPicture(null);
+    if (done && failure === null) {
+      setImage(null);
       setTyped("");
     }
   };
   return (
     <form onSubmit={(event) => void add(event)} noValidate className="space-y-3">
       <div className="flex items-start gap-3">
-        <PictureWell picture={picture} onChoose={choose} />
+        <ImageDropZone image={image} onChoose={choose} />
         <Field
           label={t("emoji.name")}
           hint={t("emoji.name.hint")}
@@ -106,13 +106,13 @@ function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> 
           className="min-w-0 flex-1"
         />
       </div>
-      {trouble !== null && <ErrorNotice>{t(trouble)}</ErrorNotice>}
+      {failure !== null && <ErrorNotice>{t(failure)}</ErrorNotice>}
       {adding.error !== null && <ErrorNotice>{adding.error}</ErrorNotice>}
       <Button
         kind="primary"
         type="submit"
         busy={adding.busy}
-        disabled={picture === null || name === "" || wrong !== undefined}
+        disabled={image === null || name === "" || wrong !== undefined}
         className="w-full"
       >
         {t("emoji.add")}
@@ -132,11 +132,11 @@ function nameOf({ name }: File): string {
 }
 
 /** Where a picture is chosen, or dropped. */
-function PictureWell({
-  picture,
+function ImageDropZone({
+  image,
   onChoose,
 }: {
-  readonly picture: File | null;
+  readonly image: File | null;
   readonly onChoose: (file: File | undefined) => void;
 }) {
   const t = useT();
@@ -144,14 +144,14 @@ function PictureWell({
   const [url, setUrl] = useState<string | null>(null);
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    const made = picture && URL.createObjectURL(picture);
-    setUrl(made);
+    const created = image && URL.createObjectURL(image);
+    setUrl(created);
     return () => {
-      if (made) {
-        URL.revokeObjectURL(made);
+      if (created) {
+        URL.revokeObjectURL(created);
       }
     };
-  }, [picture]);
+  }, [image]);
   const over = (event: DragEvent, isHere: boolean) => {
     event.preventDefault();
     setOver(isHere);
@@ -200,12 +200,12 @@ function Row({ emoji }: { readonly emoji: CustomEmoji }) {
   const chat = useChat();
   const removing = useAction();
   const self = useChatState((state) => state.self);
-  const { mayAdd } = useOwnEmoji(false);
+  const { mayAdd } = useCustomEmoji(false);
   const { name, url, userId } = emoji;
   const remove = () =>
     removing.run(async () => {
       await chat.client.api.emoji.remove(name);
-      await askAgain(chat);
+      await reloadCustomEmoji(chat);
     });
   return (
     <li>

@@ -1,23 +1,23 @@
 import { Suspense, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { Setting } from "../../ui/Setting";
-import { useOwnEmoji } from "./customEmoji";
+import { useCustomEmoji } from "./customEmoji";
 
-const EmojiDialog = later(() => import("./CustomEmojiDialog"));
+const CustomEmojiDialog = lazyComponent(() => import("./CustomEmojiDialog"));
 
 /** The way to the server's own emoji, for who may add some. */
-export function EmojiSetting() {
+export function CustomEmojiSetting() {
   const t = useT();
-  const { byName, mayAdd } = useOwnEmoji();
+  const { byName, mayAdd } = useCustomEmoji();
   const [open, setOpen] = useState(false);
   return mayAdd ? (
     <Setting label={t("emoji.title")} hint={t("emoji.count", { count: byName.size })}>
       <Button onClick={() => setOpen(true)}>{t("emoji.change")}</Button>
       {open && (
         <Suspense>
-          <EmojiDialog onClose={() => setOpen(false)} />
+          <CustomEmojiDialog onClose={() => setOpen(false)} />
         </Suspense>
       )}
     </Setting>

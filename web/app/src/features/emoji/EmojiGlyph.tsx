@@ -1,18 +1,24 @@
 import type { CustomEmoji } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
-import { ask, ownIn, RETRY_MS, useOwnEmoji, useParts } from "./customEmoji";
+import {
+  findCustomEmoji,
+  loadCustomEmoji,
+  RETRY_MS,
+  useCustomEmoji,
+  useEmojiSegments,
+} from "./customEmoji";
 
 /** A text with the server's own emoji in it as pictures. */
-export function EmojiWords({ text }: { readonly text: string }) {
-  const parts = useParts(text);
+export function TextWithEmoji({ text }: { readonly text: string }) {
+  const parts = useEmojiSegments(text);
   // As a whole, because a translator may have replaced any part of it.
   return (
     <span key={parts.map(({ emoji }) => emoji?.url).join()}>
       {parts.map(({ text: part, emoji }, index) =>
         emoji ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: a text's parts never change order
-          <OwnSign key={index} emoji={emoji} text={part} />
+          <CustomEmojiImage key={index} emoji={emoji} text={part} />
         ) : (
           part
         ),
@@ -22,29 +28,29 @@ export function EmojiWords({ text }: { readonly text: string }) {
 }
 
 /** One emoji, the server's own or any other; what is none stays the word it is. */
-export function EmojiSign({
-  sign,
-  name = sign,
+export function EmojiGlyph({
+  glyph,
+  name = glyph,
 }: {
-  readonly sign: string;
+  readonly glyph: string;
   readonly name?: string;
 }) {
-  const { byName } = useOwnEmoji(/^:.+:$|^[\w+-]+$/u.test(sign));
-  const emoji = name === sign ? ownIn(sign, byName) : undefined;
-  return emoji ? <OwnSign emoji={emoji} text={sign} /> : <span>{name}</span>;
+  const { byName } = useCustomEmoji(/^:.+:$|^[\w+-]+$/u.test(glyph));
+  const emoji = name === glyph ? findCustomEmoji(glyph, byName) : undefined;
+  return emoji ? <CustomEmojiImage emoji={emoji} text={glyph} /> : <span>{name}</span>;
 }
 
 /**
  * A custom emoji at the size of its text, with its name for copying and screen readers. While the
  * image fails, the name is visible and the image is retried with a growing delay.
  */
-function OwnSign({ emoji, text }: { readonly emoji: CustomEmoji; readonly text: string }) {
+function CustomEmojiImage({ emoji, text }: { readonly emoji: CustomEmoji; readonly text: string }) {
   const chat = useChat();
   const [attempt, setAttempt] = useState(0);
   const [errors, setErrors] = useState(0);
   const onError = () => {
     setErrors(errors + 1);
-    void ask(chat, RETRY_MS); // The emoji may have been replaced or removed.
+    void loadCustomEmoji(chat, RETRY_MS); // The emoji may have been replaced or removed.
     setTimeout(setAttempt, Math.min(errors + 1, 6) * RETRY_MS, attempt + 1);
   };
   return (

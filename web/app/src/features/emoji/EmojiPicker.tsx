@@ -1,20 +1,20 @@
 import { useEffect, useMemo, useState } from "react";
-import { remember, remembered } from "../../browser/storage";
+import { readStorage, writeStorage } from "../../browser/storage";
 import { useT } from "../../i18n/i18n";
-import { isDesk } from "../../ui/focus";
-import { CHOICE, useChoices } from "../../ui/listNavigation";
-import { asEmoji, useOwnEmoji } from "./customEmoji";
-import { EmojiSign } from "./EmojiGlyph";
+import { hasKeyboard } from "../../ui/focus";
+import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
+import { asEmoji, useCustomEmoji } from "./customEmoji";
+import { EmojiGlyph } from "./EmojiGlyph";
 import { type Emoji, findEmoji, loadEmoji } from "./emoji";
 
-const WORDS = ["got", "thanks", "work", "please"] as const;
+const QUICK_REPLIES = ["got", "thanks", "work", "please"] as const;
 const COMMON = ["👍️", "🙏", "😊", "👏", "🎉", "👀", "😂", "🍵"];
 const KEY = "kodama.emoji";
-const ROW = 8;
-const FACES = 5 * ROW;
+const ROW_LENGTH = 8;
+const MAX_SHOWN = 5 * ROW_LENGTH;
 
 /** What can be put into a message: short answers, emoji, and a search for more. */
-export default function EmojiPanel({
+export default function EmojiPicker({
   onChoose,
   wordless = false,
   plain = false,
@@ -26,28 +26,30 @@ export default function EmojiPanel({
   readonly plain?: boolean;
 }) {
   const t = useT();
-  const choices = useChoices<HTMLDivElement>();
+  const choices = useListNavigation<HTMLDivElement>();
   const [all, setAll] = useState<readonly Emoji[] | null>(null);
-  const [wanted, setWanted] = useState("");
+  const [requested, setRequested] = useState("");
   useEffect(() => {
     loadEmoji().then(setAll, () => setAll([]));
   }, []);
-  const { byName } = useOwnEmoji(!plain);
+  const { byName } = useCustomEmoji(!plain);
   const own = useMemo(() => (plain ? [] : [...byName.values()].map(asEmoji)), [plain, byName]);
-  const chooseEmoji = (sign: string) => {
-    rememberUsed(sign);
-    onChoose(sign);
+  const chooseEmoji = (emoji: string) => {
+    saveRecentEmoji(emoji);
+    onChoose(emoji);
   };
   const found =
-    wanted.trim() === "" || all === null ? null : findEmoji([...own, ...all], wanted, 8 * ROW);
+    requested.trim() === "" || all === null
+      ? null
+      : findEmoji([...own, ...all], requested, 8 * ROW_LENGTH);
   return (
     <div ref={choices} aria-busy={all === null}>
       <input
         type="search"
         // biome-ignore lint/a11y/noAutofocus: the panel was opened to look for something
-        autoFocus={isDesk()}
-        value={wanted}
-        onChange={(event) => setWanted(event.target.value)}
+        autoFocus={hasKeyboard()}
+        value={requested}
+        onChange={(event) => setRequested(event.target.value)}
         aria-label={t("composer.emoji.search")}
         placeholder={t("composer.emoji.hint")}
         className="mb-1 h-10 w-full rounded-lg border border-edge bg-transparent px-3 text-base outline-none focus:border-ink md:text-sm"
@@ -55,7 +57,7 @@ export default function EmojiPanel({
       <div className="quiet-scroll max-h-[min(22rem,45dvh)] overflow-y-auto">
         {found !== null ? (
           found.length > 0 ? (
-            <Signs signs={found.map(({ sign }) => sign)} all={all} onChoose={chooseEmoji} />
+            <EmojiGrid signs={found.map(({ glyph }) => glyph)} all={all} onChoose={chooseEmoji} />
           ) : (
             <p className="p-3 text-sm text-ink-soft">{t("composer.emoji.none")}</p>
           )
@@ -63,11 +65,11 @@ export default function EmojiPanel({
           <>
             {!wordless && <Heading text={t("composer.words")} />}
             <div hidden={wordless} className="flex flex-wrap gap-1.5 px-1">
-              {WORDS.map((word) => (
+              {QUICK_REPLIES.map((word) => (
                 <button
                   key={word}
                   type="button"
-                  {...CHOICE}
+                  {...LIST_ITEM}
                   onClick={() => onChoose(t(`composer.words.${word}`))}
                   className="min-h-8 rounded-full border border-edge px-3 text-fine hover:bg-press"
                 >
@@ -76,16 +78,16 @@ export default function EmojiPanel({
               ))}
             </div>
             <Heading text={t("composer.emoji.common")} />
-            <Signs signs={used(own)} all={all} onChoose={chooseEmoji} />
+            <EmojiGrid signs={recentEmoji(own)} all={all} onChoose={chooseEmoji} />
             {own.length > 0 && (
               <>
                 <Heading text={t("composer.emoji.own")} />
-                <Signs signs={own.map(({ sign }) => sign)} all={all} onChoose={chooseEmoji} />
+                <EmojiGrid signs={own.map(({ glyph }) => glyph)} all={all} onChoose={chooseEmoji} />
               </>
             )}
             <Heading text={t("composer.emoji.faces")} />
-            <Signs
-              signs={(all ?? []).slice(0, FACES).map(({ sign }) => sign)}
+            <EmojiGrid
+              signs={(all ?? []).slice(0, MAX_SHOWN).map(({ glyph }) => glyph)}
               all={all}
               onChoose={chooseEmoji}
             />
@@ -96,14 +98,14 @@ export default function EmojiPanel({
   );
 }
 
-function Signs({
+function EmojiGrid({
   signs,
   all,
   onChoose,
 }: {
   readonly signs: readonly string[];
   readonly all: readonly Emoji[] | null;
-  readonly onChoose: (sign: string) => void;
+  readonly onChoose: (emoji: string) => void;
 }) {
   return (
     <div translate="no" className="grid grid-cols-8">
@@ -111,12 +113,12 @@ function Signs({
         <button
           key={sign}
           type="button"
-          {...CHOICE}
-          aria-label={all?.find((emoji) => emoji.sign === sign)?.name ?? sign}
+          {...LIST_ITEM}
+          aria-label={all?.find((emoji) => emoji.glyph === sign)?.name ?? sign}
           onClick={() => onChoose(sign)}
           className="flex aspect-square items-center justify-center rounded-lg text-xl hover:bg-press focus-visible:bg-press"
         >
-          <EmojiSign sign={sign} />
+          <EmojiGlyph glyph={sign} />
         </button>
       ))}
     </div>
@@ -128,15 +130,16 @@ function Heading({ text }: { readonly text: string }) {
 }
 
 /** What this person chose last in this browser, filled up with what most people use. */
-function used(own: readonly Emoji[] = []): readonly string[] {
-  const isThere = (sign: string) => !sign.startsWith(":") || own.some((one) => one.sign === sign);
-  return [...new Set([...chosen().filter(isThere), ...COMMON])].slice(0, ROW);
+function recentEmoji(own: readonly Emoji[] = []): readonly string[] {
+  const isThere = (emoji: string) =>
+    !emoji.startsWith(":") || own.some((item) => item.glyph === emoji);
+  return [...new Set([...chosen().filter(isThere), ...COMMON])].slice(0, ROW_LENGTH);
 }
 
 function chosen(): readonly string[] {
-  return (remembered(KEY) ?? "").split(" ").filter(Boolean);
+  return (readStorage(KEY) ?? "").split(" ").filter(Boolean);
 }
 
-function rememberUsed(sign: string): void {
-  remember(KEY, [...new Set([sign, ...chosen(), ...COMMON])].slice(0, ROW).join(" "));
+function saveRecentEmoji(emoji: string): void {
+  writeStorage(KEY, [...new Set([emoji, ...chosen(), ...COMMON])].slice(0, ROW_LENGTH).join(" "));
 }

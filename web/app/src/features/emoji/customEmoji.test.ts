@@ -1,6 +1,6 @@
 import type { CustomEmoji } from "@kodama/client";
 import { describe, expect, it } from "vitest";
-import { asEmoji, ownIn, partsOf } from "./customEmoji";
+import { asEmoji, findCustomEmoji, splitByEmoji } from "./customEmoji";
 
 const KNOWN = new Map(
   ["shipit", "party_parrot", "了解です"].map((name): [string, CustomEmoji] => [
@@ -11,7 +11,7 @@ const KNOWN = new Map(
 
 /** What is shown as pictures, in its order. */
 function shown(text: string): readonly string[] {
-  const parts = partsOf(text, KNOWN);
+  const parts = splitByEmoji(text, KNOWN);
   expect(parts.map((part) => part.text).join("")).toBe(text);
   return parts.flatMap(({ emoji }) => emoji?.name ?? []);
 }
@@ -35,12 +35,12 @@ describe("emoji of the server in a text", () => {
   );
 
   it("should be reactions with and without colons", () => {
-    expect(ownIn(":shipit:", KNOWN)?.name).toBe("shipit");
-    expect(ownIn("shipit", KNOWN)?.name).toBe("shipit");
-    expect(ownIn("👍", KNOWN)).toBeUndefined();
+    expect(findCustomEmoji(":shipit:", KNOWN)?.name).toBe("shipit");
+    expect(findCustomEmoji("shipit", KNOWN)?.name).toBe("shipit");
+    expect(findCustomEmoji("👍", KNOWN)).toBeUndefined();
   });
 
   it("should be chosen by what stands in a text", () => {
-    expect(asEmoji({ name: "shipit", url: "", userId: "1" }).sign).toBe(":shipit:");
+    expect(asEmoji({ name: "shipit", url: "", userId: "1" }).glyph).toBe(":shipit:");
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { emojiNamed, findEmoji, loadEmoji } from "./emoji";
+import { findEmoji, findEmojiByName, loadEmoji } from "./emoji";
 
 const all = await loadEmoji();
 
@@ -23,8 +23,8 @@ test.each([
   ["寿司", "🍣"],
   ["すし", "🍣"],
   ["ＦＩＲＥ", "🔥"],
-])("%s finds %s", (wanted, sign) => {
-  expect(findEmoji(all, wanted, 24).map((emoji) => emoji.sign)).toContain(sign);
+])("%s finds %s", (requested, sign) => {
+  expect(findEmoji(all, requested, 24).map((emoji) => emoji.glyph)).toContain(sign);
 });
 
 test.each([
@@ -35,8 +35,8 @@ test.each([
   ["かぎ", "🔑"],
   ["ねこ", "🐈️"],
   ["はーと", "♥️"],
-])("%s finds %s first", (wanted, sign) => {
-  expect(findEmoji(all, wanted, 8)[0]?.sign).toBe(sign);
+])("%s finds %s first", (requested, emoji) => {
+  expect(findEmoji(all, requested, 8)[0]?.glyph).toBe(emoji);
 });
 
 test("what has no emoji finds none, rather than any that begins alike", () => {
@@ -47,7 +47,7 @@ test("what has no emoji finds none, rather than any that begins alike", () => {
 test("the nearest comes first", () => {
   expect(findEmoji(all, "heart", 1)[0]?.names).toContain("heart");
   expect(findEmoji(all, "qqq", 8)).toEqual([]);
-  expect(emojiNamed(all, "tada")?.sign).toBe("🎉");
-  expect(emojiNamed(all, "祈り")).toMatchObject({ sign: "🙏", japanese: "祈り" });
-  expect(emojiNamed(all, "qqq")).toBeUndefined();
+  expect(findEmojiByName(all, "tada")?.glyph).toBe("🎉");
+  expect(findEmojiByName(all, "祈り")).toMatchObject({ glyph: "🙏", japanese: "祈り" });
+  expect(findEmojiByName(all, "qqq")).toBeUndefined();
 });

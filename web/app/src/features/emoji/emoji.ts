@@ -1,8 +1,8 @@
 import { fold } from "../../text/fold";
-import { romaji } from "../../text/romaji";
+import { toRomaji } from "../../text/romaji";
 
 export interface Emoji {
-  readonly sign: string;
+  readonly glyph: string;
   /** What stands between colons: `pray`. */
   readonly name: string;
   readonly names: readonly string[];
@@ -27,20 +27,26 @@ export function loadEmoji(): Promise<readonly Emoji[]> {
 }
 
 function parse(line: string): Emoji {
-  const [sign = "", names = "", words = ""] = line.split("\t");
+  const [emoji = "", names = "", words = ""] = line.split("\t");
   const all = names.split(" ");
   const [japanese = ""] = words.split(",", 1);
-  return { sign, name: all[0] ?? "", names: all, japanese, words: words.split(",").map(fold) };
+  return {
+    glyph: emoji,
+    name: all[0] ?? "",
+    names: all,
+    japanese,
+    words: words.split(",").map(fold),
+  };
 }
 
 /** Emoji by a name or word, or its beginning, in English, Japanese or rōmaji; the nearest first. */
-export function findEmoji(all: readonly Emoji[], wanted: string, most: number): readonly Emoji[] {
-  const text = fold(wanted).replaceAll(" ", "_");
-  const sound = romaji(text);
-  const found = ranked(all, text, sound).slice(0, most);
+export function findEmoji(all: readonly Emoji[], requested: string, max: number): readonly Emoji[] {
+  const text = fold(requested).replaceAll(" ", "_");
+  const sound = toRomaji(text);
+  const found = ranked(all, text, sound).slice(0, max);
   // Japanese words end in other ways than the dictionary's: わらい, 笑う.
   const stem = /^[ぁ-ゖー]{2,}$/.test(text) ? sound.replace(/[aiueo]$/, "") : "";
-  return found.length === 0 && stem.length > 2 ? ranked(all, text, stem).slice(0, most) : found;
+  return found.length === 0 && stem.length > 2 ? ranked(all, text, stem).slice(0, max) : found;
 }
 
 function ranked(all: readonly Emoji[], text: string, sound: string): readonly Emoji[] {
@@ -71,7 +77,7 @@ function rankOf({ names, words }: Emoji, text: string, sound: string): number {
 }
 
 /** The emoji of exactly that name or word. */
-export function emojiNamed(all: readonly Emoji[], name: string): Emoji | undefined {
+export function findEmojiByName(all: readonly Emoji[], name: string): Emoji | undefined {
   const text = fold(name);
   return (
     all.find(({ names, words }) => names.includes(text) || words[0] === text) ??

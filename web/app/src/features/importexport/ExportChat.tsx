@@ -1,19 +1,19 @@
 import type { Export } from "@kodama/client";
 import { useState } from "react";
-import { saveFrom } from "../../browser/download";
+import { downloadUrl } from "../../browser/download";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Choice } from "../../ui/SegmentedControl";
+import { SegmentedControl } from "../../ui/SegmentedControl";
 import { SettingGroup } from "../../ui/Setting";
 
-const PAUSE_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 const FORMATS = ["kodama", "mattermost", "html"] as const;
 
 /** The browser asks for what it saves at once, or never. */
-const MOST_WAITS = 30;
+const MAX_POLLS = 30;
 
 /** Takes along what everybody wrote; the browser saves it while the server writes it. */
 export function ExportChat() {
@@ -24,17 +24,17 @@ export function ExportChat() {
   const taking = useAction();
   const take = () =>
     void taking.run(async () => {
-      const begun = await api.admin.beginExport(format);
-      saveFrom(`${api.baseUrl}${begun.url}`);
-      let now: Export = begun;
+      const started = await api.admin.beginExport(format);
+      downloadUrl(`${api.baseUrl}${started.url}`);
+      let now: Export = started;
       for (let waits = 0; now.state === "running"; waits++) {
         setRun(now);
-        if (now.allRooms === 0 && waits > MOST_WAITS) {
+        if (now.allRooms === 0 && waits > MAX_POLLS) {
           now = { ...now, state: "failed" };
           break;
         }
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-        now = await api.admin.export(begun.exportId);
+        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+        now = await api.admin.export(started.exportId);
       }
       setRun(now);
     });
@@ -42,7 +42,7 @@ export function ExportChat() {
     <SettingGroup title={t("export.title")}>
       <div className="py-3">
         <p className="phrases text-fine text-ink-faint">{t("export.hint")}</p>
-        <Choice
+        <SegmentedControl
           label={t("export.format")}
           value={format}
           options={FORMATS.map((value) => ({ value, label: t(`export.format.${value}`) }))}

@@ -7,27 +7,27 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { SettingGroup } from "../../ui/Setting";
 
-const PAUSE_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 const KINDS = ["people", "rooms", "messages", "files", "emoji"] as const;
-const ENDS = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
+const OUTCOMES = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
 
 /** Brings what people wrote in another chat: first it says what would come. */
 export function ImportChat() {
   const t = useT();
   const { api } = useChat().client;
   const [file, setFile] = useState<File>();
-  const [trial, setTrial] = useState(true);
+  const [preview, setPreview] = useState(true);
   const [run, setRun] = useState<Import>();
   const field = useRef<HTMLInputElement>(null);
   const bringing = useAction();
   const bring = (chosen: File, dryRun: boolean) =>
     void bringing.run(async () => {
       setFile(chosen);
-      setTrial(dryRun);
+      setPreview(dryRun);
       let now = await api.admin.beginImport(chosen, { dryRun });
       while (now.state === "running") {
         setRun(now);
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
         now = await api.admin.import(now.importId);
       }
       setRun(now);
@@ -52,20 +52,20 @@ export function ImportChat() {
           <Button busy={bringing.busy} onClick={() => field.current?.click()}>
             {t("import.choose")}
           </Button>
-          {file !== undefined && trial && run?.state === "done" && (
+          {file !== undefined && preview && run?.state === "done" && (
             <Button kind="primary" busy={bringing.busy} onClick={() => bring(file, false)}>
               {t("import.now")}
             </Button>
           )}
         </div>
         {bringing.error !== null && <ErrorNotice>{bringing.error}</ErrorNotice>}
-        {run !== undefined && <Report run={run} trial={trial} />}
+        {run !== undefined && <Report run={run} preview={preview} />}
       </div>
     </SettingGroup>
   );
 }
 
-function Report({ run, trial }: { readonly run: Import; readonly trial: boolean }) {
+function Report({ run, preview }: { readonly run: Import; readonly preview: boolean }) {
   const t = useT();
   const { counted, named = [] } = run.report;
   if (run.state !== "done" || counted === undefined) {
@@ -77,13 +77,13 @@ function Report({ run, trial }: { readonly run: Import; readonly trial: boolean 
   }
   return (
     <div role="status" className="mt-4">
-      <p className="text-sm font-semibold">{t(trial ? "import.trial" : "import.done")}</p>
+      <p className="text-sm font-semibold">{t(preview ? "import.trial" : "import.done")}</p>
       <div className="quiet-scroll mt-2 overflow-x-auto">
         <table className="tabular text-sm">
           <thead>
             <tr>
               <td />
-              {ENDS.map((end) => (
+              {OUTCOMES.map((end) => (
                 <th key={end} scope="col" className="px-2 py-1 text-end font-normal text-ink-faint">
                   {t(`import.${end}`)}
                 </th>
@@ -123,7 +123,7 @@ function Row({
       <th scope="row" className="py-1 pr-3 text-start font-normal">
         {label}
       </th>
-      {ENDS.map((end) => (
+      {OUTCOMES.map((end) => (
         <td key={end} className="px-2 py-1 text-end">
           {(counted?.[end] ?? 0).toLocaleString()}
         </td>

@@ -7,17 +7,17 @@ import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 
-const LONGEST_NAME = 64;
+const MAX_NAME_LENGTH = 64;
 
 /** What the server tells this once, for the other program. */
-export interface ToldOnce {
+export interface OneTimeSecret {
   readonly label: string;
   readonly hint?: string;
   readonly value: string;
 }
 
 /** Asks what there is to know of a program, has it added, and then shows what is told once. */
-export function ProgramDialog({
+export function IntegrationDialog({
   title,
   hint,
   add = title,
@@ -34,21 +34,21 @@ export function ProgramDialog({
   /** Those that there are already. */
   readonly listSlot?: ReactNode;
   readonly isValid: boolean;
-  readonly onAdd: () => Promise<readonly ToldOnce[]>;
+  readonly onAdd: () => Promise<readonly OneTimeSecret[]>;
   readonly onClose: () => void;
   /** The fields. */
   readonly children?: ReactNode;
 }) {
   const t = useT();
-  const [told, setTold] = useState<readonly ToldOnce[]>();
+  const [secrets, setSecrets] = useState<readonly OneTimeSecret[]>();
   const adding = useAction();
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (isValid) {
       void adding.run(async () => {
-        const news = await onAdd();
-        if (news.length > 0) {
-          setTold(news);
+        const created = await onAdd();
+        if (created.length > 0) {
+          setSecrets(created);
         } else {
           onClose();
         }
@@ -57,7 +57,7 @@ export function ProgramDialog({
   };
   return (
     <Dialog open onClose={onClose} title={title}>
-      {told === undefined ? (
+      {secrets === undefined ? (
         <form onSubmit={submit} className="flex min-h-0 flex-col">
           <DialogBody>
             <div className="space-y-4">
@@ -75,18 +75,18 @@ export function ProgramDialog({
           </DialogActions>
         </form>
       ) : (
-        <Told told={told} onClose={onClose} />
+        <OneTimeSecrets secrets={secrets} onClose={onClose} />
       )}
     </Dialog>
   );
 }
 
 /** In a dialog: what is told once, to be copied before that is closed. */
-export function Told({
-  told,
+export function OneTimeSecrets({
+  secrets,
   onClose,
 }: {
-  readonly told: readonly ToldOnce[];
+  readonly secrets: readonly OneTimeSecret[];
   readonly onClose: () => void;
 }) {
   const t = useT();
@@ -94,8 +94,8 @@ export function Told({
     <>
       <DialogBody>
         <div className="space-y-4">
-          {told.map((one) => (
-            <CopyField key={one.label} {...one} />
+          {secrets.map((once) => (
+            <CopyField key={once.label} {...once} />
           ))}
         </div>
       </DialogBody>
@@ -109,8 +109,8 @@ export function Told({
 }
 
 /** Whether a program can be called so. */
-export function isProgramName(name: string): boolean {
-  return name.trim() !== "" && [...name].length <= LONGEST_NAME;
+export function isIntegrationName(name: string): boolean {
+  return name.trim() !== "" && [...name].length <= MAX_NAME_LENGTH;
 }
 
 export function NameField({
@@ -127,7 +127,7 @@ export function NameField({
       data-autofocus
       label={label}
       value={value}
-      maxLength={LONGEST_NAME}
+      maxLength={MAX_NAME_LENGTH}
       autoComplete="off"
       onChange={(event) => onChange(event.target.value)}
     />
@@ -135,7 +135,7 @@ export function NameField({
 }
 
 /** Where a program is called. */
-export function AddressField({
+export function UrlField({
   onChange,
   ...rest
 }: Pick<ComponentProps<typeof Field>, "label" | "hint" | "value" | "data-autofocus"> & {

@@ -6,7 +6,7 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 
 /** Other programs that have to do with this server, as it lists them. */
-export interface Programs<T> {
+export interface Integrations<T> {
   /** Undefined until they are told, or for good where the server knows no such call. */
   readonly items: readonly T[] | undefined;
   readonly error: string | null;
@@ -18,7 +18,7 @@ export interface Programs<T> {
 }
 
 /** `load` must be stable. */
-export function usePrograms<T>(load: () => Promise<readonly T[]>): Programs<T> {
+export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrations<T> {
   const [items, setItems] = useState<readonly T[]>();
   const { run, error } = useAction();
   const reload = useCallback(async () => setItems(await load()), [load]);
@@ -32,16 +32,16 @@ export function usePrograms<T>(load: () => Promise<readonly T[]>): Programs<T> {
 }
 
 /** Those of one kind that a room has, with a button to add another. */
-export function ProgramSection<T>({
+export function IntegrationSection<T>({
   title,
   add,
-  programs: { items, error },
+  integrations: { items, error },
   onAdd,
   children,
 }: {
   readonly title: string;
   readonly add: string;
-  readonly programs: Programs<T>;
+  readonly integrations: Integrations<T>;
   readonly onAdd: () => void;
   /** Shows one of them. */
   readonly children: (item: T) => ReactNode;
@@ -59,10 +59,10 @@ export function ProgramSection<T>({
 }
 
 /** One of a list: its name, what is known of it, and what can be done about it. */
-export function Program({
+export function IntegrationItem({
   name,
-  end,
-  onEnd,
+  removeLabel,
+  onRemove,
   actionsSlot,
   children,
 }: {
@@ -71,11 +71,11 @@ export function Program({
 } & (
   | {
       /** What the button says that ends it. */
-      readonly end: string;
-      readonly onEnd: () => void;
+      readonly removeLabel: string;
+      readonly onRemove: () => void;
       readonly actionsSlot?: never;
     }
-  | { readonly end?: never; readonly onEnd?: never; readonly actionsSlot: ReactNode }
+  | { readonly removeLabel?: never; readonly onRemove?: never; readonly actionsSlot: ReactNode }
 )) {
   const id = useId();
   return (
@@ -87,8 +87,8 @@ export function Program({
         {children}
       </div>
       {actionsSlot ?? (
-        <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onEnd}>
-          {end}
+        <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onRemove}>
+          {removeLabel}
         </Button>
       )}
     </li>
@@ -96,7 +96,7 @@ export function Program({
 }
 
 /** When it came last. */
-export function LastUse({ at }: { readonly at: string | undefined }) {
+export function LastUsed({ at }: { readonly at: string | undefined }) {
   const t = useT();
   const dates = useDates();
   return (

@@ -6,8 +6,8 @@ import { room } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { useLanguage } from "../../i18n/i18n";
-import { Webhooks } from "./incoming/IncomingWebhooks";
-import { Listeners, ListenersNotice } from "./outgoing/OutgoingWebhooks";
+import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
+import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";
 
 const CREATED = { userId: "u1", createdAt: "2026-01-01T00:00:00.000Z" };
 const CI: Webhook = { webhookId: "7", name: "CI", ...CREATED };
@@ -18,7 +18,7 @@ const ARCHIVE: Listener = {
   ...CREATED,
 };
 
-function show(api: object, Part: typeof ListenersNotice) {
+function show(api: object, Part: typeof OutgoingWebhooksNotice) {
   const chat = { client: { api } } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
@@ -39,7 +39,7 @@ test("a program that is let in is told its address once", async () => {
     secret: "whsec_1",
   }));
   const endWebhook = vi.fn(async () => undefined);
-  show({ webhooks, makeWebhook, endWebhook }, Webhooks);
+  show({ webhooks, makeWebhook, endWebhook }, IncomingWebhooks);
   await screen.findByText("CI");
 
   await userEvent.click(screen.getByRole("button", { name: "Add an incoming webhook" }));
@@ -64,7 +64,7 @@ test("a program that is let in is told its address once", async () => {
 test("a program hears again what it did not take", async () => {
   const listeners = vi.fn(async () => [ARCHIVE]);
   const tellAgain = vi.fn(async () => undefined);
-  show({ listeners, tellAgain }, Listeners);
+  show({ listeners, tellAgain }, OutgoingWebhooks);
   await screen.findByText("archive.example");
   expect(screen.getByText("2 messages could not be delivered.")).toBeVisible();
 
@@ -80,7 +80,7 @@ test.each([
 ])("an admin confirms an outgoing webhook that is paused as %s", async (paused, reason) => {
   const listeners = vi.fn(async (): Promise<Listener[]> => [{ ...ARCHIVE, paused }]);
   const confirmListener = vi.fn(async () => undefined);
-  show({ listeners, confirmListener }, Listeners);
+  show({ listeners, confirmListener }, OutgoingWebhooks);
   await screen.findByText(reason);
   expect(screen.getByText(ARCHIVE.url)).toBeVisible();
 
@@ -91,9 +91,11 @@ test.each([
 });
 
 test("a member sees that the room has outgoing webhooks", async () => {
-  const one = { listenerId: "8", ...CREATED };
-  const integrations = async () => ({ outgoingWebhooks: [one, one, { ...one, paused: "gone" }] });
-  show({ integrations }, ListenersNotice);
+  const item = { listenerId: "8", ...CREATED };
+  const integrations = async () => ({
+    outgoingWebhooks: [item, item, { ...item, paused: "gone" }],
+  });
+  show({ integrations }, OutgoingWebhooksNotice);
 
   expect(await screen.findByText(/^2 outgoing webhooks send/)).toBeVisible();
   expect(screen.getByText(/^1 outgoing webhook is paused/)).toBeVisible();
@@ -102,7 +104,7 @@ test("a member sees that the room has outgoing webhooks", async () => {
 
 test("a server of the version before has no such part", async () => {
   const webhooks = vi.fn(() => Promise.reject(new Error("404")));
-  show({ webhooks }, Webhooks);
+  show({ webhooks }, IncomingWebhooks);
   await expect(webhooks.mock.results[0]?.value).rejects.toThrow();
   expect(screen.queryByRole("region")).toBeNull();
 });

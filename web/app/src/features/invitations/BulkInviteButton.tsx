@@ -2,12 +2,12 @@ import { Suspense, useState } from "react";
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 
-const ListDialog = later(() => import("./BulkInviteDialog"));
+const BulkInviteDialog = lazyComponent(() => import("./BulkInviteDialog"));
 
 /** For administrators: to invite everybody in a list. */
-export function ListButton() {
+export function BulkInviteButton() {
   const t = useT();
   const isAdmin = useChatState((state) => state.self.admin === true);
   const [open, setOpen] = useState(false);
@@ -17,7 +17,7 @@ export function ListButton() {
         <Button kind="quiet" onClick={() => setOpen(true)}>
           {t("list.open")}
         </Button>
-        <Suspense>{open && <ListDialog onClose={() => setOpen(false)} />}</Suspense>
+        <Suspense>{open && <BulkInviteDialog onClose={() => setOpen(false)} />}</Suspense>
       </>
     )
   );

@@ -1,6 +1,6 @@
 import type { ListEncoding, ListedPerson, PeoplePreview } from "@kodama/client";
 import { useState } from "react";
-import { saveCsv } from "../../browser/csv";
+import { downloadCsv } from "../../browser/csv";
 import { useChat } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
@@ -8,8 +8,8 @@ import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
-import { type Handed, inviteAll } from "./inviteAll";
-import { Rooms } from "./RoomPicker";
+import { inviteAll, type ManualInvitation } from "./inviteAll";
+import { RoomPicker } from "./RoomPicker";
 
 const MONTH_S = 30 * 86_400;
 /** Names, the same in every language. */
@@ -22,7 +22,7 @@ const ENCODINGS: Readonly<Record<ListEncoding, string>> = {
 };
 
 /** Invites everybody in a list, after showing what will happen to each row. */
-export default function ListDialog({ onClose }: { readonly onClose: () => void }) {
+export default function BulkInviteDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;
   const { language } = useLanguage();
@@ -30,22 +30,22 @@ export default function ListDialog({ onClose }: { readonly onClose: () => void }
   const [preview, setPreview] = useState<PeoplePreview>();
   const [roomIds, setRoomIds] = useState<readonly string[]>([]);
   const [done, setDone] = useState<ReadonlySet<ListedPerson>>(new Set());
-  const [handed, setHanded] = useState<readonly Handed[]>([]);
+  const [manualInvitations, setManualInvitations] = useState<readonly ManualInvitation[]>([]);
   const working = useAction();
   const read = (list: File, encoding?: ListEncoding) => {
     setFile(list);
     setPreview(undefined);
     void working.run(async () => setPreview(await api.admin.previewPeople(list, { encoding })));
   };
-  const people = preview?.people ?? [];
-  const wanted = people.filter((one) => one.leftOut === undefined);
-  const left = wanted.filter((one) => !done.has(one));
-  const finished = wanted.length > 0 && left.length === 0;
+  const users = preview?.people ?? [];
+  const requested = users.filter((person) => person.leftOut === undefined);
+  const left = requested.filter((person) => !done.has(person));
+  const finished = requested.length > 0 && left.length === 0;
   const go = () =>
     void working.run(() =>
       inviteAll(api, left, { language, roomIds, expiresIn: MONTH_S }, (some, links) => {
         setDone((before) => new Set([...before, ...some]));
-        setHanded((before) => [...before, ...links]);
+        setManualInvitations((before) => [...before, ...links]);
       }),
     );
   return (
@@ -87,16 +87,16 @@ export default function ListDialog({ onClose }: { readonly onClose: () => void }
             </select>
           </label>
         )}
-        {preview && <People people={people} done={done} />}
-        {preview && done.size === 0 && <Rooms chosen={roomIds} onChange={setRoomIds} />}
-        {handed.length > 0 && (
+        {preview && <UserRows people={users} done={done} />}
+        {preview && done.size === 0 && <RoomPicker chosen={roomIds} onChange={setRoomIds} />}
+        {manualInvitations.length > 0 && (
           <div className="mt-3 space-y-2">
-            <p className="phrases">{t("list.handed", { count: handed.length })}</p>
+            <p className="phrases">{t("list.handed", { count: manualInvitations.length })}</p>
             <Button
               onClick={() =>
-                saveCsv("kodama-invitations.csv", [
+                downloadCsv("kodama-invitations.csv", [
                   [t("list.name"), t("list.email"), t("invite.link")],
-                  ...handed.map((one) => [one.name, one.email, one.url]),
+                  ...manualInvitations.map((handed) => [handed.name, handed.email, handed.url]),
                 ])
               }
             >
@@ -118,7 +118,7 @@ export default function ListDialog({ onClose }: { readonly onClose: () => void }
 }
 
 /** Each row, with what will happen or has happened. */
-function People({
+function UserRows({
   people,
   done,
 }: {
@@ -128,25 +128,25 @@ function People({
   const t = useT();
   return (
     <ul className="quiet-scroll my-2 max-h-72 divide-y divide-line overflow-y-auto border-y border-line text-sm">
-      {people.map((one) => (
-        <li key={one.line} className="flex items-baseline gap-3 py-2">
-          <span className="w-8 shrink-0 text-right text-fine text-ink-faint">{one.line}</span>
+      {people.map((person) => (
+        <li key={person.line} className="flex items-baseline gap-3 py-2">
+          <span className="w-8 shrink-0 text-right text-fine text-ink-faint">{person.line}</span>
           <span translate="no" className="min-w-0 flex-1 wrap-anywhere">
-            <bdi className="block font-semibold">{one.name}</bdi>
-            {one.email !== undefined && <bdi className="text-ink-soft">{one.email}</bdi>}
+            <bdi className="block font-semibold">{person.name}</bdi>
+            {person.email !== undefined && <bdi className="text-ink-soft">{person.email}</bdi>}
           </span>
           <span
             className={cx(
               "shrink-0 text-fine",
-              one.leftOut === undefined ? "text-ink" : "text-ink-faint",
+              person.leftOut === undefined ? "text-ink" : "text-ink-faint",
             )}
           >
             {t(
-              one.leftOut === undefined
-                ? done.has(one)
+              person.leftOut === undefined
+                ? done.has(person)
                   ? "list.invited"
                   : "list.will"
-                : `list.out.${one.leftOut}`,
+                : `list.out.${person.leftOut}`,
             )}
           </span>
         </li>

@@ -5,8 +5,8 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { InvitationToSend } from "./InvitationLink";
-import { invite, type Sendable } from "./invitations";
+import { InvitationLink } from "./InvitationLink";
+import { createInvitation, type ShareableInvitation } from "./invitations";
 
 /** Makes a room for everybody, and an invitation into it to send. */
 export default function FirstInvitation({
@@ -20,9 +20,12 @@ export default function FirstInvitation({
   readonly onDone: (roomId: string) => void;
 }) {
   const t = useT();
-  const [made, setMade] = useState<{ readonly invitation: Sendable; readonly roomId: string }>();
+  const [created, setCreated] = useState<{
+    readonly invitation: ShareableInvitation;
+    readonly roomId: string;
+  }>();
   const { run, error } = useAction();
-  const begun = useRef(false);
+  const started = useRef(false);
   const make = useCallback(
     () =>
       void run(async () => {
@@ -32,17 +35,17 @@ export default function FirstInvitation({
         const { roomId } =
           rooms.find((room) => room.name === name) ??
           (await api.createRoom({ roomType: "channel", name }));
-        setMade({ invitation: await invite(api, { roomIds: [roomId] }), roomId });
+        setCreated({ invitation: await createInvitation(api, { roomIds: [roomId] }), roomId });
       }),
     [api, run, t],
   );
   useEffect(() => {
-    if (!begun.current) {
-      begun.current = true;
+    if (!started.current) {
+      started.current = true;
       make();
     }
   }, [make]);
-  if (made === undefined) {
+  if (created === undefined) {
     return error === null ? (
       <div className="flex justify-center p-6">
         <Spinner label={t("app.loading")} />
@@ -62,8 +65,8 @@ export default function FirstInvitation({
         {heading && <h1 className="text-lg font-bold">{t("invite.send")}</h1>}
         <p className="phrases text-ink-soft">{t("invite.send.hint")}</p>
       </div>
-      <InvitationToSend invitation={made.invitation} />
-      <Button kind="primary" onClick={() => onDone(made.roomId)} className="w-full md:min-h-11">
+      <InvitationLink invitation={created.invitation} />
+      <Button kind="primary" onClick={() => onDone(created.roomId)} className="w-full md:min-h-11">
         {t("start.toRoom")}
       </Button>
     </div>

@@ -1,13 +1,13 @@
 import { useState } from "react";
 import { useDates } from "../../i18n/dates";
-import { type Language, learn, useLanguage, useT } from "../../i18n/i18n";
+import { type Language, loadLanguage, useLanguage, useT } from "../../i18n/i18n";
 import { CopyField } from "../../ui/CopyField";
 import { QrCode } from "../../ui/QrCode";
-import { Choice } from "../../ui/SegmentedControl";
-import { letter, type Sendable } from "./invitations";
+import { SegmentedControl } from "../../ui/SegmentedControl";
+import { invitationText, type ShareableInvitation } from "./invitations";
 
 /** The link of an invitation: to show, to copy, or to send with a few words. */
-export function InvitationToSend({ invitation }: { readonly invitation: Sendable }) {
+export function InvitationLink({ invitation }: { readonly invitation: ShareableInvitation }) {
   const t = useT();
   const dates = useDates();
   const [language, setLanguage] = useState<Language>(useLanguage.getState().language);
@@ -26,12 +26,12 @@ export function InvitationToSend({ invitation }: { readonly invitation: Sendable
       <div>
         <CopyField
           label={t("invite.text")}
-          value={letter(invitation, language)}
+          value={invitationText(invitation, language)}
           lines={6}
           lang={language}
         />
         <div className="mt-2">
-          <Choice<Language>
+          <SegmentedControl<Language>
             compact
             label={t("profile.language")}
             value={language}
@@ -39,7 +39,7 @@ export function InvitationToSend({ invitation }: { readonly invitation: Sendable
               { value: "ja", label: "日本語", lang: "ja" },
               { value: "en", label: "English", lang: "en" },
             ]}
-            onChange={(next) => void learn(next).then(() => setLanguage(next))}
+            onChange={(next) => void loadLanguage(next).then(() => setLanguage(next))}
           />
         </div>
       </div>

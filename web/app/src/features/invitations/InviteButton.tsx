@@ -2,9 +2,9 @@ import { UserPlus } from "lucide-react";
 import { Suspense, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 
-const InviteDialog = later(() => import("./InviteDialog"));
+const InviteDialog = lazyComponent(() => import("./InviteDialog"));
 
 /** Leads to an invitation; what makes one is loaded then. */
 export function InviteButton() {

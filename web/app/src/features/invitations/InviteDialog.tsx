@@ -5,12 +5,12 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
-import { Choice } from "../../ui/SegmentedControl";
-import { addressesIn, isAddress, MOST } from "./emailAddresses";
-import { InvitationToSend } from "./InvitationLink";
-import { invite, type Sendable } from "./invitations";
-import { OpenInvites } from "./PendingInvitations";
-import { Rooms } from "./RoomPicker";
+import { SegmentedControl } from "../../ui/SegmentedControl";
+import { isEmailAddress, MAX_ADDRESSES, parseAddresses } from "./emailAddresses";
+import { InvitationLink } from "./InvitationLink";
+import { createInvitation, type ShareableInvitation } from "./invitations";
+import { PendingInvitations } from "./PendingInvitations";
+import { RoomPicker } from "./RoomPicker";
 
 const DAY_S = 86_400;
 const DAYS = { "1": 1, "7": 7, "30": 30 } as const;
@@ -23,25 +23,25 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   const [days, setDays] = useState<keyof typeof DAYS>("7");
   const [uses, setUses] = useState<keyof typeof USES>("any");
   const [roomIds, setRoomIds] = useState<readonly string[]>([]);
-  const [made, setMade] = useState<Sendable>();
+  const [created, setCreated] = useState<ShareableInvitation>();
   const [sendsMail, setSendsMail] = useState(false);
   const [typed, setTyped] = useState("");
   const [sent, setSent] = useState(0);
   const { language } = useLanguage();
-  const making = useAction();
+  const creating = useAction();
   useEffect(() => {
     api.server().then(
       (server) => setSendsMail(server.email === true),
       () => undefined, // A link to hand on is always there.
     );
   }, [api]);
-  const emails = addressesIn(typed);
-  const wrong = emails.find((one) => !isAddress(one));
+  const emails = parseAddresses(typed);
+  const wrong = emails.find((item) => !isEmailAddress(item));
   const expiresIn = DAYS[days] * DAY_S;
   const make = () =>
-    void making.run(async () => {
+    void creating.run(async () => {
       if (emails.length === 0) {
-        setMade(await invite(api, { expiresIn, uses: USES[uses], roomIds }));
+        setCreated(await createInvitation(api, { expiresIn, uses: USES[uses], roomIds }));
       } else {
         setSent((await api.sendInvites({ emails, language, roomIds, expiresIn })).length);
       }
@@ -60,11 +60,11 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
       </Dialog>
     );
   }
-  if (made) {
+  if (created) {
     return (
       <Dialog open onClose={onClose} title={t("invite.send")} hint={t("invite.send.hint")}>
         <DialogBody>
-          <InvitationToSend invitation={made} />
+          <InvitationLink invitation={created} />
         </DialogBody>
         <DialogActions>
           <Button kind="primary" onClick={onClose}>
@@ -77,7 +77,7 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   return (
     <Dialog open onClose={onClose} title={t("invite.people")} hint={t("invite.people.hint")}>
       <DialogBody>
-        <Choice<keyof typeof DAYS>
+        <SegmentedControl<keyof typeof DAYS>
           label={t("invite.days")}
           value={days}
           options={(["1", "7", "30"] as const).map((value) => ({
@@ -87,7 +87,7 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
           onChange={setDays}
         />
         {emails.length === 0 && (
-          <Choice<keyof typeof USES>
+          <SegmentedControl<keyof typeof USES>
             label={t("invite.uses")}
             value={uses}
             options={[
@@ -118,16 +118,16 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
             )}
           </label>
         )}
-        <Rooms chosen={roomIds} onChange={setRoomIds} />
-        {making.error !== null && <ErrorNotice>{making.error}</ErrorNotice>}
-        <OpenInvites />
+        <RoomPicker chosen={roomIds} onChange={setRoomIds} />
+        {creating.error !== null && <ErrorNotice>{creating.error}</ErrorNotice>}
+        <PendingInvitations />
       </DialogBody>
       <DialogActions>
         <Button onClick={onClose}>{t("app.cancel")}</Button>
         <Button
           kind="primary"
-          busy={making.busy}
-          disabled={wrong !== undefined || emails.length > MOST}
+          busy={creating.busy}
+          disabled={wrong !== undefined || emails.length > MAX_ADDRESSES}
           onClick={make}
         >
           {emails.length === 0 ? t("invite.make") : t("invite.sendTo", { count: emails.length })}

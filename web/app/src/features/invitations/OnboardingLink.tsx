@@ -2,7 +2,7 @@ import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 
 /** For the first person on a server, to its first questions. */
-export function StartLink() {
+export function OnboardingLink() {
   const t = useT();
   return (
     <Link

@@ -4,7 +4,7 @@ import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { describe } from "../../requests/errors";
+import { describeError } from "../../requests/errors";
 import { useAction } from "../../requests/useAction";
 import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
 import { Button } from "../../ui/Button";
@@ -19,7 +19,7 @@ type Registration = "invite" | "open";
 const DEFAULT_NAME = "Kodama";
 
 /** The same for who has an account on a new server already, made by a command for example. */
-export default function StartPage() {
+export default function OnboardingPage() {
   const t = useT();
   const { api } = useChat().client;
   const [settings, setSettings] = useState<ServerSettings>();
@@ -30,20 +30,20 @@ export default function StartPage() {
   }, [api]);
   return (
     <Page title={t(answered ? "invite.send" : "start.title")}>
-      {failure !== undefined && <ErrorNotice>{describe(failure, t)}</ErrorNotice>}
+      {failure !== undefined && <ErrorNotice>{describeError(failure, t)}</ErrorNotice>}
       {answered ? (
         <FirstInvitation
           api={api}
           onDone={(roomId) => navigate({ page: "room", roomId }, "replace")}
         />
       ) : (
-        settings && <Questions settings={settings} onDone={() => setAnswered(true)} />
+        settings && <OnboardingForm settings={settings} onDone={() => setAnswered(true)} />
       )}
     </Page>
   );
 }
 
-function Questions({
+function OnboardingForm({
   settings,
   onDone,
 }: {

@@ -4,13 +4,13 @@ import { useChat, useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
+import { isolateName, Sentence } from "../../i18n/Sentence";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 
 /** The links that still let people in, to withdraw one that went astray; administrators see everybody's. */
-export function OpenInvites() {
+export function PendingInvitations() {
   const t = useT();
   const { api } = useChat().client;
   const [invites, setInvites] = useState<readonly Invite[]>([]);
@@ -22,7 +22,7 @@ export function OpenInvites() {
   const end = (inviteId: string) =>
     void ending.run(async () => {
       await api.endInvite(inviteId);
-      setInvites((before) => before.filter((one) => one.inviteId !== inviteId));
+      setInvites((before) => before.filter((invite) => invite.inviteId !== inviteId));
     });
   if (invites.length === 0) {
     return null;
@@ -34,7 +34,7 @@ export function OpenInvites() {
       <ul>
         {invites.map((invite) => (
           <li key={invite.inviteId} className="flex min-h-11 items-center gap-2">
-            <OpenInvite invite={invite} onEnd={() => end(invite.inviteId)} />
+            <PendingInvitation invite={invite} onRevoke={() => end(invite.inviteId)} />
           </li>
         ))}
       </ul>
@@ -42,7 +42,13 @@ export function OpenInvites() {
   );
 }
 
-function OpenInvite({ invite, onEnd }: { readonly invite: Invite; readonly onEnd: () => void }) {
+function PendingInvitation({
+  invite,
+  onRevoke,
+}: {
+  readonly invite: Invite;
+  readonly onRevoke: () => void;
+}) {
   const t = useT();
   const dates = useDates();
   const id = useId();
@@ -51,7 +57,7 @@ function OpenInvite({ invite, onEnd }: { readonly invite: Invite; readonly onEnd
   return (
     <>
       <p id={id} className="flex min-w-0 flex-1 flex-wrap gap-x-3 text-fine text-ink-soft">
-        {!isOwn && <Sentence text={named(name)} />}
+        {!isOwn && <Sentence text={isolateName(name)} />}
         {invite.sentTo !== undefined && (
           <bdi translate="no" className="min-w-0 wrap-anywhere text-ink">
             {invite.sentTo}
@@ -67,7 +73,7 @@ function OpenInvite({ invite, onEnd }: { readonly invite: Invite; readonly onEnd
           <span>{t("invite.left", { count: invite.usesLeft })}</span>
         )}
       </p>
-      <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onEnd}>
+      <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onRevoke}>
         {t("invite.end")}
       </Button>
     </>

@@ -5,7 +5,7 @@ import { useT } from "../../i18n/i18n";
 import { mayInviteTo } from "./invitations";
 
 /** The conversations that the invited will be in, out of those to which the person may invite. */
-export function Rooms({
+export function RoomPicker({
   chosen,
   onChange,
 }: {

@@ -1,10 +1,10 @@
 /** The most that go at once. */
-export const MOST = 200;
+export const MAX_ADDRESSES = 200;
 
 const ADDRESS = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
 
 /** Addresses as people paste them: one a line, with commas between, or as `"Doe, Ann" <ann@example.com>`. */
-export function addressesIn(text: string): readonly string[] {
+export function parseAddresses(text: string): readonly string[] {
   const parts = text
     .normalize("NFKC")
     .replace(/"[^"\n]*"/g, "")
@@ -13,6 +13,6 @@ export function addressesIn(text: string): readonly string[] {
   return [...new Set(parts.filter((part) => part !== ""))];
 }
 
-export function isAddress(text: string): boolean {
+export function isEmailAddress(text: string): boolean {
   return text.length <= 254 && ADDRESS.test(text);
 }

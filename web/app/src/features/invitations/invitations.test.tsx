@@ -6,18 +6,18 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import ListDialog from "./BulkInviteDialog";
-import { addressesIn } from "./emailAddresses";
+import BulkInviteDialog from "./BulkInviteDialog";
+import { parseAddresses } from "./emailAddresses";
 import InviteDialog from "./InviteDialog";
-import { letter, mayInviteTo } from "./invitations";
-import StartPage from "./OnboardingPage";
+import { invitationText, mayInviteTo } from "./invitations";
+import OnboardingPage from "./OnboardingPage";
 
 const URL = "https://chat.example/invite/abc";
 
 /** Somebody in these rooms, on a server whose settings are these. */
 function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[] = []) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  store.setState({ rooms: new Map(rooms.map((one) => [one.roomId, one])) });
+  store.setState({ rooms: new Map(rooms.map((room) => [room.roomId, room])) });
   const api = {
     invite: vi.fn(async () => ({ code: "abc", url: URL, expiresAt: "2027-01-08T03:00:00.000Z" })),
     invites: vi.fn(async () => [
@@ -34,8 +34,8 @@ function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[
       changeSettings: vi.fn(async () => undefined),
     },
   };
-  const people = { want: vi.fn() };
-  return { api, value: { client: { api }, store, people } as unknown as Chat };
+  const users = { request: vi.fn() };
+  return { api, value: { client: { api }, store, users } as unknown as Chat };
 }
 
 beforeEach(() => useLanguage.getState().choose("en"));
@@ -89,7 +89,7 @@ describe("an invitation", () => {
 
   it("shouldFindAddressesAsPeoplePasteThem", () => {
     expect(
-      addressesIn(
+      parseAddresses(
         '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ann@a.example ',
       ),
     ).toEqual(["ann@a.example", "ben@a.example", "cai@a.example"]);
@@ -115,8 +115,12 @@ describe("an invitation", () => {
       server: "森野",
       invitedBy: "陽",
     };
-    expect(letter(sendable, "en")).toMatch(/^陽 invites you to 森野\..*abc.*8 January 2027/s);
-    expect(letter(sendable, "ja")).toMatch(/^陽さんから森野への招待です。.*abc.*2027年1月8日/s);
+    expect(invitationText(sendable, "en")).toMatch(
+      /^陽 invites you to 森野\..*abc.*8 January 2027/s,
+    );
+    expect(invitationText(sendable, "ja")).toMatch(
+      /^陽さんから森野への招待です。.*abc.*2027年1月8日/s,
+    );
   });
 
   it("shouldLeadOnlyToRoomsOfWhichOneIsInCharge", () => {
@@ -141,7 +145,7 @@ describe("a list of people", () => {
     api.invite.mockRejectedValueOnce(new Error("busy"));
     render(
       <ChatProvider value={value}>
-        <ListDialog onClose={() => undefined} />
+        <BulkInviteDialog onClose={() => undefined} />
       </ChatProvider>,
     );
     await userEvent.upload(screen.getByLabelText("File with the list"), new File(["x"], "a.csv"));
@@ -162,7 +166,7 @@ describe("the first questions", () => {
   const show = (value: Chat) =>
     render(
       <ChatProvider value={value}>
-        <StartPage />
+        <OnboardingPage />
       </ChatProvider>,
     );
 

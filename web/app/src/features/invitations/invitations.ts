@@ -3,7 +3,7 @@ import { dates } from "../../i18n/dates";
 import { type Language, translator } from "../../i18n/i18n";
 
 /** An invitation that can be sent: its link works by itself. */
-export interface Sendable {
+export interface ShareableInvitation {
   readonly url: string;
   readonly expiresAt: string;
   /** The server's name, and who invites, as the invited will read them. */
@@ -11,14 +11,17 @@ export interface Sendable {
   readonly invitedBy: string;
 }
 
-export async function invite(api: KodamaApi, request: InviteRequest): Promise<Sendable> {
+export async function createInvitation(
+  api: KodamaApi,
+  request: InviteRequest,
+): Promise<ShareableInvitation> {
   const { code, url, expiresAt } = await api.invite(request);
   const { name: server, invitedBy } = await api.invitation(code);
   return { url, expiresAt, server, invitedBy };
 }
 
 /** What to write to whoever is invited, in their language. */
-export function letter(invitation: Sendable, language: Language): string {
+export function invitationText(invitation: ShareableInvitation, language: Language): string {
   const t = translator(language);
   return t("invite.letter", {
     name: invitation.invitedBy,

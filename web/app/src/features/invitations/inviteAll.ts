@@ -1,14 +1,14 @@
 import type { KodamaApi, ListedPerson } from "@kodama/client";
-import { MOST } from "./emailAddresses";
+import { MAX_ADDRESSES } from "./emailAddresses";
 
 /** Somebody who has to be given their link by hand. */
-export interface Handed {
+export interface ManualInvitation {
   readonly name: string;
   readonly email: string;
   readonly url: string;
 }
 
-export interface Wishes {
+export interface InviteOptions {
   readonly language: "en" | "ja";
   readonly roomIds: readonly string[];
   readonly expiresIn: number;
@@ -20,20 +20,20 @@ export interface Wishes {
  */
 export async function inviteAll(
   api: KodamaApi,
-  people: readonly ListedPerson[],
-  wishes: Wishes,
-  onDone: (done: readonly ListedPerson[], handed: readonly Handed[]) => void,
+  users: readonly ListedPerson[],
+  options: InviteOptions,
+  onDone: (done: readonly ListedPerson[], manual: readonly ManualInvitation[]) => void,
 ): Promise<void> {
   const { email: sendsMail } = await api.server();
-  const byMail = people.filter((one) => sendsMail && one.email !== undefined);
-  for (let from = 0; from < byMail.length; from += MOST) {
-    const some = byMail.slice(from, from + MOST);
-    await api.sendInvites({ ...wishes, emails: some.flatMap((one) => one.email ?? []) });
+  const byMail = users.filter((person) => sendsMail && person.email !== undefined);
+  for (let from = 0; from < byMail.length; from += MAX_ADDRESSES) {
+    const some = byMail.slice(from, from + MAX_ADDRESSES);
+    await api.sendInvites({ ...options, emails: some.flatMap((person) => person.email ?? []) });
     onDone(some, []);
   }
-  for (const person of people.filter((one) => !byMail.includes(one))) {
-    const { roomIds, expiresIn } = wishes;
+  for (const user of users.filter((person) => !byMail.includes(person))) {
+    const { roomIds, expiresIn } = options;
     const { url } = await api.invite({ roomIds, expiresIn, uses: 1 });
-    onDone([person], [{ name: person.name, email: person.email ?? "", url }]);
+    onDone([user], [{ name: user.name, email: user.email ?? "", url }]);
   }
 }

@@ -3,14 +3,14 @@ import { useCallback, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { ErrorNotice } from "../../ui/Notice";
-import { isProgramName, NameField, ProgramDialog } from "../integrations/IntegrationDialog";
-import { LastUse, Program, usePrograms } from "../integrations/IntegrationList";
+import { IntegrationDialog, isIntegrationName, NameField } from "../integrations/IntegrationDialog";
+import { IntegrationItem, LastUsed, useIntegrations } from "../integrations/IntegrationList";
 
 /** The assistants that the person let in, and a token for another. */
-export function AssistantsDialog({ onClose }: { readonly onClose: () => void }) {
+export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;
-  const assistants = usePrograms<Assistant>(useCallback(() => api.assistants(), [api]));
+  const clients = useIntegrations<Assistant>(useCallback(() => api.assistants(), [api]));
   const [name, setName] = useState("");
   const add = async () => {
     const { url, token } = await api.addAssistant(name.trim());
@@ -20,32 +20,32 @@ export function AssistantsDialog({ onClose }: { readonly onClose: () => void }) 
     ];
   };
   return (
-    <ProgramDialog
+    <IntegrationDialog
       title={t("assistants.title")}
       hint={t("assistants.hint")}
       add={t("assistants.add")}
       listSlot={
         <>
-          {assistants.error !== null && <ErrorNotice>{assistants.error}</ErrorNotice>}
+          {clients.error !== null && <ErrorNotice>{clients.error}</ErrorNotice>}
           <ul className="divide-y divide-line">
-            {assistants.items?.map(({ assistantId, name, usedAt }) => (
-              <Program
+            {clients.items?.map(({ assistantId, name, usedAt }) => (
+              <IntegrationItem
                 key={assistantId}
                 name={name}
-                end={t("assistants.remove")}
-                onEnd={() => assistants.change(() => api.removeAssistant(assistantId))}
+                removeLabel={t("assistants.remove")}
+                onRemove={() => clients.change(() => api.removeAssistant(assistantId))}
               >
-                <LastUse at={usedAt} />
-              </Program>
+                <LastUsed at={usedAt} />
+              </IntegrationItem>
             ))}
           </ul>
         </>
       }
-      isValid={isProgramName(name)}
+      isValid={isIntegrationName(name)}
       onAdd={add}
       onClose={onClose}
     >
       <NameField label={t("assistants.name")} value={name} onChange={setName} />
-    </ProgramDialog>
+    </IntegrationDialog>
   );
 }

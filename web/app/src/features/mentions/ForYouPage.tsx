@@ -8,31 +8,31 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
-import { Choice } from "../../ui/SegmentedControl";
-import { FoundMessage } from "../messages/MessageListItem";
-import { ListedItems } from "../messages/ServerListView";
-import { useNewForYou } from "./useUnreadActivity";
+import { SegmentedControl } from "../../ui/SegmentedControl";
+import { MessageListItem } from "../messages/MessageListItem";
+import { ServerListView } from "../messages/ServerListView";
+import { useUnreadActivity } from "./useUnreadActivity";
 
-type Part = "mentions" | "threads";
+type Tab = "mentions" | "threads";
 
 /** Who comes back to the page finds what they left. */
-let last: Part | undefined;
+let lastTab: Tab | undefined;
 
 /** What concerns this person: who named them, and threads that they follow. */
 export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: ReactNode }) {
   const t = useT();
-  const news = useNewForYou();
+  const news = useUnreadActivity();
   const chat = useChat();
   const marking = useAction();
   const knowsCounts = useChatState((state) => state.roomsStatus === "ready");
-  const [chosen, setPart] = useState(last);
+  const [chosen, setPart] = useState(lastTab);
   const first = news.mentions === 0 && news.threads > 0 ? "threads" : "mentions";
   // What is new may be known only after the page has opened; from then on nothing changes by itself.
   if (chosen === undefined && knowsCounts) {
     setPart(first);
   }
   const part = chosen ?? first;
-  const option = (value: Part) => ({
+  const option = (value: Tab) => ({
     value,
     label: news[value] > 0 ? `${t(`foryou.${value}`)} ${news[value]}` : t(`foryou.${value}`),
   });
@@ -54,13 +54,13 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
     >
       {marking.error !== null && <ErrorNotice>{marking.error}</ErrorNotice>}
       <div className="pb-3">
-        <Choice
+        <SegmentedControl
           compact
           label={t("foryou.title")}
           value={part}
           options={[option("mentions"), option("threads")]}
           onChange={(next) => {
-            last = next;
+            lastTab = next;
             setPart(next);
           }}
         />
@@ -75,7 +75,7 @@ function MentionList() {
   const { mentions } = useChat();
   const rooms = useChatState((state) => state.rooms);
   return (
-    <ListedItems
+    <ServerListView
       list={mentions.list}
       label={t("foryou.mentions")}
       keyOf={({ messageId }) => messageId}
@@ -88,11 +88,11 @@ function MentionList() {
       }
     >
       {(message) => (
-        <FoundMessage
+        <MessageListItem
           message={message}
           isNew={isUnreadMention(rooms.get(message.roomId), message.seq)}
         />
       )}
-    </ListedItems>
+    </ServerListView>
   );
 }

@@ -7,6 +7,6 @@ function useTotal(field: "unreadMentions" | "unreadThreads"): number {
 }
 
 /** The number of unread mentions, and of followed threads with unread replies. */
-export function useNewForYou(): { readonly mentions: number; readonly threads: number } {
+export function useUnreadActivity(): { readonly mentions: number; readonly threads: number } {
   return { mentions: useTotal("unreadMentions"), threads: useTotal("unreadThreads") };
 }

@@ -1,7 +1,7 @@
 import type { Message } from "@kodama/client";
 import { useName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
-import { person } from "../../ui/userColor";
+import { userColor } from "../../ui/userColor";
 import { usePreview } from "./preview";
 
 /** Who wrote what, in one line, with the colour of who did. */
@@ -13,7 +13,7 @@ export function Excerpt({ message }: { readonly message: Message | null }) {
   }
   const isDeleted = message.messageType === "deleted";
   return (
-    <span {...person(message.userId)} className="flex min-w-0 items-baseline gap-2">
+    <span {...userColor(message.userId)} className="flex min-w-0 items-baseline gap-2">
       <Name userId={message.userId} />
       <span dir="auto" className={isDeleted ? "truncate text-ink-faint" : "truncate text-ink-soft"}>
         {isDeleted ? t("message.deleted") : text}

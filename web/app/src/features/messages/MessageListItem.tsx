@@ -13,7 +13,7 @@ import { routeOf } from "./navigation";
 import { usePreview } from "./preview";
 
 /** A message in a list of several rooms: who wrote what, where and when. A tap leads to its place. */
-export function FoundMessage({
+export function MessageListItem({
   message,
   to,
   isNew = false,

@@ -5,10 +5,10 @@ import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
-import { EmojiSign } from "../emoji/EmojiGlyph";
-import { isWord, useOften } from "./frequentReactions";
-import { deedsFor, type EmojiSlot } from "./messageActions";
-import { react } from "./messageChanges";
+import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { isTextReaction, useFrequentReactions } from "./frequentReactions";
+import { type EmojiSlot, messageActions } from "./messageActions";
+import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 
 /** On a phone, where a finger rested on a message: what one can do with it. */
@@ -28,10 +28,10 @@ export default function MessageSheet({
   const t = useT();
   const chat = useChat();
   const [isChoosing, setChoosing] = useState(false);
-  const often = useOften((state) => state.signs);
+  const frequent = useFrequentReactions((state) => state.signs);
   const choose = (reaction: string) => {
     onClose();
-    react(chat, message, reaction);
+    toggleReaction(chat, message, reaction);
   };
   return (
     <Dialog open onClose={onClose} title={t("message.actions")}>
@@ -42,17 +42,17 @@ export default function MessageSheet({
           <>
             {!room.archived && (
               <div className="flex items-center justify-between gap-1 pb-2">
-                {often.map((sign) => (
+                {frequent.map((emoji) => (
                   <button
-                    key={sign}
+                    key={emoji}
                     type="button"
-                    onClick={() => choose(sign)}
+                    onClick={() => choose(emoji)}
                     className={cx(
                       "h-12 min-w-12 truncate rounded-xl bg-wash px-2.5",
-                      isWord(sign) ? "font-semibold" : "text-2xl",
+                      isTextReaction(emoji) ? "font-semibold" : "text-2xl",
                     )}
                   >
-                    <EmojiSign sign={sign} name={reactionName(sign, t)} />
+                    <EmojiGlyph glyph={emoji} name={reactionName(emoji, t)} />
                   </button>
                 ))}
                 <button
@@ -66,24 +66,26 @@ export default function MessageSheet({
               </div>
             )}
             <ul className="border-t border-line py-2">
-              {deedsFor(chat, message, room, rootSeq).map(({ name, label, icon, danger, run }) => (
-                <li key={name}>
-                  <button
-                    type="button"
-                    onClick={() => {
-                      onClose();
-                      run();
-                    }}
-                    className={cx(
-                      "flex min-h-12 w-full items-center gap-4 rounded-lg px-2 text-left",
-                      danger && "text-danger",
-                    )}
-                  >
-                    {icon}
-                    <span>{t(label)}</span>
-                  </button>
-                </li>
-              ))}
+              {messageActions(chat, message, room, rootSeq).map(
+                ({ name, label, icon, danger, run }) => (
+                  <li key={name}>
+                    <button
+                      type="button"
+                      onClick={() => {
+                        onClose();
+                        run();
+                      }}
+                      className={cx(
+                        "flex min-h-12 w-full items-center gap-4 rounded-lg px-2 text-left",
+                        danger && "text-danger",
+                      )}
+                    >
+                      {icon}
+                      <span>{t(label)}</span>
+                    </button>
+                  </li>
+                ),
+              )}
             </ul>
           </>
         )}

@@ -2,7 +2,7 @@ import type { Message } from "@kodama/client";
 import type { ReactNode } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { usePending } from "./messageChanges";
+import { usePendingChanges } from "./messageChanges";
 
 /** Shows the text of a message, or that it was deleted. */
 export function MessageText({
@@ -18,7 +18,7 @@ export function MessageText({
 function Deleted({ message }: { readonly message: Message }) {
   const t = useT();
   const { changes } = useChat().client;
-  const deletion = usePending(message, "delete");
+  const deletion = usePendingChanges(message, "delete");
   return (
     <p className="flex min-h-6 flex-wrap items-center gap-x-3 text-sm text-ink-faint">
       <span>{t("message.deleted")}</span>

@@ -4,25 +4,25 @@ import { type Ref, Suspense, useCallback, useEffect, useRef, useState } from "re
 import { createPortal } from "react-dom";
 import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
-import { useListed } from "../../chat/store/serverList";
+import { useServerList } from "../../chat/store/serverList";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { Menu, MenuItem } from "../../ui/Menu";
 import { Popover } from "../../ui/Popover";
-import { letterOf, onCommands } from "../../ui/shortcuts";
-import { edit, useEditing } from "../drafts/editing";
-import { EmojiSign } from "../emoji/EmojiGlyph";
-import { useOften } from "./frequentReactions";
-import { type Deed, deedsFor, type EmojiSlot } from "./messageActions";
-import { react } from "./messageChanges";
+import { messageShortcutKey, onShortcuts } from "../../ui/shortcuts";
+import { startEdit, useEditing } from "../drafts/editing";
+import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { useFrequentReactions } from "./frequentReactions";
+import { type EmojiSlot, type MessageAction, messageActions } from "./messageActions";
+import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 import { showReactors, useReactorsOf } from "./reactors";
-import { messageAt, useHeld, usePointed } from "./useActiveMessage";
+import { messageAt, useActiveMessage, useLongPress } from "./useActiveMessage";
 
-const MessageSheet = later(() => import("./MessageSheet"));
-const ReactorsDialog = later(() => import("./ReactorsDialog"));
+const MessageSheet = lazyComponent(() => import("./MessageSheet"));
+const ReactorsDialog = lazyComponent(() => import("./ReactorsDialog"));
 
 interface ToolsProps {
   readonly room: Room;
@@ -36,15 +36,15 @@ interface ToolsProps {
 export default function MessageTools({ room, messages, rootSeq, emojiSlot }: ToolsProps) {
   const part = rootSeq === undefined ? "#main" : "[data-part=panel]";
   const bar = useRef<HTMLDivElement>(null);
-  const pointed = usePointed(bar, part);
+  const pointed = useActiveMessage(bar, part);
   const [heldSeq, setHeldSeq] = useState<number | null>(null);
-  useHeld(setHeldSeq, part);
+  useLongPress(setHeldSeq, part);
   const find = useCallback(
     (seq: number | undefined | null) =>
       messages.find((message) => message.seq === seq && message.messageType !== "deleted"),
     [messages],
   );
-  useKeys({ room, rootSeq, part }, messages, find, bar);
+  useMessageShortcuts({ room, rootSeq, part }, messages, find, bar);
   // Browser tests wait for this before they press a key on a message or touch it.
   useEffect(() => {
     const area = document.querySelector(part);
@@ -60,7 +60,7 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
     message &&
     !isEdited &&
     createPortal(
-      <Bar
+      <Toolbar
         ref={bar}
         key={message.messageId}
         room={room}
@@ -90,7 +90,7 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
   );
 }
 
-function Bar({
+function Toolbar({
   ref,
   room,
   rootSeq,
@@ -107,9 +107,9 @@ function Bar({
 }) {
   const t = useT();
   const chat = useChat();
-  const often = useOften((state) => state.signs);
-  useListed(chat.saved.list, (messages) => messages); // What can be done depends on it.
-  const deeds = deedsFor(chat, message, room, rootSeq);
+  const frequent = useFrequentReactions((state) => state.signs);
+  useServerList(chat.saved.list, (messages) => messages); // What can be done depends on it.
+  const actions = messageActions(chat, message, room, rootSeq);
   return (
     <div
       ref={ref}
@@ -122,14 +122,14 @@ function Bar({
     >
       {!room.archived && (
         <>
-          {often.map((reaction) => (
+          {frequent.map((reaction) => (
             <button
               key={reaction}
               type="button"
-              onClick={() => react(chat, message, reaction)}
+              onClick={() => toggleReaction(chat, message, reaction)}
               className="h-7.5 max-w-24 min-w-7.5 truncate rounded-md px-1.5 text-fine font-semibold hover:bg-press"
             >
-              <EmojiSign sign={reaction} name={reactionName(reaction, t)} />
+              <EmojiGlyph glyph={reaction} name={reactionName(reaction, t)} />
             </button>
           ))}
           <Popover
@@ -142,17 +142,17 @@ function Bar({
             className="w-84 rounded-2xl p-2.5"
           >
             {(close) =>
-              emojiSlot((sign) => {
+              emojiSlot((emoji) => {
                 close();
-                react(chat, message, sign);
+                toggleReaction(chat, message, emoji);
               })
             }
           </Popover>
           <span className="mx-0.5 h-4 border-l border-line" />
         </>
       )}
-      {deeds
-        .filter(({ isNear }) => isNear)
+      {actions
+        .filter(({ isInToolbar }) => isInToolbar)
         .map(({ name, label, icon, run }) => (
           <IconButton key={name} label={t(label)} onClick={run} className="md:size-7.5">
             {icon}
@@ -165,14 +165,14 @@ function Bar({
           </IconButton>
         }
       >
-        {deeds
-          .filter(({ isNear }) => !isNear)
+        {actions
+          .filter(({ isInToolbar }) => !isInToolbar)
           .map(({ name, label, icon, danger, run }) => (
             <MenuItem
               key={name}
               icon={icon}
               danger={danger === true}
-              press={letterOf(name)}
+              press={messageShortcutKey(name)}
               onSelect={run}
             >
               {t(label)}
@@ -183,7 +183,7 @@ function Bar({
   );
 }
 
-interface Place {
+interface MessageScope {
   readonly room: Room;
   readonly rootSeq: number | undefined;
   /** Of the page. */
@@ -191,8 +191,8 @@ interface Place {
 }
 
 /** Letters mean something while a message has the focus, and ↑ where nothing is written yet. */
-function useKeys(
-  { room, rootSeq, part }: Place,
+function useMessageShortcuts(
+  { room, rootSeq, part }: MessageScope,
   messages: readonly Message[],
   find: (seq: number | undefined) => Message | undefined,
   bar: { readonly current: HTMLElement | null },
@@ -205,16 +205,16 @@ function useKeys(
         ? find(messageAt(activeElement, part)?.seq)
         : undefined;
     };
-    const act = (name: Deed["name"]) => run(chat, focused(), room, rootSeq, name);
+    const act = (name: MessageAction["name"]) => runAction(chat, focused(), room, rootSeq, name);
     const reactWith = ({ key }: KeyboardEvent) => {
       const message = focused();
-      const reaction = useOften.getState().signs[Number(key) - 1];
+      const reaction = useFrequentReactions.getState().signs[Number(key) - 1];
       return message === undefined || reaction === undefined
         ? false
-        : react(chat, message, reaction);
+        : toggleReaction(chat, message, reaction);
     };
     const ends = [
-      onCommands(
+      onShortcuts(
         {
           reactOften: reactWith,
           react: () =>
@@ -231,7 +231,7 @@ function useKeys(
         },
         "onMessage",
       ),
-      onCommands(
+      onShortcuts(
         {
           editLast: ({ target }) => {
             const isEmpty =
@@ -241,7 +241,7 @@ function useKeys(
                   ({ userId, seq }) => userId === chat.client.userId && find(seq) !== undefined,
                 )
               : undefined;
-            return last === undefined ? false : edit(last);
+            return last === undefined ? false : startEdit(last);
           },
         },
         "whileEmpty",
@@ -252,13 +252,15 @@ function useKeys(
 }
 
 /** Does something to a message if this person may; false where that is not so. */
-function run(
+function runAction(
   chat: Chat,
   message: Message | undefined,
   room: Room,
   rootSeq: number | undefined,
-  name: Deed["name"],
+  name: MessageAction["name"],
 ): unknown {
-  const deed = message && deedsFor(chat, message, room, rootSeq).find((one) => one.name === name);
-  return deed === undefined ? false : deed.run();
+  const action =
+    message &&
+    messageActions(chat, message, room, rootSeq).find((candidate) => candidate.name === name);
+  return action === undefined ? false : action.run();
 }

@@ -82,24 +82,24 @@ function usePins(roomId: string): readonly Message[] {
     }
     const { client } = chat;
     /** What was told while the list was being read. */
-    let meanwhile: Message[] | null = [];
+    let concurrent: Message[] | null = [];
     let isOver = false;
     const end = client.on("changed", (message) => {
       if (message.roomId === roomId) {
-        meanwhile?.push(message);
+        concurrent?.push(message);
         setPins((before) => withPin(before, message));
       }
     });
     client.api.changes.pins(roomId).then(
       (read) => {
         if (!isOver) {
-          setPins((meanwhile ?? []).reduce(withPin, read));
+          setPins((concurrent ?? []).reduce(withPin, read));
         }
-        meanwhile = null;
+        concurrent = null;
       },
       // What was known stays, until the next connect.
       () => {
-        meanwhile = null;
+        concurrent = null;
       },
     );
     return () => {

@@ -5,11 +5,11 @@ import { message } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { useLanguage } from "../../i18n/i18n";
-import { Answers } from "./QuickReplies";
+import { QuickReplies } from "./QuickReplies";
 
 const react = vi.fn();
 const toggle = vi.fn();
-const asked = message(1);
+const question = message(1);
 
 beforeEach(() => {
   vi.clearAllMocks();
@@ -21,19 +21,19 @@ beforeEach(() => {
   } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
-      <Answers message={asked} />
+      <QuickReplies message={question} />
     </ChatProvider>,
   );
 });
 
 test("one tap answers", async () => {
   await userEvent.click(screen.getByRole("button", { name: "Thumbs up" }));
-  expect(react).toHaveBeenCalledExactlyOnceWith(asked, "👍");
+  expect(react).toHaveBeenCalledExactlyOnceWith(question, "👍");
   expect(toggle).not.toHaveBeenCalled();
 });
 
 test("who will look later finds it again", async () => {
   await userEvent.click(screen.getByRole("button", { name: "Will look later" }));
-  expect(react).toHaveBeenCalledExactlyOnceWith(asked, "あとで見ます");
-  expect(toggle).toHaveBeenCalledExactlyOnceWith(asked);
+  expect(react).toHaveBeenCalledExactlyOnceWith(question, "あとで見ます");
+  expect(toggle).toHaveBeenCalledExactlyOnceWith(question);
 });

@@ -2,11 +2,11 @@ import type { Message } from "@kodama/client";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { GOT_IT, LATER } from "./frequentReactions";
-import { react } from "./messageChanges";
+import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 
 /** Under a message that waits for a word: one tap is enough. */
-export function Answers({ message }: { readonly message: Message }) {
+export function QuickReplies({ message }: { readonly message: Message }) {
   const t = useT();
   const chat = useChat();
   return (
@@ -16,22 +16,22 @@ export function Answers({ message }: { readonly message: Message }) {
       aria-label={t("message.answers")}
       className="flex flex-wrap gap-1.5 pt-1.5 pb-0.5 print:hidden"
     >
-      {[GOT_IT, "👍", LATER].map((sign) => (
+      {[GOT_IT, "👍", LATER].map((emoji) => (
         <button
-          key={sign}
+          key={emoji}
           type="button"
-          aria-label={sign === "👍" ? t("message.thumbsUp") : undefined}
+          aria-label={emoji === "👍" ? t("message.thumbsUp") : undefined}
           onClick={({ currentTarget }) => {
             // These go away.
             currentTarget.closest("article")?.focus();
-            react(chat, message, sign);
-            if (sign === LATER && !chat.saved.has(message.messageId)) {
+            toggleReaction(chat, message, emoji);
+            if (emoji === LATER && !chat.saved.has(message.messageId)) {
               void chat.attempt(() => chat.saved.toggle(message));
             }
           }}
           className="min-h-7.5 rounded-full border border-edge bg-raise px-3 text-fine font-semibold text-ink hover:border-ink hover:bg-ink hover:text-paper max-md:min-h-10 max-md:px-4 max-md:text-sm"
         >
-          {reactionName(sign, t)}
+          {reactionName(emoji, t)}
         </button>
       ))}
     </div>

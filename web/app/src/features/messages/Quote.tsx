@@ -1,22 +1,22 @@
 import { isInRoom } from "@kodama/client";
 import { navigate } from "../../browser/router";
-import { usePassage } from "../../chat/store/useCachedMessage";
+import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
-import { person } from "../../ui/userColor";
+import { userColor } from "../../ui/userColor";
 import { Excerpt } from "./Excerpt";
-import { routeOf, useGo } from "./navigation";
+import { routeOf, useGoToMessage } from "./navigation";
 
 /** Above an answer: what it answers, as that is now. A tap leads there. */
 export default function Quote({ roomId, seq }: { readonly roomId: string; readonly seq: number }) {
   const t = useT();
-  const go = useGo();
-  const message = usePassage(roomId, seq);
+  const go = useGoToMessage();
+  const message = useCachedMessage(roomId, seq);
   return (
     <button
       type="button"
       disabled={message === null}
       onClick={() => (message && !isInRoom(message) ? navigate(routeOf(message)) : go(roomId, seq))}
-      {...person(message?.userId ?? "")}
+      {...userColor(message?.userId ?? "")}
       className="mb-0.5 flex h-6 max-w-full items-center border-l-3 border-name/60 pr-1 pl-2.5 text-left text-fine enabled:hover:bg-wash max-md:min-h-8"
     >
       <span className="sr-only">{t("message.quoted")}</span>

@@ -1,12 +1,12 @@
 import type { Message, Reaction } from "@kodama/client";
 import { useChat, useChatState } from "../../chat/context";
-import { usePeople } from "../../chat/store/useUsers";
+import { useUsers } from "../../chat/store/useUsers";
 import { type Translate, useLanguage, useT } from "../../i18n/i18n";
-import { Faces } from "../../ui/AvatarStack";
+import { AvatarStack } from "../../ui/AvatarStack";
 import { cx } from "../../ui/classes";
-import { EmojiSign } from "../emoji/EmojiGlyph";
+import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { GOT_IT, LATER } from "./frequentReactions";
-import { react } from "./messageChanges";
+import { toggleReaction } from "./messageChanges";
 
 export function reactionName(reaction: string, t: Translate): string {
   return reaction === GOT_IT
@@ -34,15 +34,15 @@ function Chip({ message, reaction }: { readonly message: Message; readonly react
   const t = useT();
   const chat = useChat();
   const { count, userIds, mine = false } = reaction;
-  const people = usePeople(userIds);
+  const users = useUsers(userIds);
   const name = reactionName(reaction.reaction, t);
-  const label = useWho(reaction, people);
+  const label = useReactorNames(reaction, users);
   return (
     <button
       type="button"
       aria-pressed={mine}
       title={label}
-      onClick={() => react(chat, message, reaction.reaction)}
+      onClick={() => toggleReaction(chat, message, reaction.reaction)}
       className={cx(
         "inline-flex min-h-7 items-center gap-1.5 rounded-full border px-2 text-fine max-md:min-h-9 max-md:px-2.5",
         mine
@@ -52,10 +52,10 @@ function Chip({ message, reaction }: { readonly message: Message; readonly react
     >
       <span className="sr-only">{`${name}: ${label}`}</span>
       <span aria-hidden="true" translate={name === reaction.reaction ? "no" : undefined}>
-        <EmojiSign sign={reaction.reaction} name={name} />
+        <EmojiGlyph glyph={reaction.reaction} name={name} />
       </span>
-      <Faces people={people} />
-      {count > people.length && (
+      <AvatarStack users={users} />
+      {count > users.length && (
         <span aria-hidden="true" className="tabular">
           {count}
         </span>
@@ -65,14 +65,14 @@ function Chip({ message, reaction }: { readonly message: Message; readonly react
 }
 
 /** Who reacted, oneself first. */
-function useWho(
+function useReactorNames(
   { count, mine }: Reaction,
-  people: readonly { readonly userId: string; readonly displayName: string }[],
+  users: readonly { readonly userId: string; readonly displayName: string }[],
 ): string {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const selfId = useChatState((state) => state.self.userId);
-  const others = people.filter(({ userId }) => userId !== selfId);
+  const others = users.filter(({ userId }) => userId !== selfId);
   const more = count - others.length - (mine ? 1 : 0);
   return new Intl.ListFormat(language).format([
     ...(mine ? [t("message.you")] : []),

@@ -1,7 +1,7 @@
 import type { Message, ReactorPage } from "@kodama/client";
 import { useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
-import { usePeople } from "../../chat/store/useUsers";
+import { useUsers } from "../../chat/store/useUsers";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Avatar } from "../../ui/Avatar";
@@ -9,10 +9,10 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { EmojiSign } from "../emoji/EmojiGlyph";
+import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { reactionName } from "./Reactions";
 
-type Reacted = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };
+type ReactionGroup = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };
 
 /** Everybody who reacted to a message, by what they chose. */
 export default function ReactorsDialog({
@@ -24,25 +24,26 @@ export default function ReactorsDialog({
 }) {
   const t = useT();
   const { changes } = useChat().client.api;
-  const [reactions, setReactions] = useState<readonly Reacted[] | null>(null);
+  const [reactions, setReactions] = useState<readonly ReactionGroup[] | null>(null);
   const { run, busy, error } = useAction();
   useEffect(() => {
     void run(async () => setReactions((await changes.reactions(roomId, seq)).reactions));
   }, [changes, roomId, seq, run]);
-  const loadMore = ({ reaction, cursor }: Reacted) =>
+  const loadMore = ({ reaction, cursor }: ReactionGroup) =>
     run(async () => {
       const page = await changes.reactions(roomId, seq, { reaction, cursor, limit: 200 });
       const [more] = page.reactions;
       setReactions(
         (known) =>
-          known?.map((one) =>
-            more && one.reaction === reaction
+          known?.map((reacted) =>
+            more && reacted.reaction === reaction
               ? {
                   ...more,
-                  userIds: cursor === undefined ? more.userIds : [...one.userIds, ...more.userIds],
+                  userIds:
+                    cursor === undefined ? more.userIds : [...reacted.userIds, ...more.userIds],
                   cursor: page.nextCursor,
                 }
-              : one,
+              : reacted,
           ) ?? null,
       );
     });
@@ -54,8 +55,13 @@ export default function ReactorsDialog({
         {reactions?.length === 0 && (
           <p className="pb-3 text-ink-soft">{t("message.reactors.none")}</p>
         )}
-        {(reactions ?? []).map((one) => (
-          <Reactors key={one.reaction} of={one} busy={busy} onMore={() => void loadMore(one)} />
+        {(reactions ?? []).map((reacted) => (
+          <Reactors
+            key={reacted.reaction}
+            of={reacted}
+            busy={busy}
+            onMore={() => void loadMore(reacted)}
+          />
         ))}
       </DialogBody>
     </Dialog>
@@ -67,23 +73,23 @@ function Reactors({
   busy,
   onMore,
 }: {
-  readonly of: Reacted;
+  readonly of: ReactionGroup;
   readonly busy: boolean;
   readonly onMore: () => void;
 }) {
   const t = useT();
-  const people = usePeople(of.userIds);
+  const users = useUsers(of.userIds);
   const name = reactionName(of.reaction, t);
   return (
     <section aria-label={name} className="pb-4">
       <h3 className="flex items-baseline gap-2 pb-1 font-semibold">
         <span translate={name === of.reaction ? "no" : undefined}>
-          <EmojiSign sign={of.reaction} name={name} />
+          <EmojiGlyph glyph={of.reaction} name={name} />
         </span>
         <span className="tabular text-fine text-ink-faint">{of.count}</span>
       </h3>
       <ul>
-        {people.map(({ userId, displayName }) => (
+        {users.map(({ userId, displayName }) => (
           <li key={userId} className="flex min-h-9 items-center gap-2.5">
             <Avatar id={userId} name={displayName} size="tiny" />
             <bdi translate="no" className="truncate">
@@ -92,7 +98,7 @@ function Reactors({
           </li>
         ))}
       </ul>
-      {of.count > people.length && (
+      {of.count > users.length && (
         <Button size="small" busy={busy} onClick={onMore}>
           {t("app.more")}
         </Button>

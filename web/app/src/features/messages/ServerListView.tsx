@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import type { ServerList } from "../../chat/store/serverList";
-import { ListEnd } from "../../requests/LoadMore";
+import { LoadMore } from "../../requests/LoadMore";
 import { useAction } from "../../requests/useAction";
 import { ErrorNotice } from "../../ui/Notice";
 
 /** A list of the server's, read anew when it is shown, with the way to more of it. */
-export function ListedItems<T>({
+export function ServerListView<T>({
   list,
   label,
   keyOf,
@@ -28,7 +28,7 @@ export function ListedItems<T>({
   const pages = {
     loading: busy && items.length === 0,
     failure: null,
-    more: cursor === undefined || busy ? undefined : () => void run(() => list.load(true)),
+    loadMore: cursor === undefined || busy ? undefined : () => void run(() => list.load(true)),
   };
   return (
     <>
@@ -42,7 +42,7 @@ export function ListedItems<T>({
           ))}
         </ul>
       )}
-      <ListEnd pages={pages} />
+      <LoadMore pages={pages} />
     </>
   );
 }

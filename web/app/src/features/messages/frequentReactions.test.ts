@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { GOT_IT, type Often, withUse } from "./frequentReactions";
+import { type FrequentReactions, GOT_IT, withUse } from "./frequentReactions";
 
-const first: Often = { signs: [GOT_IT, "👍", "🙏", "😊"], uses: {} };
-const use = (signs: readonly string[], from = first) => signs.reduce(withUse, from);
+const first: FrequentReactions = { signs: [GOT_IT, "👍", "🙏", "😊"], uses: {} };
+const use = (emojis: readonly string[], from = first) => emojis.reduce(withUse, from);
 
 test("what is used often takes the place of what is not, and the others stay where they are", () => {
   expect(use(["🎉"]).signs).toEqual([GOT_IT, "👍", "🙏", "🎉"]);

@@ -1,5 +1,5 @@
 import { create } from "zustand";
-import { remember, remembered } from "../../browser/storage";
+import { readStorage, writeStorage } from "../../browser/storage";
 
 /** What Japanese teams answer most: a word, which others read in their own language. */
 export const GOT_IT = "了解";
@@ -7,55 +7,58 @@ export const GOT_IT = "了解";
 export const LATER = "あとで見ます";
 
 /** The reactions that are one tap away, and how often each was used of late. */
-export interface Often {
+export interface FrequentReactions {
   /** Each keeps its place as long as it is among them. */
   readonly signs: readonly string[];
   readonly uses: Readonly<Record<string, number>>;
 }
 
 const KEY = "kodama.reactions";
-const FIRST: Often = { signs: [GOT_IT, "👍", "🙏", "😊"], uses: {} };
+const DEFAULTS: FrequentReactions = { signs: [GOT_IT, "👍", "🙏", "😊"], uses: {} };
 /** What was used long ago counts less and less. */
-const FADING = 0.97;
-const FORGOTTEN = 0.1;
+const DECAY = 0.97;
+const MIN_SCORE = 0.1;
 
 /** Whether it is set as text is, and not as a picture. */
-export function isWord(sign: string): boolean {
-  return /^[\p{L}\p{N}]/u.test(sign) && !/\p{RI}|\u20e3/u.test(sign);
+export function isTextReaction(emoji: string): boolean {
+  return /^[\p{L}\p{N}]/u.test(emoji) && !/\p{RI}|\u20e3/u.test(emoji);
 }
 
 /** What this person reacts with most in this browser. */
-export const useOften = create<Often>(() => read(remembered(KEY)));
+export const useFrequentReactions = create<FrequentReactions>(() => read(readStorage(KEY)));
 
-export function countUse(sign: string): void {
-  const next = withUse(useOften.getState(), sign);
-  useOften.setState(next);
-  remember(KEY, JSON.stringify(next));
+export function countUse(emoji: string): void {
+  const next = withUse(useFrequentReactions.getState(), emoji);
+  useFrequentReactions.setState(next);
+  writeStorage(KEY, JSON.stringify(next));
 }
 
 /** After one more use: a sign that is used more than one of the four takes its place. */
-export function withUse({ signs, uses }: Often, sign: string): Often {
+export function withUse({ signs, uses }: FrequentReactions, emoji: string): FrequentReactions {
   const faded = Object.entries(uses)
-    .map(([one, count]) => [one, count * FADING] as const)
-    .filter(([, count]) => count > FORGOTTEN);
+    .map(([item, count]) => [item, count * DECAY] as const)
+    .filter(([, count]) => count > MIN_SCORE);
   const next: Record<string, number> = Object.fromEntries(faded);
-  next[sign] = (next[sign] ?? 0) + 1;
-  const of = (one: string) => next[one] ?? 0;
-  const least = signs.reduce((some, one) => (of(one) <= of(some) ? one : some));
-  const rises = !signs.includes(sign) && of(sign) > of(least) + 0.5;
-  return { signs: rises ? signs.map((one) => (one === least ? sign : one)) : signs, uses: next };
+  next[emoji] = (next[emoji] ?? 0) + 1;
+  const of = (item: string) => next[item] ?? 0;
+  const least = signs.reduce((some, item) => (of(item) <= of(some) ? item : some));
+  const rises = !signs.includes(emoji) && of(emoji) > of(least) + 0.5;
+  return {
+    signs: rises ? signs.map((item) => (item === least ? emoji : item)) : signs,
+    uses: next,
+  };
 }
 
-function read(text: string | null): Often {
+function read(text: string | null): FrequentReactions {
   try {
-    const { signs, uses } = JSON.parse(text ?? "null") ?? FIRST;
+    const { signs, uses } = JSON.parse(text ?? "null") ?? DEFAULTS;
     const isGood =
       Array.isArray(signs) &&
-      signs.length === FIRST.signs.length &&
-      signs.every((sign) => typeof sign === "string") &&
+      signs.length === DEFAULTS.signs.length &&
+      signs.every((emoji) => typeof emoji === "string") &&
       typeof uses === "object";
-    return isGood ? { signs, uses: uses ?? {} } : FIRST;
+    return isGood ? { signs, uses: uses ?? {} } : DEFAULTS;
   } catch {
-    return FIRST;
+    return DEFAULTS;
   }
 }

@@ -16,18 +16,18 @@ import {
 import type { ReactNode } from "react";
 import { navigate, pathOf } from "../../browser/router";
 import type { Chat } from "../../chat/chat";
-import { translatorNow } from "../../i18n/i18n";
-import { copy } from "../../ui/clipboard";
-import { edit } from "../drafts/editing";
-import { placeOf, quote } from "../drafts/quoting";
-import { markUnread, pin, remove } from "./messageChanges";
+import { currentTranslator } from "../../i18n/i18n";
+import { copyToClipboard } from "../../ui/clipboard";
+import { startEdit } from "../drafts/editing";
+import { draftKeyOf, setQuote } from "../drafts/quoting";
+import { deleteMessage, markUnread, pin } from "./messageChanges";
 import { showReactors } from "./reactors";
 
 /** All emoji; calls back with the one that is chosen. */
-export type EmojiSlot = (onChoose: (sign: string) => void) => ReactNode;
+export type EmojiSlot = (onChoose: (emoji: string) => void) => ReactNode;
 
 /** Something that can be done to a message. The menu, the sheet of phones and the keys read these. */
-export interface Deed {
+export interface MessageAction {
   readonly name:
     | "quote"
     | "thread"
@@ -55,38 +55,38 @@ export interface Deed {
   readonly icon: ReactNode;
   readonly danger?: true;
   /** Whether it has a button of its own beside the menu. */
-  readonly isNear?: true;
+  readonly isInToolbar?: true;
   readonly run: () => unknown;
 }
 
 /** What changes a message, or answers it. */
-const WRITES: readonly Deed["name"][] = ["quote", "edit", "pin", "delete"];
+const WRITE_ACTIONS: readonly MessageAction["name"][] = ["quote", "edit", "pin", "delete"];
 
 /** What this person may do to a message, apart from reacting. */
-export function deedsFor(
+export function messageActions(
   chat: Chat,
   message: Message,
   room: Room,
   /** The message that begins the thread, where it is seen there. */
   rootSeq: number | undefined,
-): readonly Deed[] {
+): readonly MessageAction[] {
   const isOwn = message.userId === chat.client.userId;
   const leads = room.role === "admin" || room.role === "owner";
   const isPinned = message.pinnedAt !== undefined;
   const isSaved = chat.saved.has(message.messageId);
-  const all: readonly (Deed | false)[] = [
+  const all: readonly (MessageAction | false)[] = [
     {
       name: "quote",
       label: "message.quote",
       icon: <Reply size={17} aria-hidden="true" />,
-      isNear: true,
-      run: () => quote(chat.store, placeOf(room.roomId, rootSeq), message),
+      isInToolbar: true,
+      run: () => setQuote(chat.store, draftKeyOf(room.roomId, rootSeq), message),
     },
     rootSeq === undefined && {
       name: "thread",
       label: "message.thread",
       icon: <MessagesSquare size={17} aria-hidden="true" />,
-      isNear: true,
+      isInToolbar: true,
       run: () => {
         const root = message.threadSeq ?? message.seq;
         navigate({ page: "room", roomId: room.roomId, panel: "thread", root });
@@ -100,26 +100,26 @@ export function deedsFor(
       ) : (
         <Bookmark size={17} aria-hidden="true" />
       ),
-      isNear: true,
+      isInToolbar: true,
       run: () => chat.attempt(() => chat.saved.toggle(message)),
     },
     isOwn && {
       name: "edit",
       label: "message.edit",
       icon: <Pencil size={17} aria-hidden="true" />,
-      run: () => edit(message),
+      run: () => startEdit(message),
     },
     {
       name: "copy",
       label: "message.copyText",
       icon: <Copy size={17} aria-hidden="true" />,
-      run: () => say(chat, message.content, "message.copied"),
+      run: () => showToast(chat, message.content, "message.copied"),
     },
     {
       name: "copyLink",
       label: "message.copyLink",
       icon: <Link size={17} aria-hidden="true" />,
-      run: () => say(chat, addressOf(message), "message.linkCopied"),
+      run: () => showToast(chat, permalinkOf(message), "message.linkCopied"),
     },
     (room.roomType !== "channel" || leads) && {
       name: "pin",
@@ -150,24 +150,24 @@ export function deedsFor(
       label: "message.delete",
       icon: <Trash2 size={17} aria-hidden="true" />,
       danger: true,
-      run: () => remove(chat, message),
+      run: () => deleteMessage(chat, message),
     },
   ];
   return all
-    .filter((deed) => deed !== false)
-    .filter(({ name }) => !room.archived || !WRITES.includes(name));
+    .filter((action) => action !== false)
+    .filter(({ name }) => !room.archived || !WRITE_ACTIONS.includes(name));
 }
 
 /** Where a message opens in its conversation. */
-function addressOf({ roomId, seq }: Message): string {
+function permalinkOf({ roomId, seq }: Message): string {
   return location.origin + pathOf({ page: "room", roomId, seq });
 }
 
-async function say(
+async function showToast(
   chat: Chat,
   text: string,
   done: "message.copied" | "message.linkCopied",
 ): Promise<void> {
-  const t = translatorNow();
-  chat.notify(t((await copy(text)) ? done : "message.copyFailed"));
+  const t = currentTranslator();
+  chat.notify(t((await copyToClipboard(text)) ? done : "message.copyFailed"));
 }

@@ -2,14 +2,14 @@ import { type Message, OutboxFullError, type PendingChange, type Room } from "@k
 import { useCallback, useSyncExternalStore } from "react";
 import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
-import { translatorNow } from "../../i18n/i18n";
+import { currentTranslator } from "../../i18n/i18n";
 import { countUse, LATER } from "./frequentReactions";
 
 /** How long a deletion can be taken back. */
 const UNDO_MS = 10_000;
 
 /** What this person has done to a message and the server does not know yet, or has refused. */
-export function usePending(
+export function usePendingChanges(
   { roomId, seq }: Message,
   kind: PendingChange["deed"]["kind"],
 ): PendingChange | undefined {
@@ -18,7 +18,9 @@ export function usePending(
     () =>
       pending
         .get()
-        .find((one) => one.seq === seq && one.roomId === roomId && one.deed.kind === kind),
+        .find(
+          (change) => change.seq === seq && change.roomId === roomId && change.deed.kind === kind,
+        ),
     [pending, roomId, seq, kind],
   );
   return useSyncExternalStore(pending.subscribe, find);
@@ -33,14 +35,14 @@ function change(chat: Chat, make: (changes: Chat["client"]["changes"]) => unknow
     if (!(error instanceof OutboxFullError)) {
       throw error;
     }
-    chat.notify(translatorNow()("message.change.full"));
+    chat.notify(currentTranslator()("message.change.full"));
     return false;
   }
 }
 
 /** Adds one's own reaction, or takes it back. */
-export function react(chat: Chat, message: Message, reaction: string): void {
-  const mine = message.reactions?.some((one) => one.mine && same(one.reaction, reaction));
+export function toggleReaction(chat: Chat, message: Message, reaction: string): void {
+  const mine = message.reactions?.some((item) => item.mine && isSameEmoji(item.reaction, reaction));
   change(chat, (changes) => changes[mine ? "unreact" : "react"](message, reaction));
   // That one has its place where it is needed.
   if (!mine && reaction !== LATER) {
@@ -49,8 +51,8 @@ export function react(chat: Chat, message: Message, reaction: string): void {
 }
 
 /** The server adds or takes away the sign that asks for a picture. */
-function same(one: string, other: string): boolean {
-  return one.replaceAll("\ufe0f", "") === other.replaceAll("\ufe0f", "");
+function isSameEmoji(item: string, other: string): boolean {
+  return item.replaceAll("\ufe0f", "") === other.replaceAll("\ufe0f", "");
 }
 
 export function pin(chat: Chat, message: Message): void {
@@ -63,6 +65,6 @@ export function markUnread(chat: Chat, message: Message, { lastSeq }: Room): voi
 }
 
 /** Deletes a message for everybody; for a while, and as long as there is no connection, that can be taken back. */
-export function remove(chat: Chat, message: Message): void {
+export function deleteMessage(chat: Chat, message: Message): void {
   change(chat, (changes) => changes.delete(message, UNDO_MS));
 }

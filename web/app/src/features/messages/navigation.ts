@@ -3,15 +3,15 @@ import { createContext, use } from "react";
 import { navigate, type Route } from "../../browser/router";
 
 /** Shows a message in its place. */
-export type Go = (roomId: string, seq: number) => void;
+export type GoToMessage = (roomId: string, seq: number) => void;
 
 /** How that is done depends on what is on the page already. */
-export const GoContext = createContext<Go>((roomId, seq) =>
+export const GoToMessageContext = createContext<GoToMessage>((roomId, seq) =>
   navigate({ page: "room", roomId, seq }),
 );
 
-export function useGo(): Go {
-  return use(GoContext);
+export function useGoToMessage(): GoToMessage {
+  return use(GoToMessageContext);
 }
 
 /** Returns the route that shows a message: in its thread if the room does not show it. */

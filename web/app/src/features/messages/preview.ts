@@ -14,21 +14,21 @@ export function usePreview(
   return usePlainText(
     message?.content.slice(0, MAX_LENGTH) ?? "",
     mentions,
-    useMentioned(mentions),
+    useMentionedUsers(mentions),
   );
 }
 
 /** Loads the mentioned users, and returns all known users by ID if there are mentions. */
-export function useMentioned(
+export function useMentionedUsers(
   mentions: readonly Mention[] | undefined,
 ): ReadonlyMap<string, User> | undefined {
   const chat = useChat();
   useEffect(() => {
     for (const { userId } of mentions ?? []) {
       if (userId) {
-        chat.people.want(userId);
+        chat.users.request(userId);
       }
     }
   }, [chat, mentions]);
-  return useChatState((state) => mentions && state.people);
+  return useChatState((state) => mentions && state.users);
 }

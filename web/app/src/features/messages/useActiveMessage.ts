@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useState } from "react";
 
 /** A message on the page. */
-export interface Pointed {
+export interface ActiveMessage {
   readonly element: HTMLElement;
   readonly seq: number;
   /** Whether there is no room above it in the list. */
@@ -12,7 +12,7 @@ const BAR_HEIGHT = 32;
 const MESSAGE = "[role=log] article[data-seq]";
 
 /** The message at that place, as long as it is in a part of the page, which a selector names. */
-export function messageAt(target: EventTarget | null, part: string): Pointed | null {
+export function messageAt(target: EventTarget | null, part: string): ActiveMessage | null {
   const element =
     target instanceof Element && target.closest(part) ? target.closest<HTMLElement>(MESSAGE) : null;
   const list = element?.closest("[role=log]");
@@ -24,8 +24,11 @@ export function messageAt(target: EventTarget | null, part: string): Pointed | n
 }
 
 /** The message under the mouse, or the one with the focus; as long as something of its bar is open, that one. */
-export function usePointed(bar: RefObject<HTMLElement | null>, part: string): Pointed | null {
-  const [pointed, setPointed] = useState<Pointed | null>(null);
+export function useActiveMessage(
+  bar: RefObject<HTMLElement | null>,
+  part: string,
+): ActiveMessage | null {
+  const [active, setActive] = useState<ActiveMessage | null>(null);
   useEffect(() => {
     const point = (event: Event) => {
       const isTouch =
@@ -36,12 +39,12 @@ export function usePointed(bar: RefObject<HTMLElement | null>, part: string): Po
         return;
       }
       const next = messageAt(event.target, part);
-      setPointed((before) => (before?.element === next?.element ? before : next));
+      setActive((before) => (before?.element === next?.element ? before : next));
     };
     // This code loads lazily, so the pointer or the focus may already be on a message.
     if (matchMedia("(any-hover: hover)").matches) {
       const hovered = document.querySelector(`${part} ${MESSAGE}:hover`);
-      setPointed(messageAt(document.activeElement, part) ?? messageAt(hovered, part));
+      setActive(messageAt(document.activeElement, part) ?? messageAt(hovered, part));
     }
     document.addEventListener("pointerover", point);
     document.addEventListener("focusin", point);
@@ -50,15 +53,15 @@ export function usePointed(bar: RefObject<HTMLElement | null>, part: string): Po
       document.removeEventListener("focusin", point);
     };
   }, [bar, part]);
-  return pointed;
+  return active;
 }
 
-const HOLD_MS = 450;
+const LONG_PRESS_MS = 450;
 /** A finger that moves farther scrolls; in pixels. */
-const STILL = 8;
+const MOVE_TOLERANCE = 8;
 
 /** Calls back with the message on which a finger rests. */
-export function useHeld(onHeld: (seq: number) => void, part: string): void {
+export function useLongPress(onLongPress: (seq: number) => void, part: string): void {
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let from = { x: 0, y: 0 };
@@ -72,12 +75,12 @@ export function useHeld(onHeld: (seq: number) => void, part: string): void {
       if (held) {
         timer = setTimeout(() => {
           isHeld = true;
-          onHeld(held.seq);
-        }, HOLD_MS);
+          onLongPress(held.seq);
+        }, LONG_PRESS_MS);
       }
     };
     const move = ({ clientX, clientY }: PointerEvent) => {
-      if (Math.hypot(clientX - from.x, clientY - from.y) > STILL) {
+      if (Math.hypot(clientX - from.x, clientY - from.y) > MOVE_TOLERANCE) {
         end();
       }
     };
@@ -109,5 +112,5 @@ export function useHeld(onHeld: (seq: number) => void, part: string): void {
       document.removeEventListener("touchend", release);
       document.removeEventListener("contextmenu", menu);
     };
-  }, [onHeld, part]);
+  }, [onLongPress, part]);
 }

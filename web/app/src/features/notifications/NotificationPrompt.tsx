@@ -1,17 +1,17 @@
 import { Bell, X } from "lucide-react";
 import { useEffect, useState } from "react";
-import { remember, remembered } from "../../browser/storage";
+import { readStorage, writeStorage } from "../../browser/storage";
 import { useChat } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button, IconButton } from "../../ui/Button";
-import { isDesk } from "../../ui/focus";
-import { pushState, turnOn } from "./push";
+import { hasKeyboard } from "../../ui/focus";
+import { enablePush, pushState } from "./push";
 
-const ANSWERED = "kodama.push-offered";
+const PROMPTED_KEY = "kodama.push-offered";
 
 /** Offers notifications, once on each device; the browser asks only those who want them. */
-export function NotificationOffer() {
+export function NotificationPrompt() {
   const t = useT();
   const { api, userId } = useChat().client;
   const language = useLanguage((state) => state.language);
@@ -19,7 +19,7 @@ export function NotificationOffer() {
   const turning = useAction();
   useEffect(() => {
     let isShown = true;
-    if (remembered(ANSWERED) === null) {
+    if (readStorage(PROMPTED_KEY) === null) {
       void pushState(userId).then((state) => isShown && setOffered(state === "off"));
     }
     return () => {
@@ -27,13 +27,13 @@ export function NotificationOffer() {
     };
   }, [userId]);
   const answer = () => {
-    remember(ANSWERED, "yes");
+    writeStorage(PROMPTED_KEY, "yes");
     setOffered(false);
   };
   if (!offered) {
     return null;
   }
-  const text = t(isDesk() ? "notify.offer" : "notify.offer.phone");
+  const text = t(hasKeyboard() ? "notify.offer" : "notify.offer.phone");
   return (
     <section
       aria-label={text}
@@ -48,7 +48,7 @@ export function NotificationOffer() {
         className="md:order-last md:col-start-2 md:justify-self-start"
         onClick={() =>
           void turning.run(async () => {
-            await turnOn(api, userId, language);
+            await enablePush(api, userId, language);
             answer();
           })
         }

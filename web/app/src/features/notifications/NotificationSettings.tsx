@@ -1,16 +1,16 @@
 import type { NotificationSettings as Settings } from "@kodama/client";
 import { useEffect, useState } from "react";
-import { prefer, type Sound, usePreferences } from "../../browser/preferences";
+import { type Sound, setPreferences, usePreferences } from "../../browser/preferences";
 import { useChat, useChatState } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Choice } from "../../ui/SegmentedControl";
+import { SegmentedControl } from "../../ui/SegmentedControl";
 import { Setting, Switch } from "../../ui/Setting";
-import { Days } from "../../ui/WeekdayPicker";
-import { type PushState, pushState, turnOff, turnOn } from "./push";
-import { play } from "./sound";
+import { WeekdayPicker } from "../../ui/WeekdayPicker";
+import { disablePush, enablePush, type PushState, pushState } from "./push";
+import { playSound } from "./sound";
 
 /** What the person is told of, on this device and in general; saved at once. */
 export default function NotificationSettings() {
@@ -31,9 +31,9 @@ export default function NotificationSettings() {
     });
   return (
     <>
-      <OnThisDevice />
+      <DeviceSettings />
       {settings !== null && (
-        <Choice
+        <SegmentedControl
           label={t("notify.what")}
           value={settings.level}
           options={[
@@ -51,7 +51,7 @@ export default function NotificationSettings() {
   );
 }
 
-function OnThisDevice() {
+function DeviceSettings() {
   const chat = useChat();
   const t = useT();
   const language = useLanguage((state) => state.language);
@@ -66,7 +66,7 @@ function OnThisDevice() {
   }
   const isOn = state === "on";
   const change = async () => {
-    setState(isOn ? await turnOff(api) : await turnOn(api, userId, language));
+    setState(isOn ? await disablePush(api) : await enablePush(api, userId, language));
   };
   return (
     <>
@@ -109,8 +109,8 @@ function SoundChoice() {
         value={sound}
         onChange={(event) => {
           const chosen = event.target.value as Sound;
-          prefer({ sound: chosen });
-          play(chosen);
+          setPreferences({ sound: chosen });
+          playSound(chosen);
         }}
         className="h-10 rounded-lg border border-edge bg-raise px-3 md:h-9"
       >
@@ -118,14 +118,14 @@ function SoundChoice() {
         <option value="drop">{t("notify.sound.drop")}</option>
         <option value="none">{t("notify.sound.none")}</option>
       </select>
-      <Button disabled={sound === "none"} onClick={() => play(sound)}>
+      <Button disabled={sound === "none"} onClick={() => playSound(sound)}>
         {t("notify.sound.play")}
       </Button>
     </Setting>
   );
 }
 
-const NIGHT = { from: "22:00", to: "07:00", days: [6, 7] };
+const DEFAULT_QUIET_HOURS = { from: "22:00", to: "07:00", days: [6, 7] };
 
 function QuietHours({
   settings,
@@ -161,12 +161,12 @@ function QuietHours({
         <Switch
           label={t("notify.quiet")}
           isOn={quiet !== null}
-          onChange={(isOn) => set(isOn ? NIGHT : null)}
+          onChange={(isOn) => set(isOn ? DEFAULT_QUIET_HOURS : null)}
         />
       </Setting>
       {quiet !== null && (
         <Setting label={t("notify.quiet.days")}>
-          <Days
+          <WeekdayPicker
             label={t("notify.quiet.days")}
             days={quiet.days ?? []}
             onChange={(days) => set({ ...quiet, days })}

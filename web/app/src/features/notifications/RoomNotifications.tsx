@@ -8,7 +8,7 @@ import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Choice } from "../../ui/SegmentedControl";
+import { SegmentedControl } from "../../ui/SegmentedControl";
 
 const MUTE_HOURS = 8;
 
@@ -41,7 +41,7 @@ export default function RoomNotifications({ room }: { readonly room: Room }) {
     });
   return (
     <section className="px-5 pb-3">
-      <Choice<Notify>
+      <SegmentedControl<Notify>
         label={t("notify.title")}
         value={settings.level ?? general}
         options={[

@@ -1,16 +1,16 @@
 import type { Message } from "@kodama/client";
 import { usePreferences } from "../../browser/preferences";
 import type { ChatState } from "../../chat/store/store";
-import { play } from "./sound";
-import { isWorthASound } from "./soundRules";
+import { playSound } from "./sound";
+import { shouldPlaySound } from "./soundRules";
 
 /** Messages that come together make one sound. */
-const PAUSE_MS = 1_500;
+const MIN_INTERVAL_MS = 1_500;
 
 let playedAt = Number.NEGATIVE_INFINITY;
 
 /** Plays the notification sound for a message, if the user's settings ask for it. */
-export function announce(
+export function playMessageSound(
   message: Message,
   { rooms, self, notificationSettings: general }: ChatState,
 ): void {
@@ -18,11 +18,11 @@ export function announce(
   const now = new Date();
   if (
     general !== null &&
-    now.getTime() - playedAt > PAUSE_MS &&
-    isWorthASound({ message, room, self, general, own: room?.notificationSettings, now })
+    now.getTime() - playedAt > MIN_INTERVAL_MS &&
+    shouldPlaySound({ message, room, self, general, own: room?.notificationSettings, now })
   ) {
     playedAt = now.getTime();
-    void inOneTab(() => play(usePreferences.getState().sound));
+    void inOneTab(() => playSound(usePreferences.getState().sound));
   }
 }
 
@@ -32,7 +32,7 @@ async function inOneTab(act: () => void): Promise<void> {
     await navigator.locks.request("kodama.sound", { ifAvailable: true }, async (lock) => {
       if (lock !== null) {
         act();
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        await new Promise((resolve) => setTimeout(resolve, MIN_INTERVAL_MS));
       }
     });
   } catch {

@@ -1,6 +1,6 @@
 import type { KodamaApi } from "@kodama/client";
 import { afterEach, expect, test, vi } from "vitest";
-import { renew, turnOn } from "./push";
+import { enablePush, renewPush } from "./push";
 
 /** Follows WebKit: without a user gesture, a permission request is denied whatever was granted. */
 function safari() {
@@ -42,11 +42,11 @@ afterEach(() => {
 test("Safari renews the subscription without a user gesture", async () => {
   const browser = safari();
   const { api, endpoints } = server();
-  expect(await turnOn(api, "1", "en")).toBe("on");
+  expect(await enablePush(api, "1", "en")).toBe("on");
 
   browser.hasGesture = false;
   browser.endpoint = "https://push.example/second";
-  await renew(api, "1", "en");
+  await renewPush(api, "1", "en");
 
   expect(endpoints).toEqual(["https://push.example/first", "https://push.example/second"]);
 });
@@ -54,9 +54,9 @@ test("Safari renews the subscription without a user gesture", async () => {
 test("another user of the browser is not subscribed", async () => {
   safari();
   const { api, endpoints } = server();
-  await turnOn(api, "1", "en");
+  await enablePush(api, "1", "en");
 
-  await renew(api, "2", "en");
+  await renewPush(api, "2", "en");
 
   expect(endpoints).toHaveLength(1);
 });

@@ -1,15 +1,15 @@
 import type { KodamaApi } from "@kodama/client";
 import { navigate, parseRoute } from "../../browser/router";
-import { remember, remembered } from "../../browser/storage";
+import { readStorage, writeStorage } from "../../browser/storage";
 import type { Language } from "../../i18n/i18n";
 
 /** Whether this browser shows notifications while the page is closed. */
 export type PushState = "unsupported" | "blocked" | "off" | "on";
 
 /** What this browser is called among the person's devices. */
-const DEVICE = "kodama.push-device";
+const DEVICE_KEY = "kodama.push-device";
 /** Who wants notifications here; after the next sign-in they are back without a question. */
-const WANTED_BY = "kodama.push-user";
+const ENABLED_BY_KEY = "kodama.push-user";
 
 export async function pushState(userId: string): Promise<PushState> {
   const worker = await registration();
@@ -19,12 +19,13 @@ export async function pushState(userId: string): Promise<PushState> {
   if (Notification.permission === "denied") {
     return "blocked";
   }
-  const isOn = remembered(WANTED_BY) === userId && (await worker.pushManager.getSubscription());
+  const isOn =
+    readStorage(ENABLED_BY_KEY) === userId && (await worker.pushManager.getSubscription());
   return isOn ? "on" : "off";
 }
 
 /** Asks the person for permission if need be, so only call it when they want this. */
-export async function turnOn(
+export async function enablePush(
   api: KodamaApi,
   userId: string,
   language: Language,
@@ -46,19 +47,19 @@ export async function turnOn(
     subscription: subscription.toJSON(),
     language,
   });
-  remember(WANTED_BY, userId);
+  writeStorage(ENABLED_BY_KEY, userId);
   return "on";
 }
 
-export async function turnOff(api: KodamaApi): Promise<PushState> {
-  remember(WANTED_BY, null);
-  await silence();
+export async function disablePush(api: KodamaApi): Promise<PushState> {
+  writeStorage(ENABLED_BY_KEY, null);
+  await unsubscribePush();
   await api.unsubscribeDevice(device());
   return "off";
 }
 
 /** Nothing more is shown here until somebody signs in again. */
-export async function silence(): Promise<void> {
+export async function unsubscribePush(): Promise<void> {
   const subscription = await (await registration())?.pushManager.getSubscription();
   await subscription?.unsubscribe();
 }
@@ -67,14 +68,14 @@ export async function silence(): Promise<void> {
  * Tells the server once more where this browser is, as its address may have changed, and a sign-in
  * takes the notifications that it asked for along when it ends.
  */
-export async function renew(api: KodamaApi, userId: string, language: Language): Promise<void> {
-  if (remembered(WANTED_BY) === userId && globalThis.Notification?.permission === "granted") {
-    await turnOn(api, userId, language);
+export async function renewPush(api: KodamaApi, userId: string, language: Language): Promise<void> {
+  if (readStorage(ENABLED_BY_KEY) === userId && globalThis.Notification?.permission === "granted") {
+    await enablePush(api, userId, language);
   }
 }
 
 /** What is looked at need not be told of any more. */
-export async function dismiss(roomId: string): Promise<void> {
+export async function dismissNotifications(roomId: string): Promise<void> {
   const worker = await registration();
   for (const shown of (await worker?.getNotifications({ tag: `room-${roomId}` })) ?? []) {
     shown.close();
@@ -82,7 +83,7 @@ export async function dismiss(roomId: string): Promise<void> {
 }
 
 /** A notification that is pressed opens its room in a page that is there; call once. */
-export function followNotifications(): void {
+export function handleNotificationClicks(): void {
   globalThis.navigator?.serviceWorker?.addEventListener("message", (event: MessageEvent) => {
     const path: unknown = event.data?.open;
     if (typeof path === "string") {
@@ -114,8 +115,8 @@ async function subscribe(
 }
 
 function device(): string {
-  const known = remembered(DEVICE) ?? `browser-${crypto.randomUUID()}`;
-  remember(DEVICE, known);
+  const known = readStorage(DEVICE_KEY) ?? `browser-${crypto.randomUUID()}`;
+  writeStorage(DEVICE_KEY, known);
   return known;
 }
 

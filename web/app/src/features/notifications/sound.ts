@@ -3,7 +3,7 @@ import type { Sound } from "../../browser/preferences";
 let audio: AudioContext | undefined;
 
 /** Plays a short sound, made here: two clappers on each other, or a drop that falls into a pond. */
-export function play(sound: Sound): void {
+export function playSound(sound: Sound): void {
   if (sound === "none" || typeof AudioContext === "undefined") {
     return;
   }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { message, OTHER, room, SELF } from "../../../test/values";
-import { isQuiet, isWorthASound } from "./soundRules";
+import { isQuietHours, shouldPlaySound } from "./soundRules";
 
 const NOON = new Date("2026-01-15T03:00:00Z"); // in Tokyo
 const self = { userId: SELF, username: "ann", displayName: "Ann" };
@@ -33,7 +33,7 @@ test.each([
   ["a room that was muted", { ...sent, own: { mutedUntil: "2026-01-15T02:00:00Z" } }, true],
 ] as const)("%s: %#", (_, facts, expected) => {
   expect(facts.message.userId === SELF || facts.message.userId === OTHER).toBe(true);
-  expect(isWorthASound(facts)).toBe(expected);
+  expect(shouldPlaySound(facts)).toBe(expected);
 });
 
 test.each([
@@ -44,12 +44,12 @@ test.each([
   ["12:00", "13:00", "2026-01-15T04:00:00Z", false],
 ])("from %s to %s it is quiet at %s in Tokyo: %s", (from, to, now, expected) => {
   const quietHours = { from, to, timeZone: "Asia/Tokyo" };
-  expect(isQuiet({ level: "all", quietHours }, new Date(now))).toBe(expected);
+  expect(isQuietHours({ level: "all", quietHours }, new Date(now))).toBe(expected);
 });
 
 test("a day of the week can be quiet as a whole", () => {
   const quietHours = { from: "22:00", to: "07:00", timeZone: "Asia/Tokyo", days: [6, 7] };
-  const isQuietAt = (now: string) => isQuiet({ level: "all", quietHours }, new Date(now));
+  const isQuietAt = (now: string) => isQuietHours({ level: "all", quietHours }, new Date(now));
   expect(isQuietAt("2026-01-16T03:00:00Z")).toBe(false); // Friday
   expect(isQuietAt("2026-01-17T03:00:00Z")).toBe(true);
   expect(isQuietAt("2026-01-18T14:59:00Z")).toBe(true);

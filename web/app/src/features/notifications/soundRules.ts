@@ -7,10 +7,10 @@ import type {
 } from "@kodama/client";
 import { mentionsUser } from "../../chat/store/mentions";
 import { isMuted } from "../../chat/store/names";
-import { clockAt } from "../users/workingHours";
+import { localTimeAt } from "../users/workingHours";
 
 /** Whether a message is worth a sound, by what the person has chosen in general and for its room. */
-export function isWorthASound({
+export function shouldPlaySound({
   message,
   room,
   self,
@@ -26,7 +26,7 @@ export function isWorthASound({
   readonly own: RoomNotificationSettings | undefined;
   readonly now: Date;
 }): boolean {
-  if (message.userId === self.userId || isMuted(own, now.getTime()) || isQuiet(general, now)) {
+  if (message.userId === self.userId || isMuted(own, now.getTime()) || isQuietHours(general, now)) {
     return false;
   }
   switch (own?.level ?? general.level) {
@@ -40,12 +40,12 @@ export function isWorthASound({
 }
 
 /** Whether it is one of the hours in which the person wants to hear nothing; they may span midnight. */
-export function isQuiet({ quietHours }: NotificationSettings, now: Date): boolean {
+export function isQuietHours({ quietHours }: NotificationSettings, now: Date): boolean {
   if (!quietHours) {
     return false;
   }
   const { from, to, timeZone, days } = quietHours;
-  const clock = clockAt(timeZone, now);
+  const clock = localTimeAt(timeZone, now);
   if (clock === undefined || days?.includes(clock.day)) {
     return clock !== undefined;
   }

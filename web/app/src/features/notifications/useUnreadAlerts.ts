@@ -10,14 +10,14 @@ const MAX_TIMER_MS = 2 ** 31;
  * Tells of what is new while the page is open: by a sound where it is not looked at, by the tab's title
  * and by the number on the app's icon.
  */
-export function useNews(openRoomId: string | undefined): void {
+export function useUnreadAlerts(openRoomId: string | undefined): void {
   const chat = useChat();
   useEffect(
     () =>
       chat.client.on("message", (message) => {
         if (message.roomId !== openRoomId || !document.hasFocus()) {
           import("./messageSound").then(
-            ({ announce }) => announce(message, chat.store.getState()),
+            ({ playMessageSound }) => playMessageSound(message, chat.store.getState()),
             () => undefined, // The title and the sidebar still show the message.
           );
         }
@@ -26,7 +26,7 @@ export function useNews(openRoomId: string | undefined): void {
   );
 
   const team = useTeamName((state) => state.name);
-  const unread = useChatState(({ rooms }) => [...rooms.values()].filter(hasNews).length);
+  const unread = useChatState(({ rooms }) => [...rooms.values()].filter(hasUnread).length);
   useMuteExpiry();
   useEffect(() => {
     document.title = unread > 0 ? `(${unread}) ${team}` : team;
@@ -40,7 +40,7 @@ export function useNews(openRoomId: string | undefined): void {
 }
 
 /** A mention counts even in a muted room. */
-function hasNews(room: Room): boolean {
+function hasUnread(room: Room): boolean {
   return !!room.unreadMentions || (room.unread > 0 && !isMuted(room.notificationSettings));
 }
 

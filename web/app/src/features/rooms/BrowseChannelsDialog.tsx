@@ -4,17 +4,17 @@ import { useCallback, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { describe } from "../../requests/errors";
+import { describeError } from "../../requests/errors";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogBody } from "../../ui/Dialog";
-import { CHOICE, useChoices } from "../../ui/listNavigation";
+import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 
 /** The channels of the server: those the person is in to open, the others to join. */
-export default function BrowseDialog({
+export default function BrowseChannelsDialog({
   onCreate,
   onClose,
 }: {
@@ -32,7 +32,7 @@ export default function BrowseDialog({
   );
   const found = useSearch<Channel>(query.trim(), find);
   const opening = useAction();
-  const choices = useChoices<HTMLDivElement>();
+  const choices = useListNavigation<HTMLDivElement>();
   const open = async (channel: Channel) => {
     const done = await opening.run(async () => {
       if (!channel.joined) {
@@ -58,7 +58,7 @@ export default function BrowseDialog({
           className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
         />
         {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-        {found.failure != null && <ErrorNotice>{describe(found.failure, t)}</ErrorNotice>}
+        {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
         <div aria-busy={found.searching} className="mt-2 min-h-72 pb-4">
           {found.searching && found.items.length === 0 ? (
             <div className="flex h-72 items-center justify-center">
@@ -87,7 +87,7 @@ export default function BrowseDialog({
                       </span>
                     </span>
                     <Button
-                      {...CHOICE}
+                      {...LIST_ITEM}
                       kind={channel.joined ? "plain" : "primary"}
                       disabled={opening.busy}
                       aria-label={`${t(channel.joined ? "browse.open" : "browse.join")}: ${channel.name}`}

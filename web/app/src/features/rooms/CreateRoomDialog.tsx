@@ -9,12 +9,12 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
-import { PeoplePicker } from "../users/UserPicker";
+import { UserPicker } from "../users/UserPicker";
 
 export type CreateKind = "channel" | "group" | "direct";
 
 /** Makes a channel, a group or a direct chat, and goes there. */
-export default function CreateDialog({
+export default function CreateRoomDialog({
   kind,
   onClose,
 }: {
@@ -38,10 +38,10 @@ function RoomDialog({
   const t = useT();
   const chat = useChat();
   const [name, setName] = useState("");
-  const [people, setPeople] = useState<readonly User[]>([]);
+  const [users, setUsers] = useState<readonly User[]>([]);
   const creating = useAction();
   const named = name.trim() !== "";
-  const valid = named ? isRoomName(name) : kind === "group" && people.length > 0;
+  const valid = named ? isRoomName(name) : kind === "group" && users.length > 0;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!valid) {
@@ -50,7 +50,7 @@ function RoomDialog({
     const room: NewRoom = {
       roomType: kind,
       ...(named ? { name: name.trim() } : {}),
-      memberIds: people.map((user) => user.userId),
+      memberIds: users.map((user) => user.userId),
     };
     const done = await creating.run(async () => {
       const { roomId } = await chat.rooms.create(room);
@@ -83,7 +83,7 @@ function RoomDialog({
                   : undefined
               }
             />
-            <PeoplePicker chosen={people} onChange={setPeople} />
+            <UserPicker chosen={users} onChange={setUsers} />
             {creating.error !== null && <ErrorNotice>{creating.error}</ErrorNotice>}
           </div>
         </DialogBody>
@@ -118,7 +118,7 @@ function DirectDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog open onClose={onClose} title={t("create.direct.title")}>
       <DialogBody>
         <div className="space-y-4 pb-4">
-          <PeoplePicker single chosen={[]} onChange={([user]) => void open(user)} />
+          <UserPicker single chosen={[]} onChange={([user]) => void open(user)} />
           {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
         </div>
       </DialogBody>

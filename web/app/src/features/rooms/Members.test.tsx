@@ -6,7 +6,7 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import { PeoplePicker } from "../users/UserPicker";
+import { UserPicker } from "../users/UserPicker";
 import { Members } from "./Members";
 
 const BEN = member("ben");
@@ -15,24 +15,24 @@ const BUILDS = member("builds", { bot: true });
 
 function show(children: React.ReactNode) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const byId = new Map([BUILDS, BEN, GONE].map((one) => [one.userId, one]));
+  const byId = new Map([BUILDS, BEN, GONE].map((member) => [member.userId, member]));
   store.setState({
     members: new Map([["r1", { status: "ready", byId, complete: true }]]),
-    people: byId,
+    users: byId,
   });
-  const people = { find: async () => [BUILDS, BEN, GONE] };
-  const chat = { store, people } as unknown as Chat;
+  const users = { find: async () => [BUILDS, BEN, GONE] };
+  const chat = { store, users } as unknown as Chat;
   render(<ChatProvider value={chat}>{children}</ChatProvider>);
 }
 
 beforeEach(() => useLanguage.getState().choose("en"));
 
 test("programs stand apart from people, and are not offered for a talk or an office", async () => {
-  const open = { onInvite: vi.fn(), onRemove: vi.fn(), onHandOver: vi.fn() };
+  const open = { onInvite: vi.fn(), onRemove: vi.fn(), onTransferOwnership: vi.fn() };
   show(<Members room={room({ role: "owner" })} {...open} />);
-  const [people, bots] = screen.getAllByRole("list") as [HTMLElement, HTMLElement];
-  expect(within(people).getByText("@ben")).toBeVisible();
-  expect(within(people).queryByText("Bot")).toBeNull();
+  const [users, bots] = screen.getAllByRole("list") as [HTMLElement, HTMLElement];
+  expect(within(users).getByText("@ben")).toBeVisible();
+  expect(within(users).queryByText("Bot")).toBeNull();
   expect(within(bots).getByText("@builds")).toBeVisible();
   expect(within(bots).getByText("Bot")).toBeVisible();
   await userEvent.click(within(bots).getByRole("button", { name: "Actions for builds" }));
@@ -45,20 +45,22 @@ test.each([
   [false, ["builds", "ben"]],
   [true, ["ben"]],
 ])("of those who can be chosen, with one alone: %s", async (single, names) => {
-  show(<PeoplePicker single={single} chosen={[]} onChange={vi.fn()} />);
+  show(<UserPicker single={single} chosen={[]} onChange={vi.fn()} />);
   await screen.findByText("@ben");
   const shown = screen.getAllByText(/^@/).map((name) => name.textContent);
   expect(shown).toEqual(names.map((name) => `@${name}`));
 });
 
 test("a deactivated member is marked", () => {
-  show(<Members room={room()} onInvite={vi.fn()} onRemove={vi.fn()} onHandOver={vi.fn()} />);
+  show(
+    <Members room={room()} onInvite={vi.fn()} onRemove={vi.fn()} onTransferOwnership={vi.fn()} />,
+  );
   expect(screen.getByText("Deactivated").closest("li")).toHaveTextContent("@gone");
 });
 
 test("chosen users with the same name are shown with their usernames", async () => {
   const namesake = member("ben2", { displayName: "ben" });
-  show(<PeoplePicker chosen={[BEN, namesake]} onChange={vi.fn()} />);
+  show(<UserPicker chosen={[BEN, namesake]} onChange={vi.fn()} />);
   await screen.findByText("@ben");
   expect(screen.getByText("ben (@ben)")).toBeVisible();
   expect(screen.getByText("ben (@ben2)")).toBeVisible();

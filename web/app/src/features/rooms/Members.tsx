@@ -6,27 +6,27 @@ import { useChat, useChatState } from "../../chat/context";
 import { byRank, NO_MEMBERS } from "../../chat/store/members";
 import { nameOf, useOnline } from "../../chat/store/names";
 import { useLanguage, useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
+import { isolateName, Sentence } from "../../i18n/Sentence";
 import { useAction } from "../../requests/useAction";
-import { match } from "../../text/fold";
+import { matchRank } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { Button, IconButton } from "../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { StatusSign } from "../users/UserBadges";
+import { StatusBadge } from "../users/UserBadges";
 
 /** Who is in a room, and what may be done about each. */
 export function Members({
   room,
   onInvite,
   onRemove,
-  onHandOver,
+  onTransferOwnership,
 }: {
   readonly room: Room;
   readonly onInvite: () => void;
   readonly onRemove: (member: Member) => void;
-  readonly onHandOver: (member: Member) => void;
+  readonly onTransferOwnership: (member: Member) => void;
 }) {
   const t = useT();
   const chat = useChat();
@@ -37,7 +37,7 @@ export function Members({
   const [filter, setFilter] = useState("");
   const changing = useAction();
   const shown = sorted.filter(({ displayName, username, reading = "" }) =>
-    [displayName, username, reading].some((name) => match(name, filter) !== undefined),
+    [displayName, username, reading].some((name) => matchRank(name, filter) !== undefined),
   );
   const bots = shown.filter(({ bot }) => bot);
   // The confirmation must say which of two users with the same name is meant.
@@ -63,7 +63,7 @@ export function Members({
           })
         }
         onRemove={() => onRemove(withFullName(member))}
-        onHandOver={() => onHandOver(withFullName(member))}
+        onTransferOwnership={() => onTransferOwnership(withFullName(member))}
       />
     </li>
   );
@@ -121,14 +121,14 @@ function MemberItem({
   onRole,
   onMessage,
   onRemove,
-  onHandOver,
+  onTransferOwnership,
 }: {
   readonly room: Room;
   readonly member: Member;
   readonly onRole: (role: Exclude<Role, "owner">) => void;
   readonly onMessage: () => void;
   readonly onRemove: () => void;
-  readonly onHandOver: () => void;
+  readonly onTransferOwnership: () => void;
 }) {
   const t = useT();
   const selfId = useChatState((state) => state.self.userId);
@@ -153,12 +153,12 @@ function MemberItem({
             <Sentence
               text={
                 isSelf
-                  ? t("members.you", { name: named(member.displayName) })
-                  : named(member.displayName)
+                  ? t("members.you", { name: isolateName(member.displayName) })
+                  : isolateName(member.displayName)
               }
             />
           </span>
-          <StatusSign userId={member.userId} />
+          <StatusBadge userId={member.userId} />
         </p>
         <p translate="no" className="truncate text-xs text-ink-faint">
           {`@${member.username}`}
@@ -191,7 +191,7 @@ function MemberItem({
               </MenuItem>
             ))}
           {mayChangeRole && !member.deactivated && (
-            <MenuItem icon={<Crown size={16} />} onSelect={onHandOver}>
+            <MenuItem icon={<Crown size={16} />} onSelect={onTransferOwnership}>
               {t("members.handOver")}
             </MenuItem>
           )}

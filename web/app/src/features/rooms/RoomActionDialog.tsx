@@ -11,21 +11,21 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
-import { PeoplePicker } from "../users/UserPicker";
+import { UserPicker } from "../users/UserPicker";
 
 /** What is being changed about a room. */
-export type Change =
+export type RoomAction =
   | { readonly kind: "rename" | "archive" | "leave" | "delete" | "invite" }
   | { readonly kind: "remove" | "handOver"; readonly member: Member };
 
 /** The dialog for what was chosen. */
-export function Managing({
+export function RoomActionDialog({
   room,
   change,
   onClose,
 }: {
   readonly room: Room;
-  readonly change: Change;
+  readonly change: RoomAction;
   readonly onClose: () => void;
 }) {
   const t = useT();
@@ -36,7 +36,7 @@ export function Managing({
     case "rename":
       return <RenameDialog room={room} onClose={onClose} />;
     case "invite":
-      return <InviteDialog room={room} onClose={onClose} />;
+      return <AddMembersDialog room={room} onClose={onClose} />;
     case "archive":
       return (
         <ConfirmDialog
@@ -129,22 +129,28 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
   );
 }
 
-function InviteDialog({ room, onClose }: { readonly room: Room; readonly onClose: () => void }) {
+function AddMembersDialog({
+  room,
+  onClose,
+}: {
+  readonly room: Room;
+  readonly onClose: () => void;
+}) {
   const t = useT();
   const chat = useChat();
-  const [people, setPeople] = useState<readonly User[]>([]);
+  const [users, setUsers] = useState<readonly User[]>([]);
   const members = useChatState((state) => state.members.get(room.roomId));
   const inviting = useAction();
   const excluded = useMemo(() => new Set(members?.byId.keys()), [members]);
   const invite = async () => {
-    if (await inviting.run(() => chat.members.invite(room.roomId, people))) {
+    if (await inviting.run(() => chat.members.invite(room.roomId, users))) {
       onClose();
     }
   };
   return (
     <Dialog open onClose={onClose} title={t("invite.title", { name: useRoomTitle(room) })}>
       <DialogBody>
-        <PeoplePicker chosen={people} onChange={setPeople} excluded={excluded} />
+        <UserPicker chosen={users} onChange={setUsers} excluded={excluded} />
         {inviting.error !== null && <ErrorNotice>{inviting.error}</ErrorNotice>}
       </DialogBody>
       <DialogActions>
@@ -152,10 +158,10 @@ function InviteDialog({ room, onClose }: { readonly room: Room; readonly onClose
         <Button
           kind="primary"
           busy={inviting.busy}
-          disabled={people.length === 0}
+          disabled={users.length === 0}
           onClick={() => void invite()}
         >
-          {people.length === 0 ? t("members.invite") : t("invite.submit", { count: people.length })}
+          {users.length === 0 ? t("members.invite") : t("invite.submit", { count: users.length })}
         </Button>
       </DialogActions>
     </Dialog>

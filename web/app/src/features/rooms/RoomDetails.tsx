@@ -9,16 +9,19 @@ import { useAction } from "../../requests/useAction";
 import { Button, IconButton } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { RoomFiles } from "../attachments/RoomFiles";
-import { SaveRoom } from "../compliance/RoomArchiveButton";
-import { RoomKeeping } from "../compliance/RoomRetention";
-import { Webhooks } from "../integrations/incoming/IncomingWebhooks";
-import { Listeners, ListenersNotice } from "../integrations/outgoing/OutgoingWebhooks";
-import { PersonFacts } from "../users/UserProfile";
+import { RoomArchiveButton } from "../compliance/RoomArchiveButton";
+import { RoomRetention } from "../compliance/RoomRetention";
+import { IncomingWebhooks } from "../integrations/incoming/IncomingWebhooks";
+import {
+  OutgoingWebhooks,
+  OutgoingWebhooksNotice,
+} from "../integrations/outgoing/OutgoingWebhooks";
+import { UserProfile } from "../users/UserProfile";
 import { Members } from "./Members";
-import { type Change, Managing } from "./RoomActionDialog";
+import { type RoomAction, RoomActionDialog } from "./RoomActionDialog";
 
 /** Who is in a conversation, and what may be changed. */
-export default function Details({
+export default function RoomDetails({
   room,
   notificationsSlot,
   onClose,
@@ -31,7 +34,7 @@ export default function Details({
   const t = useT();
   const chat = useChat();
   const name = useRoomName(room);
-  const [change, setChange] = useState<Change | null>(null);
+  const [change, setChange] = useState<RoomAction | null>(null);
   // Who came or left since the room was opened is not told to everybody.
   useEffect(() => {
     void chat.members.refresh(room.roomId);
@@ -68,7 +71,7 @@ export default function Details({
         </IconButton>
       </header>
       <div className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
-        {room.peer && <PersonFacts user={room.peer} />}
+        {room.peer && <UserProfile user={room.peer} />}
         {notificationsSlot}
         <RoomFiles roomId={room.roomId} />
         {!room.peer && (
@@ -76,23 +79,25 @@ export default function Details({
             room={room}
             onInvite={() => setChange({ kind: "invite" })}
             onRemove={(member) => setChange({ kind: "remove", member })}
-            onHandOver={(member) => setChange({ kind: "handOver", member })}
+            onTransferOwnership={(member) => setChange({ kind: "handOver", member })}
           />
         )}
-        <RoomKeeping room={room} />
-        {isLookedAfter(room) && <Webhooks room={room} />}
-        {isLookedAfter(room) && <Listeners room={room} />}
-        {!room.peer && !isLookedAfter(room) && <ListenersNotice room={room} />}
-        <SaveRoom room={room} />
+        <RoomRetention room={room} />
+        {canManage(room) && <IncomingWebhooks room={room} />}
+        {canManage(room) && <OutgoingWebhooks room={room} />}
+        {!room.peer && !canManage(room) && <OutgoingWebhooksNotice room={room} />}
+        <RoomArchiveButton room={room} />
         {room.roomType !== "direct" && <Actions room={room} onChoose={setChange} />}
       </div>
-      {change !== null && <Managing room={room} change={change} onClose={() => setChange(null)} />}
+      {change !== null && (
+        <RoomActionDialog room={room} change={change} onClose={() => setChange(null)} />
+      )}
     </>
   );
 }
 
 /** Whether this person looks after the room. */
-function isLookedAfter(room: Room): boolean {
+function canManage(room: Room): boolean {
   return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
 }
 
@@ -102,14 +107,14 @@ function Actions({
   onChoose,
 }: {
   readonly room: Room;
-  readonly onChoose: (change: Change) => void;
+  readonly onChoose: (change: RoomAction) => void;
 }) {
   const t = useT();
   const chat = useChat();
   const archiving = useAction();
   return (
     <div className="flex flex-wrap gap-1 px-2.5 pt-3 pb-5">
-      {isLookedAfter(room) && (
+      {canManage(room) && (
         <Button kind="quiet" onClick={() => onChoose({ kind: "rename" })} size="small">
           {t("manage.rename")}
         </Button>

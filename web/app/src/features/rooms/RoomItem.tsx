@@ -6,16 +6,16 @@ import { useChat, useChatState } from "../../chat/context";
 import { isMuted, useName, useOnline, useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
-import { Faces } from "../../ui/AvatarStack";
+import { AvatarStack } from "../../ui/AvatarStack";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
-import { CHOICE } from "../../ui/listNavigation";
-import { person } from "../../ui/userColor";
+import { LIST_ITEM } from "../../ui/listNavigation";
+import { userColor } from "../../ui/userColor";
 import { usePreview } from "../messages/preview";
-import { StatusSign } from "../users/UserBadges";
+import { StatusBadge } from "../users/UserBadges";
 
 /** A line of the list: low on a desk, and easy to hit on a phone. */
-export const LINE =
+export const ROW_CLASSES =
   "relative flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base outline-offset-[-2px] md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /**
@@ -39,17 +39,17 @@ export const RoomItem = memo(function RoomItem({
   const mention = room.mentions?.[0];
   const muted = isMuted(room.notificationSettings);
   const draft = useHasDraft(room, open);
-  const item = useFacts(room);
+  const item = useLoadGroupMembers(room);
   const news = mention !== undefined || (room.unread > 0 && !open && !muted);
   return (
     <Link
-      {...CHOICE}
+      {...LIST_ITEM}
       to={routeTo(room)}
       {...(how && { how })}
       aria-current={open ? "page" : undefined}
       title={rail ? name : undefined}
       className={cx(
-        LINE,
+        ROW_CLASSES,
         rail && "md:justify-center md:px-0",
         open
           ? "text-ink md:bg-raise md:shadow-[inset_0_0_0_1px_var(--line)] md:[--around:var(--raise)]"
@@ -58,12 +58,12 @@ export const RoomItem = memo(function RoomItem({
       )}
     >
       <span ref={item} className="contents">
-        <Sign room={room} name={name} rail={rail} />
+        <RoomIcon room={room} name={name} rail={rail} />
       </span>
       <span className={rail ? "sr-only" : "min-w-0 flex-1"}>
         <span translate="no" className="flex gap-1.5">
           <bdi className="truncate">{name}</bdi>
-          {room.peer && <StatusSign userId={room.peer.userId} />}
+          {room.peer && <StatusBadge userId={room.peer.userId} />}
         </span>
         {news && room.unread > 0 && <Preview room={room} />}
       </span>
@@ -75,7 +75,11 @@ export const RoomItem = memo(function RoomItem({
       )}
       {news &&
         (mention ? (
-          <Caller userId={mention.userId ?? ""} count={room.unreadMentions ?? 0} rail={rail} />
+          <MentionAvatar
+            userId={mention.userId ?? ""}
+            count={room.unreadMentions ?? 0}
+            rail={rail}
+          />
         ) : (
           <Unread count={room.unread} rail={rail} />
         ))}
@@ -95,7 +99,7 @@ export function routeTo({ roomId, unread, mentions }: Room): Route {
 }
 
 /** Rooms on the screen are asked what the list does not tell. */
-function useFacts(room: Room) {
+function useLoadGroupMembers(room: Room) {
   const chat = useChat();
   const item = useRef<HTMLSpanElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a room is looked at once
@@ -106,7 +110,7 @@ function useFacts(room: Room) {
     }
     const observer = new IntersectionObserver((entries) => {
       if (entries.some((entry) => entry.isIntersecting)) {
-        chat.facts.want(room);
+        chat.groupMembers.request(room);
       }
     });
     observer.observe(link);
@@ -121,7 +125,7 @@ function useHasDraft(room: Room, open: boolean): boolean {
   return !open && chat.drafts.get(room.roomId).trim() !== "";
 }
 
-function Sign({
+function RoomIcon({
   room,
   name,
   rail,
@@ -144,7 +148,7 @@ function Sign({
     );
   }
   if (room.name === null) {
-    return <Company room={room} />;
+    return <GroupAvatars room={room} />;
   }
   if (rail) {
     return (
@@ -169,9 +173,9 @@ function Sign({
 }
 
 /** Who else is in a group that is called after them. */
-function Company({ room }: { readonly room: Room }) {
-  const ids = useChatState((state) => state.company.get(room.roomId));
-  const people = useChatState((state) => state.people);
+function GroupAvatars({ room }: { readonly room: Room }) {
+  const ids = useChatState((state) => state.groupMembers.get(room.roomId));
+  const users = useChatState((state) => state.users);
   if (ids === undefined || ids.length === 0) {
     return (
       <span aria-hidden="true" className="flex w-7 justify-center text-ink-faint md:w-5">
@@ -181,13 +185,13 @@ function Company({ room }: { readonly room: Room }) {
   }
   const shown = ids.slice(0, 2).map((userId) => ({
     userId,
-    displayName: people.get(userId)?.displayName ?? "…",
+    displayName: users.get(userId)?.displayName ?? "…",
   }));
-  return <Faces people={shown} className="[--around:var(--ground)]" />;
+  return <AvatarStack users={shown} className="[--around:var(--ground)]" />;
 }
 
 /** Whoever calls, by their face and in their colour. */
-function Caller({
+function MentionAvatar({
   userId,
   count,
   rail,
@@ -200,7 +204,7 @@ function Caller({
   const name = useName(userId);
   return (
     <span
-      {...person(userId)}
+      {...userColor(userId)}
       className={cx(
         "tabular inline-flex shrink-0 items-center gap-1 rounded-full bg-face text-xs leading-none font-bold text-white",
         rail ? "absolute right-0 bottom-0" : "py-0.5 pr-1.75 pl-0.5",

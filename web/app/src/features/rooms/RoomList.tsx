@@ -5,13 +5,13 @@ import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
 import type { CreateKind } from "./CreateRoomDialog";
-import { LINE, RoomItem } from "./RoomItem";
+import { ROW_CLASSES, RoomItem } from "./RoomItem";
 import type { Sections } from "./roomOrder";
 
-const MoreRooms = later(() => import("./MoreRooms"));
+const MoreRooms = lazyComponent(() => import("./MoreRooms"));
 
 /** The rooms in their sections, each room in one line. */
 export function RoomList({
@@ -60,10 +60,10 @@ export function RoomList({
             onAdd={() => onCreate("browse")}
           >
             {rooms.channels.length === 0 && rooms.unread.length === 0 && (
-              <First onPress={() => onCreate("browse")}>
+              <EmptyList onPress={() => onCreate("browse")}>
                 <Compass strokeWidth={1.75} aria-hidden="true" />
                 <span>{t("sidebar.browse")}</span>
-              </First>
+              </EmptyList>
             )}
           </Section>
           <Section
@@ -74,10 +74,10 @@ export function RoomList({
             onAdd={() => onCreate("direct")}
           >
             {rooms.directs.length === 0 && rooms.unread.length === 0 && (
-              <First onPress={() => onCreate("direct")}>
+              <EmptyList onPress={() => onCreate("direct")}>
                 <Plus strokeWidth={1.75} aria-hidden="true" />
                 <span>{t("sidebar.directs.add")}</span>
-              </First>
+              </EmptyList>
             )}
           </Section>
         </>
@@ -148,7 +148,7 @@ function Section({
 }
 
 /** What can be done where there is nothing yet. */
-function First({
+function EmptyList({
   onPress,
   children,
 }: {
@@ -160,7 +160,7 @@ function First({
       type="button"
       onClick={onPress}
       className={cx(
-        LINE,
+        ROW_CLASSES,
         "text-ink-soft hover:bg-wash [&>svg]:mx-0.5 [&>svg]:size-6 md:[&>svg]:size-4",
       )}
     >

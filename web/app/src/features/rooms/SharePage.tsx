@@ -1,11 +1,11 @@
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
-import { forgetShared, sharedText } from "../../browser/shareTarget";
+import { clearSharedText, sharedText } from "../../browser/shareTarget";
 import { useChat, useChatState } from "../../chat/context";
 import { roomName } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
 import { useT } from "../../i18n/i18n";
-import { match } from "../../text/fold";
+import { matchRank } from "../../text/fold";
 import { Page } from "../../ui/Page";
 import { RoomItem } from "./RoomItem";
 
@@ -16,11 +16,13 @@ export default function SharePage() {
   const rooms = useChatState((state) => state.rooms);
   const [query, setQuery] = useState("");
   const text = useMemo(sharedText, []);
-  const shown = byActivity(rooms).filter((room) => match(roomName(room, t), query) !== undefined);
+  const shown = byActivity(rooms).filter(
+    (room) => matchRank(roomName(room, t), query) !== undefined,
+  );
   const choose = (roomId: string) => {
     const draft = chat.drafts.get(roomId);
     chat.drafts.put(roomId, draft.trim() === "" ? text : `${draft}\n${text}`);
-    forgetShared();
+    clearSharedText();
     navigate({ page: "room", roomId }, "replace");
   };
   return (

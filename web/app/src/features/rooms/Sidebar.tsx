@@ -9,50 +9,50 @@ import { byActivity, nextRoom, nextUnread } from "../../chat/store/rooms";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/lazy";
-import { useChoices } from "../../ui/listNavigation";
+import { lazyComponent } from "../../ui/lazy";
+import { useListNavigation } from "../../ui/listNavigation";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
-import { onCommands } from "../../ui/shortcuts";
+import { onShortcuts } from "../../ui/shortcuts";
 import type { CreateKind } from "./CreateRoomDialog";
 import { routeTo } from "./RoomItem";
 import { RoomList } from "./RoomList";
-import { NOWHERE, place, type Sections, sections } from "./roomOrder";
+import { EMPTY_ORDER, orderRooms, type Sections, toSections } from "./roomOrder";
 
-const BrowseDialog = later(() => import("./BrowseChannelsDialog"));
-const CreateDialog = later(() => import("./CreateRoomDialog"));
+const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));
+const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
 
 /** Every room of the person in one list, the search, and at its foot the way to themselves. */
 export function Sidebar({
   openRoomId,
   rail,
   searchSlot,
-  placesSlot,
-  offerSlot,
+  linksSlot,
+  promptSlot,
   emptySlot,
-  footSlot,
+  footerSlot,
 }: {
   readonly openRoomId: string | undefined;
   /** Folded, because something else needs the room. */
   readonly rail: boolean;
   readonly searchSlot: (rail: boolean) => ReactNode;
   /** Ways to what is no room, above them. */
-  readonly placesSlot: (rail: boolean) => ReactNode;
+  readonly linksSlot: (rail: boolean) => ReactNode;
   /** What may be offered once, above the rooms. */
-  readonly offerSlot?: ReactNode;
+  readonly promptSlot?: ReactNode;
   /** Where there is no room yet. */
   readonly emptySlot?: ReactNode;
-  readonly footSlot: (rail: boolean) => ReactNode;
+  readonly footerSlot: (rail: boolean) => ReactNode;
 }) {
   const t = useT();
   const team = useTeamName((state) => state.name);
   const [dialog, setDialog] = useState<CreateKind | "browse" | null>(null);
   const rooms = useSections(openRoomId);
   const all = useMemo(() => [...rooms.unread, ...rooms.channels, ...rooms.directs], [rooms]);
-  const choices = useChoices<HTMLElement>();
+  const choices = useListNavigation<HTMLElement>();
   useEffect(() => {
     const go = (next: (typeof all)[number] | undefined) =>
       next !== undefined && navigate(routeTo(next));
-    return onCommands({
+    return onShortcuts({
       previousRoom: () => go(nextRoom(all, openRoomId, -1)),
       nextRoom: () => go(nextRoom(all, openRoomId, 1)),
       previousUnread: () => go(nextUnread(all, openRoomId, -1)),
@@ -97,19 +97,22 @@ export function Sidebar({
           emptySlot={emptySlot}
           beforeSlot={
             <>
-              {placesSlot(rail)}
-              {!rail && offerSlot}
+              {linksSlot(rail)}
+              {!rail && promptSlot}
             </>
           }
         />
-        {footSlot(rail)}
+        {footerSlot(rail)}
       </nav>
       <Suspense>
         {dialog === "browse" && (
-          <BrowseDialog onCreate={() => setDialog("channel")} onClose={() => setDialog(null)} />
+          <BrowseChannelsDialog
+            onCreate={() => setDialog("channel")}
+            onClose={() => setDialog(null)}
+          />
         )}
         {dialog !== null && dialog !== "browse" && (
-          <CreateDialog kind={dialog} onClose={() => setDialog(null)} />
+          <CreateRoomDialog kind={dialog} onClose={() => setDialog(null)} />
         )}
       </Suspense>
     </div>
@@ -148,14 +151,14 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
 function useSections(openRoomId: string | undefined): Sections {
   const rooms = useChatState((state) => state.rooms);
   const language = useLanguage((state) => state.language);
-  const places = useRef(NOWHERE);
+  const places = useRef(EMPTY_ORDER);
   return useMemo(() => {
     const own = byActivity(rooms);
-    places.current = place(places.current, own, {
+    places.current = orderRooms(places.current, own, {
       openRoomId,
-      isCalled: (roomId) => !!rooms.get(roomId)?.unreadMentions,
+      isMentioned: (roomId) => !!rooms.get(roomId)?.unreadMentions,
       isMuted: (roomId) => isMuted(rooms.get(roomId)?.notificationSettings),
     });
-    return sections(own, places.current, language);
+    return toSections(own, places.current, language);
   }, [rooms, openRoomId, language]);
 }

@@ -3,20 +3,20 @@ import { type ReactNode, Suspense, useEffect, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { later } from "../../ui/lazy";
-import { Spirit } from "../../ui/Mascot";
+import { lazyComponent } from "../../ui/lazy";
+import { Mascot } from "../../ui/Mascot";
 
-const BrowseDialog = later(() => import("./BrowseChannelsDialog"));
-const CreateDialog = later(() => import("./CreateRoomDialog"));
+const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));
+const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
 
 /**
  * Where no conversation is open: what to do next. `aloneSlot` is for the first one on a new server.
  */
-export function Welcome({ aloneSlot }: { readonly aloneSlot: ReactNode }) {
+export function Welcome({ onlyUserSlot }: { readonly onlyUserSlot: ReactNode }) {
   const t = useT();
   const hasRooms = useChatState((state) => state.rooms.size > 0);
   const ready = useChatState((state) => state.roomsStatus === "ready");
-  const alone = useIsAlone(ready && !hasRooms);
+  const alone = useIsOnlyUser(ready && !hasRooms);
   const [opened, setOpened] = useState<"channel" | "direct" | "browse" | null>(null);
   if (!ready) {
     return null;
@@ -26,7 +26,7 @@ export function Welcome({ aloneSlot }: { readonly aloneSlot: ReactNode }) {
   }
   return (
     <Greeting title={t("app.tagline")} hint={t(alone ? "welcome.alone" : "welcome.hint")}>
-      {alone && <div className="mt-6">{aloneSlot}</div>}
+      {alone && <div className="mt-6">{onlyUserSlot}</div>}
       <div className="mt-4 flex flex-wrap justify-center gap-1.5">
         {!alone && (
           <>
@@ -44,9 +44,12 @@ export function Welcome({ aloneSlot }: { readonly aloneSlot: ReactNode }) {
       </div>
       <Suspense>
         {opened === "browse" ? (
-          <BrowseDialog onCreate={() => setOpened("channel")} onClose={() => setOpened(null)} />
+          <BrowseChannelsDialog
+            onCreate={() => setOpened("channel")}
+            onClose={() => setOpened(null)}
+          />
         ) : (
-          opened && <CreateDialog kind={opened} onClose={() => setOpened(null)} />
+          opened && <CreateRoomDialog kind={opened} onClose={() => setOpened(null)} />
         )}
       </Suspense>
     </Greeting>
@@ -64,7 +67,7 @@ function Greeting({
 }) {
   return (
     <div className="m-auto flex w-full max-w-[36rem] flex-col items-center px-5 py-6 text-center">
-      <Spirit className="h-auto w-50 max-w-[70%]" />
+      <Mascot className="h-auto w-50 max-w-[70%]" />
       <h2 className="mt-1 text-xl font-bold md:text-3xl md:leading-snug">{title}</h2>
       <p className="phrases mt-2 text-body leading-relaxed text-ink-soft">{hint}</p>
       {children}
@@ -73,13 +76,13 @@ function Greeting({
 }
 
 /** Whether there is nobody else on this server; false until that is known. */
-function useIsAlone(asked: boolean): boolean {
+function useIsOnlyUser(requested: boolean): boolean {
   const { api } = useChat().client;
-  const [people, setPeople] = useState<readonly User[]>([]);
+  const [users, setUsers] = useState<readonly User[]>([]);
   useEffect(() => {
-    if (asked) {
-      api.findUsers("", { limit: 2 }).then(setPeople, () => undefined);
+    if (requested) {
+      api.findUsers("", { limit: 2 }).then(setUsers, () => undefined);
     }
-  }, [api, asked]);
-  return people.length === 1;
+  }, [api, requested]);
+  return users.length === 1;
 }

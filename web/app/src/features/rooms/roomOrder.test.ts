@@ -1,8 +1,18 @@
 import { expect, test } from "vitest";
 import { room } from "../../../test/values";
-import { type Facts, NOWHERE, type Places, place, sections } from "./roomOrder";
+import {
+  EMPTY_ORDER,
+  type OrderContext,
+  orderRooms,
+  type RoomOrder,
+  toSections,
+} from "./roomOrder";
 
-const CALM: Facts = { openRoomId: undefined, isCalled: () => false, isMuted: () => false };
+const CALM: OrderContext = {
+  openRoomId: undefined,
+  isMentioned: () => false,
+  isMuted: () => false,
+};
 
 function at(minute: number) {
   const timestamp = new Date(Date.UTC(2026, 0, 15, 3, minute)).toISOString();
@@ -16,48 +26,55 @@ const mei = room({ roomId: "mei", roomType: "direct", name: null, ...at(4) });
 const few = room({ roomId: "few", roomType: "group", name: null, ...at(9) });
 const rooms = [general, tea, ken, mei, few];
 
-function shown(places: Places, of = rooms) {
-  const { unread, channels, directs } = sections(of, places, "en");
+function shown(places: RoomOrder, of = rooms) {
+  const { unread, channels, directs } = toSections(of, places, "en");
   return [unread, channels, directs].map((section) => section.map(({ roomId }) => roomId));
 }
 
-const read = (one: (typeof rooms)[number]) => ({ ...one, unread: 0 });
+const read = (room: (typeof rooms)[number]) => ({ ...room, unread: 0 });
 
 test("unread rooms come first: who calls, then direct talks, then the newest", () => {
-  const places = place(NOWHERE, rooms, { ...CALM, isCalled: (id) => id === "general" });
+  const places = orderRooms(EMPTY_ORDER, rooms, { ...CALM, isMentioned: (id) => id === "general" });
 
   expect(shown(places)).toEqual([["general", "ken", "tea"], [], ["few", "mei"]]);
 });
 
 test("a room that is read stays until the next one is opened", () => {
-  const opened = place(place(NOWHERE, rooms, CALM), rooms, { ...CALM, openRoomId: "ken" });
-  const after = rooms.map((one) => (one.roomId === "ken" ? read(one) : one));
-  const looking = place(opened, after, { ...CALM, openRoomId: "ken" });
+  const opened = orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, {
+    ...CALM,
+    openRoomId: "ken",
+  });
+  const after = rooms.map((room) => (room.roomId === "ken" ? read(room) : room));
+  const looking = orderRooms(opened, after, { ...CALM, openRoomId: "ken" });
   expect(shown(looking, after)[0]).toEqual(["ken", "tea", "general"]);
 
-  const next = place(looking, after, { ...CALM, openRoomId: "mei" });
+  const next = orderRooms(looking, after, { ...CALM, openRoomId: "mei" });
   expect(shown(next, after)).toEqual([["tea", "general"], [], ["few", "mei", "ken"]]);
 });
 
 test("a room that is read on another device leaves the unread section at once", () => {
-  const after = rooms.map((one) => (one.roomId === "tea" ? read(one) : one));
+  const after = rooms.map((room) => (room.roomId === "tea" ? read(room) : room));
 
-  expect(place(place(NOWHERE, rooms, CALM), after, CALM)).toEqual(place(NOWHERE, after, CALM));
+  expect(orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), after, CALM)).toEqual(
+    orderRooms(EMPTY_ORDER, after, CALM),
+  );
 });
 
 test("a room with an unread mention is unread even if its messages are read", () => {
   const calm = rooms.map(read);
-  const places = place(NOWHERE, calm, { ...CALM, isCalled: (id) => id === "tea" });
+  const places = orderRooms(EMPTY_ORDER, calm, { ...CALM, isMentioned: (id) => id === "tea" });
 
   expect(shown(places, calm)[0]).toEqual(["tea"]);
 });
 
 test("what arrives in the open room moves nothing", () => {
   const calm = rooms.map(read);
-  const before = place(NOWHERE, calm, { ...CALM, openRoomId: "mei" });
-  const busy = calm.map((one) => (one.roomId === "mei" ? { ...one, unread: 1, ...at(30) } : one));
+  const before = orderRooms(EMPTY_ORDER, calm, { ...CALM, openRoomId: "mei" });
+  const busy = calm.map((item) =>
+    item.roomId === "mei" ? { ...item, unread: 1, ...at(30) } : item,
+  );
 
-  expect(shown(place(before, busy, { ...CALM, openRoomId: "mei" }), busy)).toEqual(
+  expect(shown(orderRooms(before, busy, { ...CALM, openRoomId: "mei" }), busy)).toEqual(
     shown(before, calm),
   );
 });
@@ -65,29 +82,35 @@ test("what arrives in the open room moves nothing", () => {
 test("a muted room comes up only for who calls", () => {
   const muted = { ...CALM, isMuted: (id: string) => id === "tea" };
 
-  expect(shown(place(NOWHERE, rooms, muted))[1]).toEqual(["tea"]);
-  expect(shown(place(NOWHERE, rooms, { ...muted, isCalled: () => true }))[0]).toContain("tea");
+  expect(shown(orderRooms(EMPTY_ORDER, rooms, muted))[1]).toEqual(["tea"]);
+  expect(shown(orderRooms(EMPTY_ORDER, rooms, { ...muted, isMentioned: () => true }))[0]).toContain(
+    "tea",
+  );
 });
 
 test("a muted room goes back as soon as it is known to be muted", () => {
   const muted = { ...CALM, isMuted: (id: string) => id === "tea" };
 
-  expect(shown(place(place(NOWHERE, rooms, CALM), rooms, muted))[1]).toEqual(["tea"]);
+  expect(shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, muted))[1]).toEqual(["tea"]);
 });
 
 test("so does the one that is open, unless somebody called there", () => {
   const open = { ...CALM, openRoomId: "tea" };
   const muted = { ...open, isMuted: (id: string) => id === "tea" };
-  const called = { ...open, isCalled: (id: string) => id === "tea" };
-  const after = rooms.map((one) => (one.roomId === "tea" ? read(one) : one));
+  const called = { ...open, isMentioned: (id: string) => id === "tea" };
+  const after = rooms.map((room) => (room.roomId === "tea" ? read(room) : room));
 
-  expect(shown(place(place(NOWHERE, rooms, open), after, muted), after)[1]).toEqual(["tea"]);
-  expect(shown(place(place(NOWHERE, rooms, called), after, muted), after)[0]).toContain("tea");
+  expect(shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, open), after, muted), after)[1]).toEqual([
+    "tea",
+  ]);
+  expect(
+    shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, called), after, muted), after)[0],
+  ).toContain("tea");
 });
 
 test("placing twice is placing once", () => {
-  const facts = { ...CALM, openRoomId: "ken" };
-  const once = place(NOWHERE, rooms, facts);
+  const context = { ...CALM, openRoomId: "ken" };
+  const once = orderRooms(EMPTY_ORDER, rooms, context);
 
-  expect(place(once, rooms, facts)).toEqual(once);
+  expect(orderRooms(once, rooms, context)).toEqual(once);
 });

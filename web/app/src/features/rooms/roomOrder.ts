@@ -8,19 +8,23 @@ interface Rank {
 }
 
 /** Where every room stands, as it was when the room that is open was opened. */
-export interface Places {
+export interface RoomOrder {
   readonly openRoomId: string | undefined;
   readonly unread: ReadonlyMap<string, Rank>;
   /** The newest activity of each room, by which the rest is in order. */
   readonly activity: ReadonlyMap<string, string>;
 }
 
-export const NOWHERE: Places = { openRoomId: undefined, unread: new Map(), activity: new Map() };
+export const EMPTY_ORDER: RoomOrder = {
+  openRoomId: undefined,
+  unread: new Map(),
+  activity: new Map(),
+};
 
-export interface Facts {
+export interface OrderContext {
   readonly openRoomId: string | undefined;
   /** Whether somebody calls the person there. */
-  readonly isCalled: (roomId: string) => boolean;
+  readonly isMentioned: (roomId: string) => boolean;
   readonly isMuted: (roomId: string) => boolean;
 }
 
@@ -28,23 +32,27 @@ export interface Facts {
  * Puts each room in its place. Rooms enter and leave the unread section at once; whatever else would move waits
  * until the next room is opened, so that nothing moves under the eyes of who looks.
  */
-export function place(before: Places, rooms: readonly Room[], facts: Facts): Places {
-  const { openRoomId, isCalled, isMuted } = facts;
-  const anew = before.openRoomId !== openRoomId;
+export function orderRooms(
+  before: RoomOrder,
+  rooms: readonly Room[],
+  context: OrderContext,
+): RoomOrder {
+  const { openRoomId, isMentioned, isMuted } = context;
+  const fresh = before.openRoomId !== openRoomId;
   const unread = new Map<string, Rank>();
   const activity = new Map<string, string>();
   for (const room of rooms) {
     const { roomId } = room;
     const now = room.lastMessage?.timestamp ?? room.createdAt ?? "";
-    activity.set(roomId, anew ? now : (before.activity.get(roomId) ?? now));
-    const called = isCalled(roomId);
+    activity.set(roomId, fresh ? now : (before.activity.get(roomId) ?? now));
+    const called = isMentioned(roomId);
     const isNews = called || (room.unread > 0 && !isMuted(roomId));
     const isOpen = roomId === openRoomId;
     const was = before.unread.get(roomId);
     // Only the open room keeps its place once it has nothing unread.
     if (was && isOpen && (was.group === 0 || !isMuted(roomId))) {
       unread.set(roomId, was);
-    } else if (isNews && (!isOpen || anew)) {
+    } else if (isNews && (!isOpen || fresh)) {
       unread.set(roomId, {
         group: called ? 0 : room.roomType === "direct" ? 1 : 2,
         activity: now,
@@ -64,7 +72,7 @@ export interface Sections {
  * Unread rooms first: those that call, then direct talks, then the newest. Then channels and groups
  * with a name, by name; then people, and groups that are called after them, the latest talk first.
  */
-export function sections(rooms: readonly Room[], places: Places, language: string): Sections {
+export function toSections(rooms: readonly Room[], places: RoomOrder, language: string): Sections {
   const { compare } = new Intl.Collator(language, { numeric: true });
   const rank = (room: Room) => places.unread.get(room.roomId);
   const latest = (room: Room) => places.activity.get(room.roomId) ?? "";

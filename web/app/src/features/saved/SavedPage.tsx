@@ -4,8 +4,8 @@ import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
-import { FoundMessage } from "../messages/MessageListItem";
-import { ListedItems } from "../messages/ServerListView";
+import { MessageListItem } from "../messages/MessageListItem";
+import { ServerListView } from "../messages/ServerListView";
 
 /** What this person keeps for later. */
 export default function SavedPage() {
@@ -13,7 +13,7 @@ export default function SavedPage() {
   const chat = useChat();
   return (
     <Page title={t("saved.title")}>
-      <ListedItems
+      <ServerListView
         list={chat.saved.list}
         label={t("saved.title")}
         keyOf={({ messageId }) => messageId}
@@ -26,7 +26,7 @@ export default function SavedPage() {
         }
       >
         {(message) => (
-          <FoundMessage
+          <MessageListItem
             message={message}
             actionsSlot={
               <IconButton
@@ -38,7 +38,7 @@ export default function SavedPage() {
             }
           />
         )}
-      </ListedItems>
+      </ServerListView>
     </Page>
   );
 }

@@ -3,8 +3,8 @@ import { useChatState } from "../../chat/context";
 import { useDates } from "../../i18n/dates";
 import { type Translate, useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
-import { isSettled, isWhole, OFFERED, withFilter } from "./filters";
-import { type Part, without } from "./queryParser";
+import { isCommitted, isComplete, SUGGESTED_FILTERS, withFilter } from "./filters";
+import { type QueryTerm, withoutTerm } from "./queryParser";
 
 const CHIP =
   "inline-flex min-h-9 max-w-full items-center gap-1.5 rounded-full border px-3 text-fine md:min-h-7.5";
@@ -16,12 +16,12 @@ export function FilterChips({
   onWrite,
 }: {
   readonly text: string;
-  readonly parts: readonly Part[];
+  readonly parts: readonly QueryTerm[];
   readonly onWrite: (text: string) => void;
 }) {
   const t = useT();
-  const say = useMeaning(t);
-  const used = parts.filter((part) => isSettled(part, text));
+  const say = useFilterLabel(t);
+  const used = parts.filter((part) => isCommitted(part, text));
   const has = (filter: string, value?: string) =>
     used.some((part) => part.filter === filter && (value === undefined || part.value === value));
   return (
@@ -33,14 +33,14 @@ export function FilterChips({
           type="button"
           aria-pressed="true"
           title={text.slice(part.from, part.to)}
-          onClick={() => onWrite(without(text, part.from, part.to))}
+          onClick={() => onWrite(withoutTerm(text, part.from, part.to))}
           className={cx(CHIP, "border-ink bg-press font-semibold")}
         >
           <span className="truncate">{say(part)}</span>
           <X size={14} aria-hidden="true" className="shrink-0" />
         </button>
       ))}
-      {OFFERED.filter(({ filter, value }) => !has(filter, value)).map(
+      {SUGGESTED_FILTERS.filter(({ filter, value }) => !has(filter, value)).map(
         ({ filter, value, label }) => (
           <button
             key={label}
@@ -59,14 +59,14 @@ export function FilterChips({
 }
 
 /** Says what a filter means. */
-function useMeaning(t: Translate): (part: Part) => string {
-  const people = useChatState((state) => state.people);
+function useFilterLabel(t: Translate): (part: QueryTerm) => string {
+  const users = useChatState((state) => state.users);
   const dates = useDates();
-  const meaning = ({ filter, value }: Part): string => {
+  const meaning = ({ filter, value }: QueryTerm): string => {
     switch (filter) {
       case "from": {
         const username = value.replace(/^@/, "").toLowerCase();
-        const known = [...people.values()].find((one) => one.username.toLowerCase() === username);
+        const known = [...users.values()].find((user) => user.username.toLowerCase() === username);
         return t("search.is.from", { name: known?.displayName ?? value });
       }
       case "in":
@@ -75,8 +75,8 @@ function useMeaning(t: Translate): (part: Part) => string {
       case "before": {
         const [year, month, day] = value.split(/\D/).map(Number);
         const date = new Date(year ?? 0, (month ?? 1) - 1, day ?? 1);
-        const said = isWhole({ filter, value } as Part) ? dates.date(date) : value;
-        return t(`search.is.${filter}`, { date: said });
+        const text = isComplete({ filter, value } as QueryTerm) ? dates.date(date) : value;
+        return t(`search.is.${filter}`, { date: text });
       }
       case "has":
         return t(`search.has.${value.toLowerCase() as "file"}`);

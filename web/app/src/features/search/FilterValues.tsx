@@ -2,24 +2,24 @@ import type { User } from "@kodama/client";
 import { CalendarDays, File, Hash, Image, Link2, UsersRound } from "lucide-react";
 import { type ReactNode, useCallback, useId } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { roomName, searchedAs } from "../../chat/store/names";
+import { roomName, roomSearchTerm } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
 import { useSearch } from "../../requests/useSearch";
-import { match } from "../../text/fold";
+import { matchRank } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
-import { CHOICE } from "../../ui/listNavigation";
+import { LIST_ITEM } from "../../ui/listNavigation";
 import { DAYS, dayOf, daysAgo, withValue } from "./filters";
-import { KINDS, type Part } from "./queryParser";
+import { KINDS, type QueryTerm } from "./queryParser";
 
-const MOST = 6;
+const MAX_VALUES = 6;
 const ICONS = { file: File, image: Image, link: Link2 } as const;
 
 interface Values {
   /** What is written of it so far. */
-  readonly wanted: string;
+  readonly query: string;
   readonly onChoose: (value: string) => void;
 }
 
@@ -30,14 +30,14 @@ export function FilterValues({
   onWrite,
 }: {
   readonly text: string;
-  readonly part: Part;
+  readonly part: QueryTerm;
   readonly onWrite: (text: string) => void;
 }) {
   const t = useT();
   const id = useId();
   const { filter = "has", value } = part;
   const values = {
-    wanted: value.replace(/^[@#]/, ""),
+    query: value.replace(/^[@#]/, ""),
     onChoose: (chosen: string) => onWrite(withValue(text, part, chosen)),
   };
   return (
@@ -46,9 +46,9 @@ export function FilterValues({
         {t(`search.ask.${filter}`)}
       </h2>
       {filter === "from" ? (
-        <People {...values} />
+        <UserValues {...values} />
       ) : filter === "in" ? (
-        <Rooms {...values} />
+        <RoomValues {...values} />
       ) : filter === "has" ? (
         <ul>
           {KINDS.map((kind) => {
@@ -61,31 +61,31 @@ export function FilterValues({
           })}
         </ul>
       ) : (
-        <Days {...values} />
+        <DateValues {...values} />
       )}
     </section>
   );
 }
 
-function People({ wanted, onChoose }: Values) {
+function UserValues({ query, onChoose }: Values) {
   const chat = useChat();
   const rooms = useChatState((state) => state.rooms);
-  const known = useChatState((state) => state.people);
+  const known = useChatState((state) => state.users);
   const find = useCallback(
     async (name: string, signal: AbortSignal): Promise<readonly User[]> =>
-      name === "" ? [] : chat.people.find(name, { signal, limit: MOST }),
+      name === "" ? [] : chat.users.find(name, { signal, limit: MAX_VALUES }),
     [chat],
   );
-  const found = useSearch<User>(wanted, find);
+  const found = useSearch<User>(query, find);
   const partners = byActivity(rooms).flatMap(({ peer }) => (peer ? [peer] : []));
   const near = [...partners, ...known.values()].filter(
     ({ displayName, username }) =>
-      username !== "" && [displayName, username].some((name) => fits(name, wanted)),
+      username !== "" && [displayName, username].some((name) => matches(name, query)),
   );
-  const people = new Map([...near, ...found.items].map((user) => [user.userId, user]));
+  const users = new Map([...near, ...found.items].map((user) => [user.userId, user]));
   return (
     <ul aria-busy={found.searching && near.length === 0}>
-      {[...people.values()].slice(0, MOST).map((user) => (
+      {[...users.values()].slice(0, MAX_VALUES).map((user) => (
         <Value
           key={user.userId}
           sign={<Avatar id={user.userId} name={user.displayName} size="tiny" />}
@@ -99,20 +99,22 @@ function People({ wanted, onChoose }: Values) {
   );
 }
 
-function Rooms({ wanted, onChoose }: Values) {
+function RoomValues({ query, onChoose }: Values) {
   const t = useT();
   const chat = useChat();
   const rooms = useChatState((state) => state.rooms);
-  const company = useChatState((state) => state.company);
-  const known = useChatState((state) => state.people);
+  const groupMembers = useChatState((state) => state.groupMembers);
+  const known = useChatState((state) => state.users);
   const named = byActivity(rooms).flatMap((room) => {
-    const others = (company.get(room.roomId) ?? []).map((id) => known.get(id)?.displayName ?? "");
+    const others = (groupMembers.get(room.roomId) ?? []).map(
+      (id) => known.get(id)?.displayName ?? "",
+    );
     const name = roomName(room, t, others);
-    return fits(name, wanted) ? [{ room, name }] : [];
+    return matches(name, query) ? [{ room, name }] : [];
   });
   return (
     <ul>
-      {named.slice(0, MOST).map(({ room, name }) => (
+      {named.slice(0, MAX_VALUES).map(({ room, name }) => (
         <Value
           key={room.roomId}
           sign={
@@ -124,7 +126,7 @@ function Rooms({ wanted, onChoose }: Values) {
               <UsersRound size={17} />
             )
           }
-          onChoose={async () => onChoose(await searchedAs(chat, room))}
+          onChoose={async () => onChoose(await roomSearchTerm(chat, room))}
         >
           <bdi translate="no">{name}</bdi>
         </Value>
@@ -133,7 +135,7 @@ function Rooms({ wanted, onChoose }: Values) {
   );
 }
 
-function Days({ wanted, onChoose }: Values) {
+function DateValues({ query, onChoose }: Values) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
@@ -141,7 +143,7 @@ function Days({ wanted, onChoose }: Values) {
     <>
       <ul>
         {DAYS.map((day) => ({ ...day, date: daysAgo(day, today) }))
-          .filter(({ date }) => dayOf(date).startsWith(wanted))
+          .filter(({ date }) => dayOf(date).startsWith(query))
           .map(({ label, date }) => (
             <Value
               key={label}
@@ -180,7 +182,7 @@ function Value({
   return (
     <li>
       <button
-        {...CHOICE}
+        {...LIST_ITEM}
         type="button"
         onClick={onChoose}
         className="flex min-h-11 w-full items-center gap-3 rounded-lg px-2 text-left text-sm outline-offset-[-2px] hover:bg-press md:min-h-9"
@@ -199,6 +201,6 @@ function Value({
   );
 }
 
-function fits(name: string, wanted: string): boolean {
-  return match(name, wanted) !== undefined;
+function matches(name: string, query: string): boolean {
+  return matchRank(name, query) !== undefined;
 }

@@ -7,22 +7,22 @@ import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
-import { Choice } from "../../ui/SegmentedControl";
+import { SegmentedControl } from "../../ui/SegmentedControl";
 import { Spinner } from "../../ui/Spinner";
-import { Hit } from "./SearchHit";
+import { SearchHit } from "./SearchHit";
 
 /** How far below what is in sight the next page is asked for. */
-const AHEAD = "600px";
+const PRELOAD_MARGIN = "600px";
 
 /** The messages that say what is looked for, and more of them as somebody scrolls. */
-export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
+export function MessageResults({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
   const t = useT();
   const { search } = useChat();
   const state = useStore(search.store);
   const { messages, searching, failure, cursor, found, sort, incomplete } = state;
   useRooms(messages);
   const count = messages.length;
-  const said = t(cursor === undefined ? "search.count" : "search.count.more", { count });
+  const text = t(cursor === undefined ? "search.count" : "search.count.more", { count });
   const isNone = count === 0 && !searching && failure === null && found !== "";
   return (
     <section aria-label={t("search.messages")}>
@@ -31,7 +31,7 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
           ? ""
           : isNone
             ? t("search.count.none")
-            : said}
+            : text}
       </p>
       {incomplete && found !== "" && (
         <p role="status" className="py-1 text-sm text-ink-soft">
@@ -41,8 +41,8 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
       {count > 0 && (
         <>
           <div className="flex flex-wrap items-center justify-between gap-2 pt-4 pb-1">
-            <h2 className="text-sm font-semibold">{said}</h2>
-            <Choice
+            <h2 className="text-sm font-semibold">{text}</h2>
+            <SegmentedControl
               compact
               label={t("search.sort")}
               value={sort}
@@ -50,13 +50,13 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
                 { value: "newest", label: t("search.sort.newest") },
                 { value: "best", label: t("search.sort.best") },
               ]}
-              onChange={(next) => search.order(next)}
+              onChange={(next) => search.setSort(next)}
             />
           </div>
           <ul className="-mx-2">
             {messages.map((message) => (
               <li key={message.messageId}>
-                <Hit message={message} />
+                <SearchHit message={message} />
               </li>
             ))}
           </ul>
@@ -76,7 +76,7 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
         </div>
       )}
       {cursor !== undefined && !searching && failure === null && (
-        <More key={cursor} scroller={scroller} />
+        <NextPage key={cursor} scroller={scroller} />
       )}
     </section>
   );
@@ -105,7 +105,7 @@ function Failure({ failure }: { readonly failure: unknown }) {
 }
 
 /** Asks for the next page before somebody gets there, and when they ask for it. */
-function More({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
+function NextPage({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
   const t = useT();
   const { search } = useChat();
   const end = useRef<HTMLDivElement>(null);
@@ -114,15 +114,15 @@ function More({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }
       return;
     }
     const observer = new IntersectionObserver(
-      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && search.more(),
-      { root: scroller.current, rootMargin: AHEAD },
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && search.loadMore(),
+      { root: scroller.current, rootMargin: PRELOAD_MARGIN },
     );
     observer.observe(end.current);
     return () => observer.disconnect();
   }, [scroller, search]);
   return (
     <div ref={end} className="flex justify-center py-4">
-      <Button onClick={() => search.more()}>{t("app.more")}</Button>
+      <Button onClick={() => search.loadMore()}>{t("app.more")}</Button>
     </div>
   );
 }
@@ -131,9 +131,9 @@ function More({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }
 function useRooms(messages: readonly { readonly roomId: string }[]): void {
   const chat = useChat();
   useEffect(() => {
-    const { rooms, absent } = chat.store.getState();
+    const { rooms, missingRooms } = chat.store.getState();
     for (const roomId of new Set(messages.map((message) => message.roomId))) {
-      if (!rooms.has(roomId) && !absent.has(roomId)) {
+      if (!rooms.has(roomId) && !missingRooms.has(roomId)) {
         void chat.rooms.loadOne(roomId);
       }
     }

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button, IconButton } from "../../ui/Button";
-import { CHOICE } from "../../ui/listNavigation";
+import { LIST_ITEM } from "../../ui/listNavigation";
 
 /** What this person looked for last, while they have written nothing yet. */
 export function RecentSearches({ onChoose }: { readonly onChoose: (text: string) => void }) {
@@ -24,7 +24,7 @@ export function RecentSearches({ onChoose }: { readonly onChoose: (text: string)
             {texts.map((text) => (
               <li key={text} className="flex items-center rounded-lg hover:bg-wash">
                 <button
-                  {...CHOICE}
+                  {...LIST_ITEM}
                   type="button"
                   onClick={() => onChoose(text)}
                   className="flex min-h-11 min-w-0 flex-1 items-center gap-3 rounded-lg px-2 text-left text-sm outline-offset-[-2px] md:min-h-9"

@@ -8,12 +8,12 @@ import { byActivity } from "../../chat/store/rooms";
 import { type Translate, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
-import { match } from "../../text/fold";
+import { matchRank } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
-import { CHOICE } from "../../ui/listNavigation";
+import { LIST_ITEM } from "../../ui/listNavigation";
 import { ErrorNotice } from "../../ui/Notice";
-import { BotSign } from "../users/UserBadges";
+import { AccountBadge } from "../users/UserBadges";
 
 /** One of the person's own rooms, in a line. */
 export type RoomSlot = ComponentType<{
@@ -22,25 +22,25 @@ export type RoomSlot = ComponentType<{
   readonly how: "replace";
 }>;
 
-const LINE =
+const ROW_CLASSES =
   "flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base text-ink-soft outline-offset-[-2px] hover:bg-wash md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /** In sight at first, so that messages are too. */
-const FEW = 5;
+const COLLAPSED_COUNT = 5;
 
 /**
  * Whose name answers: the person's own rooms at once, then people and channels of the server. Who goes to
  * one has only switched: the browser's Back leads to where they were before.
  */
-export function SearchRooms({ query, Room }: { readonly query: string; readonly Room: RoomSlot }) {
+export function RoomResults({ query, Room }: { readonly query: string; readonly Room: RoomSlot }) {
   const t = useT();
   const chat = useChat();
   const { api } = chat.client;
   const selfId = useChatState((state) => state.self.userId);
   const opening = useAction();
-  const findPeople = useCallback(
+  const findUsers = useCallback(
     (text: string, signal: AbortSignal) =>
-      chat.people.find(text.replace(/^@/, ""), { signal, limit: 20 }),
+      chat.users.find(text.replace(/^@/, ""), { signal, limit: 20 }),
     [chat],
   );
   const findChannels = useCallback(
@@ -52,12 +52,12 @@ export function SearchRooms({ query, Room }: { readonly query: string; readonly 
     [chat],
   );
   const more = useSearch<Room>(query, findRooms);
-  const people = useSearch<User>(query, findPeople);
+  const users = useSearch<User>(query, findUsers);
   const channels = useSearch<Channel>(query, findChannels);
 
-  const own = useOwn(query.replace(/^[#@]/, ""), t);
+  const own = useMatchingRooms(query.replace(/^[#@]/, ""), t);
   const listed = new Set([selfId, ...own.flatMap((room) => room.peer?.userId ?? [])]);
-  const others = people.items.filter((user) => !listed.has(user.userId));
+  const others = users.items.filter((user) => !listed.has(user.userId));
   const joinable = channels.items.filter((channel) => !channel.joined);
 
   const openDirect = (user: User) =>
@@ -69,31 +69,31 @@ export function SearchRooms({ query, Room }: { readonly query: string; readonly 
   return (
     <section
       aria-label={t("search.places")}
-      aria-busy={more.searching || people.searching || channels.searching}
+      aria-busy={more.searching || users.searching || channels.searching}
     >
       {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-      <Lines title={t("search.yours")} items={own}>
+      <ResultGroup title={t("search.yours")} items={own}>
         {(room) => (
           <li key={room.roomId}>
             <Room room={room} open={false} how="replace" />
           </li>
         )}
-      </Lines>
-      <Lines title={t("search.people")} items={others}>
+      </ResultGroup>
+      <ResultGroup title={t("search.people")} items={others}>
         {(user) => (
           <li key={user.userId}>
-            <PersonLine user={user} onChoose={() => openDirect(user)} />
+            <UserRow user={user} onChoose={() => openDirect(user)} />
           </li>
         )}
-      </Lines>
-      <Lines title={t("search.channels")} items={joinable}>
+      </ResultGroup>
+      <ResultGroup title={t("search.channels")} items={joinable}>
         {({ roomId, name, membersCount }) => (
           <li key={roomId}>
             <button
-              {...CHOICE}
+              {...LIST_ITEM}
               type="button"
               onClick={() => navigate({ page: "room", roomId }, "replace")}
-              className={LINE}
+              className={ROW_CLASSES}
             >
               <span aria-hidden="true" className="flex w-7 shrink-0 justify-center md:w-5">
                 <Hash size={17} strokeWidth={1.75} className="text-ink-faint" />
@@ -107,21 +107,23 @@ export function SearchRooms({ query, Room }: { readonly query: string; readonly 
             </button>
           </li>
         )}
-      </Lines>
+      </ResultGroup>
     </section>
   );
 }
 
 /** The rooms whose names answer; those that begin with it first: that is what Enter takes. */
-function useOwn(wanted: string, t: Translate): readonly Room[] {
+function useMatchingRooms(requested: string, t: Translate): readonly Room[] {
   const rooms = useChatState((state) => state.rooms);
-  const company = useChatState((state) => state.company);
-  const known = useChatState((state) => state.people);
+  const groupMembers = useChatState((state) => state.groupMembers);
+  const known = useChatState((state) => state.users);
   return byActivity(rooms)
     .map((room) => {
-      const others = (company.get(room.roomId) ?? []).map((id) => known.get(id)?.displayName ?? "");
+      const others = (groupMembers.get(room.roomId) ?? []).map(
+        (id) => known.get(id)?.displayName ?? "",
+      );
       const names = [roomName(room, t, others), room.peer?.username ?? ""];
-      return { room, how: Math.min(...names.map((name) => match(name, wanted) ?? 9)) };
+      return { room, how: Math.min(...names.map((name) => matchRank(name, requested) ?? 9)) };
     })
     .filter(({ how }) => how < 9)
     .sort((a, b) => a.how - b.how)
@@ -130,7 +132,7 @@ function useOwn(wanted: string, t: Translate): readonly Room[] {
 }
 
 /** A list under its title, of which a few are shown until somebody wants all. */
-function Lines<T>({
+function ResultGroup<T>({
   title,
   items,
   children,
@@ -147,8 +149,8 @@ function Lines<T>({
   return (
     <>
       <h2 className="pt-2 pb-1 text-sm font-semibold">{title}</h2>
-      <ul className="-mx-2">{items.slice(0, all ? undefined : FEW).map(children)}</ul>
-      {!all && items.length > FEW && (
+      <ul className="-mx-2">{items.slice(0, all ? undefined : COLLAPSED_COUNT).map(children)}</ul>
+      {!all && items.length > COLLAPSED_COUNT && (
         <Button kind="quiet" size="small" onClick={() => setAll(true)} className="-mx-2">
           {t("search.all", { count: items.length })}
         </Button>
@@ -157,16 +159,16 @@ function Lines<T>({
   );
 }
 
-function PersonLine({ user, onChoose }: { readonly user: User; readonly onChoose: () => void }) {
+function UserRow({ user, onChoose }: { readonly user: User; readonly onChoose: () => void }) {
   const online = useOnline(user.userId);
   return (
-    <button {...CHOICE} type="button" onClick={onChoose} className={LINE}>
+    <button {...LIST_ITEM} type="button" onClick={onChoose} className={ROW_CLASSES}>
       <Avatar id={user.userId} name={user.displayName} size="tiny" online={online} />
       <span className="flex min-w-0 flex-1 items-baseline gap-1.5">
         <bdi translate="no" className="truncate">
           {user.displayName}
         </bdi>
-        <BotSign userId={user.userId} />
+        <AccountBadge userId={user.userId} />
       </span>
       <span translate="no" className="max-w-1/2 truncate text-xs text-ink-faint">
         {`@${user.username}`}

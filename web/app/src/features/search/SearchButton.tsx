@@ -4,7 +4,7 @@ import { navigate, useRoute } from "../../browser/router";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
-import { onCommands } from "../../ui/shortcuts";
+import { onShortcuts } from "../../ui/shortcuts";
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 
@@ -15,7 +15,7 @@ export function SearchButton({ folded }: { readonly folded: boolean }) {
   const here = useRoute().page === "search";
   useEffect(
     () =>
-      onCommands({
+      onShortcuts({
         search: () => {
           if (here) {
             return false; // The field there hears it.

@@ -7,17 +7,17 @@ import { useName, useRoomTitle } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
-import { readingOf, useReader } from "../../markdown/parse";
+import { parseWithSource, useParser } from "../../markdown/parse";
 import { Avatar } from "../../ui/Avatar";
 import { Link } from "../../ui/Link";
-import { READING } from "../../ui/listNavigation";
-import { person } from "../../ui/userColor";
+import { READABLE_ITEM } from "../../ui/listNavigation";
+import { userColor } from "../../ui/userColor";
 import { routeOf } from "../messages/navigation";
 import { useDisplayNames } from "./displayNames";
-import { named, type Piece, passage } from "./highlight";
+import { type Fragment, highlightedName, highlightedSnippet } from "./highlight";
 
 /** A found message: who wrote it, where and when, and what was looked for in what is around it. */
-export const Hit = memo(function Hit({ message }: { readonly message: FoundMessage }) {
+export const SearchHit = memo(function Hit({ message }: { readonly message: FoundMessage }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
@@ -33,16 +33,16 @@ export const Hit = memo(function Hit({ message }: { readonly message: FoundMessa
       ? []
       : (files ?? []).flatMap(({ name: file }, i) => [
           ...(i === 0 ? [] : [{ text: ", ", isMatch: false }]),
-          ...named(file, found),
+          ...highlightedName(file, found),
         ]);
   const keep = () => {
     search.recent.add(search.store.getState().text);
-    search.left = { top: 0, messageId };
+    search.scrollPosition = { top: 0, messageId };
   };
   return (
     <Link
-      {...READING}
-      {...person(userId)}
+      {...READABLE_ITEM}
+      {...userColor(userId)}
       to={routeOf(message)}
       data-message={messageId}
       onFocus={keep}
@@ -55,7 +55,7 @@ export const Hit = memo(function Hit({ message }: { readonly message: FoundMessa
           {name}
         </bdi>
         <span className="min-w-0 truncate">
-          {room && <Where room={room} isTheirs={room.peer?.userId === userId} />}
+          {room && <HitLocation room={room} isTheirs={room.peer?.userId === userId} />}
           {threadSeq !== undefined && <span>{` · ${t("thread.title")}`}</span>}
         </span>
         <time
@@ -67,12 +67,12 @@ export const Hit = memo(function Hit({ message }: { readonly message: FoundMessa
         </time>
       </span>
       <span className="min-w-0">
-        <Words message={message} />
+        <HitText message={message} />
         {names.length > 0 && (
           <span translate="no" className="flex items-center gap-1.5 text-fine text-ink-faint">
             <Paperclip size={14} aria-hidden="true" className="shrink-0" />
             <span className="truncate">
-              <Marked pieces={names} />
+              <Highlighted pieces={names} />
             </span>
           </span>
         )}
@@ -82,29 +82,29 @@ export const Hit = memo(function Hit({ message }: { readonly message: FoundMessa
 });
 
 /** What somebody wrote in a direct talk stands where their name says. */
-function Where({ room, isTheirs }: { readonly room: Room; readonly isTheirs: boolean }) {
+function HitLocation({ room, isTheirs }: { readonly room: Room; readonly isTheirs: boolean }) {
   const t = useT();
   const title = useRoomTitle(room);
   return isTheirs ? <span>{t("sidebar.directs")}</span> : <bdi translate="no">{title}</bdi>;
 }
 
-function Words({ message }: { readonly message: FoundMessage }) {
-  const reader = useReader();
+function HitText({ message }: { readonly message: FoundMessage }) {
+  const reader = useParser();
   const shown = useDisplayNames(message);
   // biome-ignore lint/correctness/useExhaustiveDependencies: read anew once it can be
-  const pieces = useMemo(() => passage(shown, readingOf), [shown, reader]);
+  const pieces = useMemo(() => highlightedSnippet(shown, parseWithSource), [shown, reader]);
   return (
     <span
       dir="auto"
       lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(message.content) ? "ja" : undefined}
       className="line-clamp-3 text-body wrap-anywhere"
     >
-      <Marked pieces={pieces} />
+      <Highlighted pieces={pieces} />
     </span>
   );
 }
 
-function Marked({ pieces }: { readonly pieces: readonly Piece[] }) {
+function Highlighted({ pieces }: { readonly pieces: readonly Fragment[] }) {
   return pieces.map(({ text, isMatch }, i) => {
     const key = i;
     return isMatch ? (

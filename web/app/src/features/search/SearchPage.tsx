@@ -2,17 +2,17 @@ import { ArrowLeft, Search, X } from "lucide-react";
 import { Suspense, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { before, navigate } from "../../browser/router";
+import { navigate, previousRoute } from "../../browser/router";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { isComposing } from "../../ui/composing";
 import { Loading } from "../../ui/Loading";
-import { later } from "../../ui/lazy";
-import { useChoices } from "../../ui/listNavigation";
-import { onCommands } from "../../ui/shortcuts";
+import { lazyComponent } from "../../ui/lazy";
+import { useListNavigation } from "../../ui/listNavigation";
+import { onShortcuts } from "../../ui/shortcuts";
 import type { RoomSlot } from "./RoomResults";
 
-const SearchResults = later(() => import("./SearchResults"));
+const SearchResults = lazyComponent(() => import("./SearchResults"));
 
 /**
  * One field for people, conversations and messages. It is there at once, so that nothing is lost of what
@@ -23,21 +23,21 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
   const { search } = useChat();
   const text = useStore(search.store, (state) => state.text);
   const field = useRef<HTMLInputElement>(null);
-  const choices = useChoices<HTMLElement>();
+  const choices = useListNavigation<HTMLElement>();
   const [caret, setCaret] = useState(text.length);
-  const leave = () => navigate(before(), "up");
+  const leave = () => navigate(previousRoute(), "up");
 
   useLayoutEffect(() => {
-    if (search.left === null) {
+    if (search.scrollPosition === null) {
       field.current?.focus();
     }
   }, [search]);
-  useEffect(() => onCommands({ search: () => field.current?.select() }), []);
+  useEffect(() => onShortcuts({ search: () => field.current?.select() }), []);
 
   /** Something else than a key has changed the text: writing goes on at its end. */
   const write = (next: string) => {
     flushSync(() => {
-      search.write(next);
+      search.setText(next);
       setCaret(next.length);
     });
     field.current?.focus();
@@ -78,10 +78,10 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
             aria-label={t("search.field")}
             placeholder={t("search.field")}
             onChange={({ target, nativeEvent }) => {
-              search.write(target.value, (nativeEvent as InputEvent).isComposing);
+              search.setText(target.value, (nativeEvent as InputEvent).isComposing);
               setCaret(target.selectionStart ?? target.value.length);
             }}
-            onCompositionEnd={({ currentTarget }) => search.write(currentTarget.value)}
+            onCompositionEnd={({ currentTarget }) => search.setText(currentTarget.value)}
             onSelect={({ currentTarget }) =>
               setCaret(currentTarget.selectionStart ?? currentTarget.value.length)
             }

@@ -2,14 +2,14 @@ import { useLayoutEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { isDesk } from "../../ui/focus";
+import { hasKeyboard } from "../../ui/focus";
 import { FilterChips } from "./FilterChips";
 import { FilterValues } from "./FilterValues";
 import { filterAt } from "./filters";
-import { FoundMessages } from "./MessageResults";
-import { isTooLong, MAX_QUERY, partsOf, wantedOf } from "./queryParser";
+import { MessageResults } from "./MessageResults";
+import { isTooLong, MAX_QUERY_LENGTH, parseQuery, toServerQuery } from "./queryParser";
 import { RecentSearches } from "./RecentSearches";
-import { type RoomSlot, SearchRooms } from "./RoomResults";
+import { RoomResults, type RoomSlot } from "./RoomResults";
 
 /** Below the field: how to narrow the search, and what it finds. */
 export default function SearchResults({
@@ -25,27 +25,30 @@ export default function SearchResults({
   const t = useT();
   const { search } = useChat();
   const text = useStore(search.store, (state) => state.text);
-  const parts = useMemo(() => partsOf(text), [text]);
+  const parts = useMemo(() => parseQuery(text), [text]);
   const writing = filterAt(parts, caret);
   const scroller = useRef<HTMLDivElement>(null);
 
   useLayoutEffect(() => {
-    search.toQuery = wantedOf;
-    search.write(search.store.getState().text);
+    search.toQuery = toServerQuery;
+    search.setText(search.store.getState().text);
   }, [search]);
 
   // Who comes back from a message finds everything as it was.
   useLayoutEffect(() => {
     const element = scroller.current;
-    if (element && search.left) {
-      const { top, messageId } = search.left;
+    if (element && search.scrollPosition) {
+      const { top, messageId } = search.scrollPosition;
       element.scrollTop = top;
       const opened = element.querySelector<HTMLElement>(`[data-message="${messageId}"]`);
-      const field = isDesk() ? document.querySelector<HTMLElement>("#main input") : null;
+      const field = hasKeyboard() ? document.querySelector<HTMLElement>("#main input") : null;
       (opened ?? field)?.focus({ preventScroll: true });
     }
     return () => {
-      search.left = { messageId: search.left?.messageId, top: element?.scrollTop ?? 0 };
+      search.scrollPosition = {
+        messageId: search.scrollPosition?.messageId,
+        top: element?.scrollTop ?? 0,
+      };
     };
   }, [search]);
 
@@ -62,12 +65,12 @@ export default function SearchResults({
           <>
             {isTooLong(text) ? (
               <p role="status" className="py-1 text-sm text-ink-soft">
-                {t("search.shortened", { max: MAX_QUERY })}
+                {t("search.shortened", { max: MAX_QUERY_LENGTH })}
               </p>
             ) : (
-              !parts.some(({ filter }) => filter) && <SearchRooms query={text.trim()} Room={Room} />
+              !parts.some(({ filter }) => filter) && <RoomResults query={text.trim()} Room={Room} />
             )}
-            <FoundMessages scroller={scroller} />
+            <MessageResults scroller={scroller} />
           </>
         )}
       </div>

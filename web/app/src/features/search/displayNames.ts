@@ -1,18 +1,18 @@
 import type { FoundMessage } from "@kodama/client";
 import { useMemo } from "react";
-import { plainTextTest, useReader } from "../../markdown/parse";
-import { useMentioned } from "../messages/preview";
+import { plainTextTest, useParser } from "../../markdown/parse";
+import { useMentionedUsers } from "../messages/preview";
 
 type Found = Pick<FoundMessage, "content" | "mentions" | "matches">;
 
 /** Returns the content of a search result with mentions as the room shows them, and its matches. */
 export function useDisplayNames(message: Found): Found {
-  const people = useMentioned(message.mentions);
-  const reader = useReader();
+  const users = useMentionedUsers(message.mentions);
+  const reader = useParser();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the result depends on the parser
   return useMemo(
-    () => withDisplayNames(message, (userId) => people?.get(userId)?.displayName),
-    [message, people, reader],
+    () => withDisplayNames(message, (userId) => users?.get(userId)?.displayName),
+    [message, users, reader],
   );
 }
 

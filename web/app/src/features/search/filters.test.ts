@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { DAYS, dayOf, daysAgo, filterAt, isSettled, withFilter, withValue } from "./filters";
-import { partsOf } from "./queryParser";
+import { DAYS, dayOf, daysAgo, filterAt, isCommitted, withFilter, withValue } from "./filters";
+import { parseQuery } from "./queryParser";
 
-const writing = (text: string, caret = text.length) => filterAt(partsOf(text), caret)?.filter;
+const writing = (text: string, caret = text.length) => filterAt(parseQuery(text), caret)?.filter;
 
 test("a filter asks for its value as long as that is written", () => {
   expect(writing("花見 from:")).toBe("from");
@@ -18,16 +18,17 @@ test("a filter asks for its value as long as that is written", () => {
 });
 
 test("a filter is told in words once it is written, with blanks of any width", () => {
-  const told = (text: string) => partsOf(text).filter((part) => isSettled(part, text)).length;
-  expect(["from:mei 花見", "from：mei　花見", 'in:"春 花見"', "has:image"].map(told)).toEqual([
-    1, 1, 1, 1,
-  ]);
-  expect(["from:mei", 'in:"春 花', "花見 京都"].map(told)).toEqual([0, 0, 0]);
+  const countCommitted = (text: string) =>
+    parseQuery(text).filter((part) => isCommitted(part, text)).length;
+  expect(
+    ["from:mei 花見", "from：mei　花見", 'in:"春 花見"', "has:image"].map(countCommitted),
+  ).toEqual([1, 1, 1, 1]);
+  expect(["from:mei", 'in:"春 花', "花見 京都"].map(countCommitted)).toEqual([0, 0, 0]);
 });
 
 test("only what the server applies as a filter becomes a chip", () => {
   const isChip = (text: string) =>
-    partsOf(`${text} x`).some((part) => isSettled(part, `${text} x`));
+    parseQuery(`${text} x`).some((part) => isCommitted(part, `${text} x`));
   const filters = ["after:2026-12", "after:2/29", "before:昨日", "after:2026年12月1日", "in:a"];
   const words = ["From:", "has:none", "after:5s", "after:2026-02-30", "after:2026-12-01T10:00"];
   expect(filters.filter(isChip)).toEqual(filters);
@@ -43,9 +44,9 @@ test("filters are written behind what stands there", () => {
 
 test("a value takes the place of what was written of it", () => {
   const text = "-from:me 花見";
-  const [part] = partsOf(text);
+  const [part] = parseQuery(text);
   expect(part && withValue(text, part, "mei")).toBe("-from:mei 花見");
-  const [open] = partsOf('in:"春');
+  const [open] = parseQuery('in:"春');
   expect(open && withValue('in:"春', open, "春 花見")).toBe('in:"春 花見" ');
 });
 

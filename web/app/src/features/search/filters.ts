@@ -1,9 +1,9 @@
 import type { Key } from "../../i18n/dictionary";
-import { type Filter, QUOTE, written } from "./query";
-import { KINDS, type Part } from "./queryParser";
+import { type Filter, formatFilter, QUOTE } from "./query";
+import { KINDS, type QueryTerm } from "./queryParser";
 
 /** What can be had with one press; without a value it is asked for next. */
-export const OFFERED = [
+export const SUGGESTED_FILTERS = [
   { filter: "from", value: undefined, label: "search.filter.from" },
   { filter: "in", value: undefined, label: "search.filter.in" },
   { filter: "after", value: undefined, label: "search.filter.after" },
@@ -14,13 +14,13 @@ export const OFFERED = [
 ] as const satisfies readonly { filter: Filter; value: string | undefined; label: Key }[];
 
 /** The filter whose value somebody writes where the cursor stands. */
-export function filterAt(parts: readonly Part[], caret: number): Part | undefined {
+export function filterAt(parts: readonly QueryTerm[], caret: number): QueryTerm | undefined {
   const part = parts.find(({ filter, to }) => filter && to === caret);
-  return part && !part.isClosed && !isWhole(part) ? part : undefined;
+  return part && !part.isClosed && !isComplete(part) ? part : undefined;
 }
 
 /** Whether it says something that needs no further choice. */
-export function isWhole({ filter, value }: Part): boolean {
+export function isComplete({ filter, value }: QueryTerm): boolean {
   switch (filter) {
     case "has":
       return (KINDS as readonly string[]).includes(value.toLowerCase());
@@ -38,13 +38,13 @@ const DAY = /^(?:(\d{4})[-/.年])?(\d{1,2})[-/.月](\d{1,2})日?$|^(\d{4})[-/.�
 const LEAP_YEAR = "2000";
 
 /** Whether the server applies it as a filter. Otherwise it searches for its text. */
-function isAccepted(part: Part): boolean {
+function isAccepted(part: QueryTerm): boolean {
   const value = part.value.normalize("NFKC").trim().toLowerCase();
   switch (part.filter) {
     case undefined:
       return false;
     case "has":
-      return isWhole(part);
+      return isComplete(part);
     case "after":
     case "before": {
       const found = DAY.exec(value) ?? [];
@@ -58,22 +58,28 @@ function isAccepted(part: Part): boolean {
 }
 
 /** Whether it is a filter that nobody is writing any more: a blank of any width follows, or its quote has ended. */
-export function isSettled(part: Part, text: string): boolean {
-  return isAccepted(part) && (isWhole(part) || part.isClosed || /^\s/u.test(text.slice(part.to)));
+export function isCommitted(part: QueryTerm, text: string): boolean {
+  return (
+    isAccepted(part) && (isComplete(part) || part.isClosed || /^\s/u.test(text.slice(part.to)))
+  );
 }
 
 /** A search with one more filter; without a value it is to be written next. */
 export function withFilter(text: string, filter: Filter, value?: string): string {
   // An unclosed quote would swallow the filter.
-  const isOpen = [...text].filter((letter) => QUOTE.includes(letter)).length % 2 === 1;
+  const isOpen = [...text].filter((char) => QUOTE.includes(char)).length % 2 === 1;
   const before = text.trimEnd() + (isOpen ? '"' : "");
-  const added = value === undefined ? `${filter}:` : `${written(filter, value)} `;
+  const added = value === undefined ? `${filter}:` : `${formatFilter(filter, value)} `;
   return before === "" ? added : `${before} ${added}`;
 }
 
 /** A search in which a filter that was begun has its value. */
-export function withValue(text: string, { filter, not, from, to }: Part, value: string): string {
-  const whole = filter ? `${not ? "-" : ""}${written(filter, value)}` : value;
+export function withValue(
+  text: string,
+  { filter, not, from, to }: QueryTerm,
+  value: string,
+): string {
+  const whole = filter ? `${not ? "-" : ""}${formatFilter(filter, value)}` : value;
   return `${text.slice(0, from)}${whole} ${text.slice(to).trimStart()}`;
 }
 

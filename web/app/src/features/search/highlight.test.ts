@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it, test } from "vitest";
-import { loadReader, readingOf } from "../../markdown/parse";
-import { named, passage } from "./highlight";
+import { loadParser, parseWithSource } from "../../markdown/parse";
+import { highlightedName, highlightedSnippet } from "./highlight";
 
 /** What is shown, with what is marked in brackets. */
 function shown(content: string, ...matches: [number, number][]): string {
-  return passage({ content, matches }, readingOf)
+  return highlightedSnippet({ content, matches }, parseWithSource)
     .map(({ text, isMatch }) => (isMatch ? `[${text}]` : text))
     .join("");
 }
@@ -15,7 +15,7 @@ function at(content: string, word: string): [number, number] {
   return [from, from + [...word].length];
 }
 
-beforeAll(loadReader);
+beforeAll(loadParser);
 
 describe("a found message", () => {
   it("should have marks in the places of whole characters", () => {
@@ -71,6 +71,6 @@ test.each([
   ["plan.txt", "has:file", "plan.txt"],
   ["aaa", "aa a", "[aaa]"],
 ])("the file %j, found by %j, is shown as %j", (name, query, expected) => {
-  const pieces = named(name, query);
+  const pieces = highlightedName(name, query);
   expect(pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join("")).toBe(expected);
 });

@@ -1,15 +1,15 @@
 import type { FoundMessage } from "@kodama/client";
-import type { Range, Reading } from "../../markdown/tree";
-import { placesOf } from "../../text/fold";
-import { partsOf } from "./queryParser";
+import type { ParsedText, Range } from "../../markdown/tree";
+import { matchRanges } from "../../text/fold";
+import { parseQuery } from "./queryParser";
 
 /** Longer texts are looked through up to here. */
-const MOST = 8_000;
+const MAX_SCANNED_LENGTH = 8_000;
 /** How much is shown before the first match, and on both sides of a gap between two. */
-const AROUND = 36;
-const AFTER = 240;
+const CONTEXT_BEFORE = 36;
+const CONTEXT_AFTER = 240;
 
-export interface Piece {
+export interface Fragment {
   readonly text: string;
   readonly isMatch: boolean;
 }
@@ -18,20 +18,18 @@ export interface Piece {
  * What to show of a found message in one line, without the marks of its text: all of a short one,
  * otherwise what is around the matches.
  */
-export function passage(
+export function highlightedSnippet(
   { content, matches = [] }: Pick<FoundMessage, "content" | "matches">,
-  read: (text: string) => Pick<Reading, "shown">,
-): readonly Piece[] {
+  read: (text: string) => Pick<ParsedText, "shown">,
+): readonly Fragment[] {
   // The places of a text that is read are those after this.
-  const letters = Array.from(content.slice(0, MOST));
-  const typed = letters.map((letter, i) =>
-    letter !== "\r" ? letter : letters[i + 1] === "\n" ? "" : "\n",
-  );
+  const chars = Array.from(content.slice(0, MAX_SCANNED_LENGTH));
+  const typed = chars.map((char, i) => (char !== "\r" ? char : chars[i + 1] === "\n" ? "" : "\n"));
   const ends: number[] = [];
-  for (const letter of typed) {
-    ends.push((ends.at(-1) ?? 0) + letter.length);
+  for (const char of typed) {
+    ends.push((ends.at(-1) ?? 0) + char.length);
   }
-  const place = (letter: number) => ends[Math.min(letter, ends.length) - 1] ?? 0;
+  const place = (char: number) => ends[Math.min(char, ends.length) - 1] ?? 0;
   const found = matches.map(([from, to]) => ({ from: place(from), to: place(to) }));
   const text = typed.join("");
   const pieces = joined(text, read(text).shown, found);
@@ -39,10 +37,10 @@ export function passage(
 }
 
 /** A name, such as a file's, with what was looked for in it. */
-export function named(name: string, query: string): readonly Piece[] {
-  const places = partsOf(query)
+export function highlightedName(name: string, query: string): readonly Fragment[] {
+  const places = parseQuery(query)
     .filter((part) => part.filter === undefined && !part.not)
-    .flatMap(({ value }) => placesOf(name, value))
+    .flatMap(({ value }) => matchRanges(name, value))
     .sort(([a], [b]) => a - b);
   return joined(
     name,
@@ -56,12 +54,12 @@ function joined(
   text: string,
   shown: readonly Range[],
   matches: readonly Range[],
-): readonly Piece[] {
-  const pieces: Piece[] = [];
+): readonly Fragment[] {
+  const pieces: Fragment[] = [];
   const add = (part: string, isMatch: boolean) => {
     const last = pieces.at(-1);
-    const one = part.replace(/\s+/gu, " ");
-    const added = last?.text.endsWith(" ") === false ? one : one.trimStart();
+    const item = part.replace(/\s+/gu, " ");
+    const added = last?.text.endsWith(" ") === false ? item : item.trimStart();
     if (last?.isMatch === isMatch) {
       pieces[pieces.length - 1] = { text: last.text + added, isMatch };
     } else if (added !== "") {
@@ -88,19 +86,21 @@ function joined(
   return pieces;
 }
 
-function shortened({ text, isMatch }: Piece, at: number, count: number): string {
+function shortened({ text, isMatch }: Fragment, at: number, count: number): string {
   if (isMatch) {
     return text;
   }
   const isFirst = at === 0 && count > 1;
   const isLast = at === count - 1;
   if (isLast) {
-    return text.length <= AFTER + AROUND ? text : `${beginning(text, AFTER)}…`;
+    return text.length <= CONTEXT_AFTER + CONTEXT_BEFORE
+      ? text
+      : `${beginning(text, CONTEXT_AFTER)}…`;
   }
-  if (text.length <= (isFirst ? AROUND : 2 * AROUND) + AROUND / 2) {
+  if (text.length <= (isFirst ? CONTEXT_BEFORE : 2 * CONTEXT_BEFORE) + CONTEXT_BEFORE / 2) {
     return text;
   }
-  return `${isFirst ? "" : `${beginning(text, AROUND)} `}… ${ending(text, AROUND)}`;
+  return `${isFirst ? "" : `${beginning(text, CONTEXT_BEFORE)} `}… ${ending(text, CONTEXT_BEFORE)}`;
 }
 
 const words = new Intl.Segmenter(undefined, { granularity: "word" });

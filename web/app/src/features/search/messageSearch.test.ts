@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { message, SELF } from "../../../test/values";
 import { MessageSearch } from "./messageSearch";
 
-interface Asked {
+interface SearchRequest {
   readonly text: string;
   readonly cursor: string | undefined;
   readonly sort: string | undefined;
@@ -19,7 +19,7 @@ afterEach(() => {
 
 /** A server that answers when it is told to. */
 function open() {
-  const asked: Asked[] = [];
+  const requests: SearchRequest[] = [];
   const api = {
     search: vi.fn((text: string, { cursor, sort }: { cursor?: string; sort?: string } = {}) => {
       let resolve: (page: FoundMessages) => void;
@@ -31,7 +31,7 @@ function open() {
         act();
         await vi.advanceTimersByTimeAsync(0);
       };
-      asked.push({
+      requests.push({
         text,
         cursor,
         sort,
@@ -43,7 +43,7 @@ function open() {
   };
   const search = new MessageSearch(api as never, SELF);
   const seqs = () => search.store.getState().messages.map(({ seq }) => seq);
-  return { asked, search, seqs, texts: () => asked.map(({ text }) => text) };
+  return { requests, search, seqs, texts: () => requests.map(({ text }) => text) };
 }
 
 const found = (...seqs: number[]): FoundMessage[] => seqs.map((seq) => message(seq));
@@ -51,93 +51,93 @@ const found = (...seqs: number[]): FoundMessage[] => seqs.map((seq) => message(s
 test("it is looked for once somebody pauses", async () => {
   const { search, texts } = open();
   for (const text of ["h", "ha", "han"]) {
-    search.write(text);
+    search.setText(text);
     await vi.advanceTimersByTimeAsync(100);
   }
   expect(texts()).toEqual([]);
   await vi.advanceTimersByTimeAsync(100);
-  search.write("han ");
+  search.setText("han ");
   await vi.advanceTimersByTimeAsync(1_000);
   expect(texts()).toEqual(["han"]);
 });
 
 test("what an input method composes waits longer, and goes at once when it is done", async () => {
   const { search, texts } = open();
-  search.write("はなみ", true);
+  search.setText("はなみ", true);
   await vi.advanceTimersByTimeAsync(500);
   expect(texts()).toEqual([]);
-  search.write("花見", true);
-  search.write("花見");
+  search.setText("花見", true);
+  search.setText("花見");
   await vi.advanceTimersByTimeAsync(200);
   expect(texts()).toEqual(["花見"]);
 });
 
 test("an answer that was overtaken changes nothing", async () => {
-  const { asked, search, seqs } = open();
-  search.write("a");
+  const { requests, search, seqs } = open();
+  search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
-  search.write("ab");
+  search.setText("ab");
   await vi.advanceTimersByTimeAsync(200);
-  await asked[1]?.answer({ messages: found(2) });
-  await asked[0]?.answer({ messages: found(1) });
+  await requests[1]?.answer({ messages: found(2) });
+  await requests[0]?.answer({ messages: found(1) });
   expect(seqs()).toEqual([2]);
-  search.write("");
+  search.setText("");
   expect(seqs()).toEqual([]);
 });
 
 test("more comes behind what is there, each message once", async () => {
-  const { asked, search, seqs } = open();
-  search.write("a");
+  const { requests, search, seqs } = open();
+  search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
-  search.more();
-  await asked[0]?.answer({ messages: found(5, 4), nextCursor: "x" });
-  search.more();
-  search.more();
-  expect(asked).toHaveLength(2);
-  expect(asked[1]?.cursor).toBe("x");
-  await asked[1]?.answer({ messages: found(4, 3) });
+  search.loadMore();
+  await requests[0]?.answer({ messages: found(5, 4), nextCursor: "x" });
+  search.loadMore();
+  search.loadMore();
+  expect(requests).toHaveLength(2);
+  expect(requests[1]?.cursor).toBe("x");
+  await requests[1]?.answer({ messages: found(4, 3) });
   expect(seqs()).toEqual([5, 4, 3]);
-  search.more();
-  expect(asked).toHaveLength(2);
-  search.order("best");
-  expect(asked[2]).toMatchObject({ sort: "best", cursor: undefined });
+  search.loadMore();
+  expect(requests).toHaveLength(2);
+  search.setSort("best");
+  expect(requests[2]).toMatchObject({ sort: "best", cursor: undefined });
 });
 
 test("what failed is asked again, from where it stood", async () => {
-  const { asked, search, seqs } = open();
-  search.write("a");
+  const { requests, search, seqs } = open();
+  search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
-  await asked[0]?.fail(new NetworkError("away"));
+  await requests[0]?.fail(new NetworkError("away"));
   expect(search.store.getState().failure).toBeInstanceOf(NetworkError);
   search.retry();
-  await asked[1]?.answer({ messages: found(2), nextCursor: "x" });
-  search.more();
-  await asked[2]?.fail(new NetworkError("away"));
+  await requests[1]?.answer({ messages: found(2), nextCursor: "x" });
+  search.loadMore();
+  await requests[2]?.fail(new NetworkError("away"));
   search.retry();
-  expect(asked[3]?.cursor).toBe("x");
-  await asked[3]?.answer({ messages: found(1) });
+  expect(requests[3]?.cursor).toBe("x");
+  await requests[3]?.answer({ messages: found(1) });
   expect(seqs()).toEqual([2, 1]);
   search.retry();
-  expect(asked).toHaveLength(4);
+  expect(requests).toHaveLength(4);
 });
 
 test("signs alone find nothing, and nothing has failed", async () => {
-  const { asked, search } = open();
-  search.write("- -");
+  const { requests, search } = open();
+  search.setText("- -");
   await vi.advanceTimersByTimeAsync(200);
-  await asked[0]?.fail(new ProblemError(422, "invalid", "nothing to look for", undefined));
+  await requests[0]?.fail(new ProblemError(422, "invalid", "nothing to look for", undefined));
   expect(search.store.getState()).toMatchObject({ failure: null, searching: false, found: "- -" });
 });
 
 test("a message that is edited or deleted does not stay as it was", async () => {
-  const { asked, search, seqs } = open();
-  search.write("a");
+  const { requests, search, seqs } = open();
+  search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
-  const [one, two] = found(2, 1) as [FoundMessage, FoundMessage];
-  await asked[0]?.answer({ messages: [{ ...one, matches: [[0, 1]] }, two] });
-  search.changed({ ...one, rev: 1, pinnedAt: "2026-12-01T00:00:00.000Z" });
+  const [message, two] = found(2, 1) as [FoundMessage, FoundMessage];
+  await requests[0]?.answer({ messages: [{ ...message, matches: [[0, 1]] }, two] });
+  search.changed({ ...message, rev: 1, pinnedAt: "2026-12-01T00:00:00.000Z" });
   expect(search.store.getState().messages[0]?.matches).toEqual([[0, 1]]);
-  search.changed({ ...one, rev: 2, content: "something else" });
+  search.changed({ ...message, rev: 2, content: "something else" });
   expect(search.store.getState().messages[0]?.matches).toBeUndefined();
   search.changed({ ...two, rev: 3, messageType: "deleted", content: "—" });
   expect(seqs()).toEqual([2]);

@@ -1,6 +1,6 @@
 import { type FoundMessage, type KodamaApi, type Message, ProblemError } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
-import { RecentSearches } from "./searchHistory";
+import { SearchHistory } from "./searchHistory";
 
 export type Sort = "newest" | "best";
 
@@ -19,78 +19,78 @@ interface State {
 }
 
 /** Where somebody was when they left for what they found. */
-export interface Left {
+export interface ScrollPosition {
   /** How far they had scrolled, in pixels. */
   readonly top: number;
   /** The message that they opened. */
   readonly messageId: string | undefined;
 }
 
-const NOTHING = {
+const EMPTY = {
   found: "",
   messages: [],
   cursor: undefined,
   searching: false,
   failure: null,
 } as const satisfies Partial<State>;
-const PAGE = 30;
-const PAUSE_MS = 200;
+const PAGE_SIZE = 30;
+const DEBOUNCE_MS = 200;
 /** Half a word in kana is not what somebody looks for; but some keyboards compose all the time. */
-const COMPOSING_PAUSE_MS = 700;
+const COMPOSING_DEBOUNCE_MS = 700;
 
 /**
  * What somebody looks for, and the messages that say it. It stays while they read one of them, so that
  * they come back to what they left.
  */
 export class MessageSearch {
-  readonly store = createStore<State>(() => ({ ...NOTHING, text: "", sort: "newest" }));
-  readonly recent: RecentSearches;
+  readonly store = createStore<State>(() => ({ ...EMPTY, text: "", sort: "newest" }));
+  readonly recent: SearchHistory;
   /** Null for who begins. */
-  left: Left | null = null;
+  scrollPosition: ScrollPosition | null = null;
   /** Turns the text of the field into a query. The lazily loaded results page sets it. */
   toQuery = (text: string) => text.trim();
   readonly #api: Pick<KodamaApi, "search">;
-  #wanted = "";
-  #asking = new AbortController();
-  #pause: ReturnType<typeof setTimeout> | undefined;
+  #query = "";
+  #request = new AbortController();
+  #debounce: ReturnType<typeof setTimeout> | undefined;
 
   constructor(api: Pick<KodamaApi, "search">, userId: string) {
     this.#api = api;
-    this.recent = new RecentSearches(userId);
+    this.recent = new SearchHistory(userId);
   }
 
   /** Somebody looks for something else, with this text to begin with. */
   begin(text = ""): void {
-    this.left = null;
-    this.write(text);
+    this.scrollPosition = null;
+    this.setText(text);
   }
 
   /** What stands in the field now. It is looked for once they pause. */
-  write(text: string, isComposing = false): void {
-    const wanted = this.toQuery(text);
-    const isSame = wanted === this.#wanted;
-    const isWaiting = this.#pause !== undefined;
-    this.#wanted = wanted;
+  setText(text: string, isComposing = false): void {
+    const query = this.toQuery(text);
+    const isSame = query === this.#query;
+    const isWaiting = this.#debounce !== undefined;
+    this.#query = query;
     if (isSame && !isWaiting) {
       this.store.setState({ text });
       return;
     }
     this.#stop();
-    if (wanted === "") {
-      this.store.setState({ ...NOTHING, text });
+    if (query === "") {
+      this.store.setState({ ...EMPTY, text });
       return;
     }
     this.store.setState({ text, searching: true, failure: null });
-    this.#pause = setTimeout(
-      () => void this.#ask(undefined),
-      isComposing ? COMPOSING_PAUSE_MS : PAUSE_MS,
+    this.#debounce = setTimeout(
+      () => void this.#fetch(undefined),
+      isComposing ? COMPOSING_DEBOUNCE_MS : DEBOUNCE_MS,
     );
   }
 
-  order(sort: Sort): void {
+  setSort(sort: Sort): void {
     this.store.setState({ sort });
-    if (this.#wanted !== "") {
-      void this.#ask(undefined);
+    if (this.#query !== "") {
+      void this.#fetch(undefined);
     }
   }
 
@@ -98,15 +98,15 @@ export class MessageSearch {
   retry(): void {
     const { failure, cursor } = this.store.getState();
     if (failure !== null) {
-      void this.#ask(cursor);
+      void this.#fetch(cursor);
     }
   }
 
   /** Asks for the next page, where there is one and it is not on its way. */
-  more(): void {
+  loadMore(): void {
     const { cursor, searching, failure } = this.store.getState();
     if (cursor !== undefined && !searching && failure === null) {
-      void this.#ask(cursor);
+      void this.#fetch(cursor);
     }
   }
 
@@ -116,24 +116,24 @@ export class MessageSearch {
       messageId === message.messageId && rev < (message.rev ?? 0);
     const { messages } = this.store.getState();
     if (messages.some(isOlder)) {
-      const next = messages.flatMap((one) => (isOlder(one) ? stateOf(message, one) : one));
+      const next = messages.flatMap((item) => (isOlder(item) ? stateOf(message, item) : item));
       this.store.setState({ messages: next });
     }
   }
 
   /** What was asked before is answered to nobody. */
   #stop(): void {
-    clearTimeout(this.#pause);
-    this.#pause = undefined;
-    this.#asking.abort();
+    clearTimeout(this.#debounce);
+    this.#debounce = undefined;
+    this.#request.abort();
   }
 
-  async #ask(cursor: string | undefined): Promise<void> {
+  async #fetch(cursor: string | undefined): Promise<void> {
     this.#stop();
-    this.#asking = new AbortController();
-    const { signal } = this.#asking;
+    this.#request = new AbortController();
+    const { signal } = this.#request;
     const { sort } = this.store.getState();
-    const wanted = this.#wanted;
+    const query = this.#query;
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const first = cursor === undefined;
     this.store.setState({ searching: true, failure: null });
@@ -143,11 +143,17 @@ export class MessageSearch {
       }
     };
     try {
-      const page = await this.#api.search(wanted, { sort, timeZone, cursor, limit: PAGE, signal });
+      const page = await this.#api.search(query, {
+        sort,
+        timeZone,
+        cursor,
+        limit: PAGE_SIZE,
+        signal,
+      });
       const before = first ? [] : this.store.getState().messages;
       const known = new Set(before.map(({ messageId }) => messageId));
       end({
-        found: wanted,
+        found: query,
         messages: [...before, ...page.messages.filter(({ messageId }) => !known.has(messageId))],
         cursor: page.nextCursor,
         incomplete: page.incomplete,
@@ -156,7 +162,7 @@ export class MessageSearch {
       // Signs alone, for one: there is nothing to look for, and nothing has failed.
       const isNothing = failure instanceof ProblemError && failure.status === 422;
       end({
-        ...((isNothing || first) && { ...NOTHING, found: wanted }),
+        ...((isNothing || first) && { ...EMPTY, found: query }),
         failure: isNothing ? null : failure,
       });
     }

@@ -4,7 +4,7 @@ export type Filter = "from" | "in" | "after" | "before" | "has";
 export const QUOTE = '"“”„＂';
 
 /** How a filter is written; what has blanks in it stands in quotes, which have none in them. */
-export function written(filter: Filter, value: string): string {
+export function formatFilter(filter: Filter, value: string): string {
   const [longest = ""] = value
     .split(new RegExp(`[${QUOTE}]`, "u"))
     .map((piece) => piece.trim())

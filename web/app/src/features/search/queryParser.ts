@@ -3,13 +3,13 @@ import { type Filter, QUOTE } from "./query";
 const FILTERS: readonly Filter[] = ["from", "in", "after", "before", "has"];
 
 /** The longest query that the server accepts, in code points. */
-export const MAX_QUERY = 1_000;
+export const MAX_QUERY_LENGTH = 1_000;
 
 export const KINDS = ["file", "image", "link"] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** Something that stands in a search between blanks. */
-export interface Part {
+export interface QueryTerm {
   /** Its place in the text, in UTF-16 code units. */
   readonly from: number;
   readonly to: number;
@@ -26,19 +26,19 @@ export interface Part {
 /** Matches a filter's name in letters of either width. */
 const NAME = FILTERS.join("|").replace(
   /\w/g,
-  (letter) => `[${letter}${String.fromCharCode(letter.charCodeAt(0) + 0xfee0)}]`,
+  (char) => `[${char}${String.fromCharCode(char.charCodeAt(0) + 0xfee0)}]`,
 );
-const PART = new RegExp(
+const TERM = new RegExp(
   `([-－](?=[^\\s\\-－]))?(?:(${NAME})[:：](?:[${QUOTE}]([^${QUOTE}]*)([${QUOTE}])?|([^\\s${QUOTE}]*))` +
     `|[${QUOTE}]([^${QUOTE}]*)([${QUOTE}])?|([^\\s${QUOTE}]+))`,
   "giu",
 );
 
 /** A search as the server reads it: words, quotes and filters. */
-export function partsOf(text: string): readonly Part[] {
-  return [...text.matchAll(PART)].map((found) => {
+export function parseQuery(text: string): readonly QueryTerm[] {
+  return [...text.matchAll(TERM)].map((found) => {
     const [all, minus, name, quoted, quoteEnd, plain, phrase, phraseEnd, word] = found;
-    const filter = FILTERS.find((one) => one === name?.normalize("NFKC").toLowerCase());
+    const filter = FILTERS.find((filter) => filter === name?.normalize("NFKC").toLowerCase());
     return {
       from: found.index,
       to: found.index + all.length,
@@ -51,7 +51,7 @@ export function partsOf(text: string): readonly Part[] {
 }
 
 /** Whether a filter has no complete value yet. Searching for it as a word would find nothing. */
-function isUnfinished({ filter, value }: Part): boolean {
+function isUnfinished({ filter, value }: QueryTerm): boolean {
   switch (filter) {
     case undefined:
       return false;
@@ -70,35 +70,35 @@ function isUnfinished({ filter, value }: Part): boolean {
  * out, but only before the first and after the last word: between words they are pasted text. A long
  * text is shortened to fit, and keeps the filters that follow it.
  */
-export function wantedOf(typed: string): string {
+export function toServerQuery(typed: string): string {
   // The server rejects NUL and unpaired surrogates.
   const text = typed.replace(/[\p{Cc}\p{Cs}]/gu, " ");
-  const parts = partsOf(text);
+  const parts = parseQuery(text);
   const words = parts.filter(({ filter }) => !filter);
   const start = words[0]?.from ?? 0;
   const end = words.at(-1)?.to ?? 0;
-  const isOutside = ({ from }: Part) => from < start || from >= end;
-  const wanted = parts
+  const isOutside = ({ from }: QueryTerm) => from < start || from >= end;
+  const requested = parts
     .filter((part) => isOutside(part) && isUnfinished(part))
-    .reduceRight((rest, { from, to }) => without(rest, from, to), text)
+    .reduceRight((rest, { from, to }) => withoutTerm(rest, from, to), text)
     .trim();
-  if (!isTooLong(wanted)) {
-    return wanted;
+  if (!isTooLong(requested)) {
+    return requested;
   }
   const filters = parts
     .filter((part) => part.from >= end && !isUnfinished(part))
     .flatMap(({ from, to }) => [...` ${text.slice(from, to)}`]);
-  const kept = filters.length < MAX_QUERY / 2 ? filters : [];
-  return [...[...wanted].slice(0, MAX_QUERY - kept.length), ...kept].join("");
+  const stored = filters.length < MAX_QUERY_LENGTH / 2 ? filters : [];
+  return [...[...requested].slice(0, MAX_QUERY_LENGTH - stored.length), ...stored].join("");
 }
 
 /** Whether only the beginning of a text can be searched for. */
 export function isTooLong(text: string): boolean {
-  return [...text.trim()].length > MAX_QUERY;
+  return [...text.trim()].length > MAX_QUERY_LENGTH;
 }
 
 /** A text without a part of it, and without the blanks that stood around that. */
-export function without(text: string, from: number, to: number): string {
+export function withoutTerm(text: string, from: number, to: number): string {
   const before = text.slice(0, from).trimEnd();
   const after = text.slice(to).trimStart();
   return before === "" || after === "" ? before + after : `${before} ${after}`;

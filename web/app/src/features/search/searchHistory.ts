@@ -1,10 +1,10 @@
 import { createStore } from "zustand/vanilla";
-import { remember, remembered } from "../../browser/storage";
+import { readStorage, writeStorage } from "../../browser/storage";
 
-const MOST = 8;
+const MAX_ENTRIES = 8;
 
 /** What this person looked for last, the newest first; kept on this device alone. */
-export class RecentSearches {
+export class SearchHistory {
   readonly store;
   readonly #key: string;
 
@@ -17,28 +17,30 @@ export class RecentSearches {
     const added = text.trim();
     if (added !== "") {
       // Another tab may have added some.
-      this.#keep([added, ...read(this.#key).filter((one) => one !== added)].slice(0, MOST));
+      this.#persist(
+        [added, ...read(this.#key).filter((item) => item !== added)].slice(0, MAX_ENTRIES),
+      );
     }
   }
 
   remove(text: string): void {
-    this.#keep(read(this.#key).filter((one) => one !== text));
+    this.#persist(read(this.#key).filter((item) => item !== text));
   }
 
   clear(): void {
-    this.#keep([]);
+    this.#persist([]);
   }
 
-  #keep(texts: readonly string[]): void {
-    remember(this.#key, texts.length === 0 ? null : JSON.stringify(texts));
+  #persist(texts: readonly string[]): void {
+    writeStorage(this.#key, texts.length === 0 ? null : JSON.stringify(texts));
     this.store.setState(texts, true);
   }
 }
 
 function read(key: string): readonly string[] {
   try {
-    const kept: unknown = JSON.parse(remembered(key) ?? "[]");
-    return Array.isArray(kept) ? kept.filter((one) => typeof one === "string") : [];
+    const stored: unknown = JSON.parse(readStorage(key) ?? "[]");
+    return Array.isArray(stored) ? stored.filter((item) => typeof item === "string") : [];
   } catch {
     return [];
   }

@@ -1,6 +1,6 @@
 import { ChevronRight } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { prefer, usePreferences } from "../../browser/preferences";
+import { setPreferences, usePreferences } from "../../browser/preferences";
 import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { type Language, useLanguage, useT } from "../../i18n/i18n";
@@ -8,14 +8,14 @@ import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { type Theme, useTheme } from "../../theme/theme";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
-import { isDesk } from "../../ui/focus";
+import { hasKeyboard } from "../../ui/focus";
 import { Page } from "../../ui/Page";
-import { Choice } from "../../ui/SegmentedControl";
+import { SegmentedControl } from "../../ui/SegmentedControl";
 import { SettingGroup } from "../../ui/Setting";
-import { OwnFiles } from "../attachments/StorageUsage";
-import { TakeAlong } from "../compliance/AccountArchiveButton";
-import { EmojiSetting } from "../emoji/CustomEmojiSetting";
-import { AssistantsDialog } from "../mcp/McpClientsDialog";
+import { StorageUsage } from "../attachments/StorageUsage";
+import { AccountArchiveButton } from "../compliance/AccountArchiveButton";
+import { CustomEmojiSetting } from "../emoji/CustomEmojiSetting";
+import { McpClientsDialog } from "../mcp/McpClientsDialog";
 import { SecurityDialog } from "../signin/security/SecurityDialog";
 import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
@@ -27,7 +27,7 @@ export default function SettingsPage({
   emojiSlot,
 }: {
   readonly notificationsSlot: ReactNode;
-  readonly emojiSlot: (onChoose: (sign: string) => void) => ReactNode;
+  readonly emojiSlot: (onChoose: (emoji: string) => void) => ReactNode;
 }) {
   const t = useT();
   const self = useChatState((state) => state.self);
@@ -53,33 +53,39 @@ export default function SettingsPage({
       </div>
       <SettingGroup title={t("notify.title")}>{notificationsSlot}</SettingGroup>
       <SettingGroup title={t("settings.display")}>
-        {isDesk() && <EnterChoice />}
+        {hasKeyboard() && <EnterChoice />}
         <ThemeChoice />
         <LanguageChoice />
       </SettingGroup>
       <SettingGroup title={t("settings.account")}>
-        <Way onPress={() => setDialog("security")}>{t("security.title")}</Way>
-        <Way onPress={() => setDialog("assistants")}>{t("assistants.title")}</Way>
-        {isDesk() && <Way onPress={() => setDialog("keys")}>{t("keys.title")}</Way>}
+        <LinkRow onPress={() => setDialog("security")}>{t("security.title")}</LinkRow>
+        <LinkRow onPress={() => setDialog("assistants")}>{t("assistants.title")}</LinkRow>
+        {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
         {self.admin === true && (
-          <Way onPress={() => navigate({ page: "ops" })}>{t("sidebar.ops")}</Way>
+          <LinkRow onPress={() => navigate({ page: "ops" })}>{t("sidebar.ops")}</LinkRow>
         )}
-        <OwnFiles />
-        <EmojiSetting />
-        <TakeAlong />
+        <StorageUsage />
+        <CustomEmojiSetting />
+        <AccountArchiveButton />
         <SignOut />
       </SettingGroup>
       {dialog === "profile" && <ProfileDialog onClose={close} />}
       {dialog === "status" && <StatusDialog emojiSlot={emojiSlot} onClose={close} />}
       {dialog === "security" && <SecurityDialog onClose={close} />}
-      {dialog === "assistants" && <AssistantsDialog onClose={close} />}
+      {dialog === "assistants" && <McpClientsDialog onClose={close} />}
       {dialog === "keys" && <ShortcutsDialog onClose={close} />}
     </Page>
   );
 }
 
 /** A line that leads to more. */
-function Way({ onPress, children }: { readonly onPress: () => void; readonly children: string }) {
+function LinkRow({
+  onPress,
+  children,
+}: {
+  readonly onPress: () => void;
+  readonly children: string;
+}) {
   return (
     <button
       type="button"
@@ -126,14 +132,14 @@ function EnterChoice() {
   const t = useT();
   const enterSends = usePreferences((preferences) => preferences.enterSends);
   return (
-    <Choice<"sends" | "breaks">
+    <SegmentedControl<"sends" | "breaks">
       label={t("settings.enter")}
       value={enterSends ? "sends" : "breaks"}
       options={[
         { value: "sends", label: t("settings.enter.sends") },
         { value: "breaks", label: t("settings.enter.breaks") },
       ]}
-      onChange={(value) => prefer({ enterSends: value === "sends" })}
+      onChange={(value) => setPreferences({ enterSends: value === "sends" })}
     />
   );
 }
@@ -142,7 +148,7 @@ function LanguageChoice() {
   const t = useT();
   const { chosen, choose } = useLanguage();
   return (
-    <Choice<Language | "browser">
+    <SegmentedControl<Language | "browser">
       label={t("profile.language")}
       value={chosen ?? "browser"}
       options={[
@@ -159,7 +165,7 @@ function ThemeChoice() {
   const t = useT();
   const { theme, choose } = useTheme();
   return (
-    <Choice<Theme>
+    <SegmentedControl<Theme>
       label={t("profile.theme")}
       value={theme}
       options={[

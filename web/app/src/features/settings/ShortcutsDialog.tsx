@@ -1,10 +1,10 @@
 import { usePreferences } from "../../browser/preferences";
 import { useT } from "../../i18n/i18n";
 import { Dialog, DialogBody } from "../../ui/Dialog";
-import { COMMANDS, type Command } from "../../ui/shortcuts";
+import { SHORTCUTS, type Shortcut } from "../../ui/shortcuts";
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
-const SIGNS: Readonly<Record<string, string>> = {
+const KEY_LABELS: Readonly<Record<string, string>> = {
   Mod: APPLE ? "⌘" : "Ctrl",
   Alt: APPLE ? "⌥" : "Alt",
   Shift: APPLE ? "⇧" : "Shift",
@@ -20,18 +20,18 @@ export default function ShortcutsDialog({ onClose }: { readonly onClose: () => v
   return (
     <Dialog open onClose={onClose} title={t("keys.title")}>
       <DialogBody isText>
-        <Lines of={["always", "whileEmpty", writing]} />
+        <ShortcutRows of={["always", "whileEmpty", writing]} />
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("keys.onMessage")}</h3>
-        <Lines of={["onMessage"]} />
+        <ShortcutRows of={["onMessage"]} />
       </DialogBody>
     </Dialog>
   );
 }
 
-function Lines({ of }: { readonly of: readonly Command["when"][] }) {
+function ShortcutRows({ of }: { readonly of: readonly Shortcut["when"][] }) {
   const t = useT();
-  const lines = new Map<Command["label"], string[]>();
-  for (const { label, keys, when } of COMMANDS) {
+  const lines = new Map<Shortcut["label"], string[]>();
+  for (const { label, keys, when } of SHORTCUTS) {
     if (of.includes(when)) {
       lines.set(label, [...(lines.get(label) ?? []), ...keys]);
     }
@@ -43,7 +43,7 @@ function Lines({ of }: { readonly of: readonly Command["when"][] }) {
           <dt>{t(label)}</dt>
           <dd className="flex shrink-0 flex-wrap justify-end gap-3">
             {presses.map((press) => (
-              <Press key={press} press={press} />
+              <KeyCombo key={press} press={press} />
             ))}
           </dd>
         </div>
@@ -52,7 +52,7 @@ function Lines({ of }: { readonly of: readonly Command["when"][] }) {
   );
 }
 
-function Press({ press }: { readonly press: string }) {
+function KeyCombo({ press }: { readonly press: string }) {
   return (
     <span className="flex gap-1">
       {press.split("+").map((key) => (
@@ -61,7 +61,7 @@ function Press({ press }: { readonly press: string }) {
           translate="no"
           className="min-w-7 rounded-md border border-edge border-b-2 px-1.5 py-0.5 text-center font-sans text-xs font-semibold text-ink-soft"
         >
-          {SIGNS[key] ?? key}
+          {KEY_LABELS[key] ?? key}
         </kbd>
       ))}
     </span>

@@ -7,10 +7,10 @@ import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
 import { Tab } from "../../ui/Tab";
-import { StatusSign } from "../users/UserBadges";
+import { StatusBadge } from "../users/UserBadges";
 
 /** At the foot of the sidebar: oneself, the others, the settings; on a phone as tabs. */
-export function Foot({
+export function SidebarFooter({
   rail,
   narrow,
   tabsSlot,
@@ -53,7 +53,7 @@ export function Foot({
         <span translate="no" className={rail ? "sr-only" : "truncate font-semibold"}>
           <bdi>{self.displayName}</bdi>
         </span>
-        {!rail && <StatusSign userId={self.userId} />}
+        {!rail && <StatusBadge userId={self.userId} />}
         <span className="sr-only">{t("profile.menu")}</span>
       </Link>
       {!rail && (

@@ -20,7 +20,7 @@ export function AccountForm({
   readonly title?: string;
   readonly onEnter: (account: Registration) => Promise<unknown>;
   /** Where somebody new can have a passkey instead of a password. */
-  readonly onPasskey?: ((person: Omit<Registration, "password">) => Promise<unknown>) | undefined;
+  readonly onPasskey?: ((user: Omit<Registration, "password">) => Promise<unknown>) | undefined;
 }) {
   const t = useT();
   const [username, setUsername] = useState("");
@@ -52,12 +52,12 @@ export function AccountForm({
   const valid = Object.values(problems).every((problem) => problem === undefined);
   const [withPasskey, setWithPasskey] = useState(false);
   const name = register ? displayName.trim() : "";
-  const person = { username, ...(name === "" ? {} : { displayName: name }) };
+  const user = { username, ...(name === "" ? {} : { displayName: name }) };
   const makeWithPasskey = () => {
     setTried(true);
     setWithPasskey(true);
     if (onPasskey && problems.username === undefined && problems.displayName === undefined) {
-      void signing.run(() => onPasskey(person));
+      void signing.run(() => onPasskey(user));
     }
   };
   const submit = (event: FormEvent) => {
@@ -67,7 +67,7 @@ export function AccountForm({
     if (!valid) {
       return;
     }
-    void signing.run(() => onEnter({ ...person, password }));
+    void signing.run(() => onEnter({ ...user, password }));
   };
   return (
     <form onSubmit={submit} noValidate className="space-y-4">

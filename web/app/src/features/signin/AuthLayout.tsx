@@ -5,7 +5,7 @@ import { useLanguage, useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 
 /** The page of who is not in the chat yet: a card, and below it other ways. */
-export function Entrance({
+export function AuthLayout({
   belowSlot,
   children,
 }: {

@@ -4,48 +4,48 @@ import { pathOf, type Route } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 import { Loading } from "../../ui/Loading";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { AccountForm } from "./AccountForm";
-import { Entrance } from "./AuthLayout";
-import { OtherWays } from "./PasswordlessSignIn";
-import { useSecondStep } from "./useTwoFactor";
+import { AuthLayout } from "./AuthLayout";
+import { PasswordlessSignIn } from "./PasswordlessSignIn";
+import { useTwoFactor } from "./useTwoFactor";
 
-const AskToJoin = later(() => import("./RequestInvitationForm"));
+const RequestInvitationForm = lazyComponent(() => import("./RequestInvitationForm"));
 
 /** Signing in, or making an account; both lead into the chat. */
 export default function AuthPage({
   session,
-  door,
+  serverInfo,
   register,
-  wanted,
+  destination,
   ended,
 }: {
   readonly session: Session;
   /** What the server says of who may come; null where it has not said. */
-  readonly door: ServerDoor | null;
+  readonly serverInfo: ServerDoor | null;
   readonly register: boolean;
   /** The page that comes after signing in. */
-  readonly wanted: Route;
+  readonly destination: Route;
   /** A sign-in there was has come to an end by itself. */
   readonly ended: boolean;
 }) {
   const t = useT();
   const [refused, setRefused] = useState(false);
-  const second = useSecondStep(session);
-  const domains = door?.emailDomains ?? [];
-  const closed = refused || (door !== null && door.registration !== "open");
+  const second = useTwoFactor(session);
+  const domains = serverInfo?.emailDomains ?? [];
+  const closed = refused || (serverInfo !== null && serverInfo.registration !== "open");
   const enter = async (account: Registration) => {
     try {
       await (register ? session.register(account) : second.enter(() => session.login(account)));
-    } catch (refusal) {
-      if (refusal instanceof ProblemError && refusal.code === "registration_closed") {
+    } catch (rejection) {
+      if (rejection instanceof ProblemError && rejection.code === "registration_closed") {
         setRefused(true);
       }
-      throw refusal;
+      throw rejection;
     }
   };
   return (
-    <Entrance
+    <AuthLayout
       belowSlot={
         <>
           {!register && (
@@ -65,7 +65,7 @@ export default function AuthPage({
               <>
                 <span>{`${t(register ? "auth.toSignIn" : "auth.toRegister")} `}</span>
                 <Link
-                  to={register ? wanted : { page: "register" }}
+                  to={register ? destination : { page: "register" }}
                   className="font-semibold text-accent-text underline underline-offset-2"
                 >
                   {t(register ? "auth.signIn" : "auth.register")}
@@ -93,7 +93,7 @@ export default function AuthPage({
           </div>
         ) : register && domains.length > 0 ? (
           <Suspense fallback={<Loading />}>
-            <AskToJoin baseUrl={session.api.baseUrl} domains={domains} />
+            <RequestInvitationForm baseUrl={session.api.baseUrl} domains={domains} />
           </Suspense>
         ) : (
           <AccountForm
@@ -103,8 +103,8 @@ export default function AuthPage({
             onEnter={enter}
           />
         )}
-        <OtherWays session={session} path={pathOf(wanted)} />
+        <PasswordlessSignIn session={session} path={pathOf(destination)} />
       </div>
-    </Entrance>
+    </AuthLayout>
   );
 }

@@ -6,10 +6,10 @@ import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { Link } from "../../ui/Link";
 import { ErrorNotice } from "../../ui/Notice";
-import { Entrance } from "./AuthLayout";
+import { AuthLayout } from "./AuthLayout";
 
 /** For who forgot their password: a link by e-mail, or else whom to ask for one. */
-export default function ForgottenPage({
+export default function ForgotPasswordPage({
   baseUrl,
   sendsMail,
 }: {
@@ -17,9 +17,9 @@ export default function ForgottenPage({
   readonly sendsMail: boolean;
 }) {
   const t = useT();
-  const [asked, setAsked] = useState(false);
+  const [requested, setRequested] = useState(false);
   return (
-    <Entrance
+    <AuthLayout
       belowSlot={
         <p className="mt-5 text-center text-sm">
           <Link
@@ -31,26 +31,28 @@ export default function ForgottenPage({
         </p>
       }
     >
-      {asked || !sendsMail ? (
+      {requested || !sendsMail ? (
         <div role="status">
-          <h1 className="text-lg font-bold">{t(asked ? "forgotten.asked" : "auth.forgotten")}</h1>
+          <h1 className="text-lg font-bold">
+            {t(requested ? "forgotten.asked" : "auth.forgotten")}
+          </h1>
           <p className="phrases mt-2 text-ink-soft">
-            {t(asked ? "forgotten.asked.hint" : "forgotten.admin")}
+            {t(requested ? "forgotten.asked.hint" : "forgotten.admin")}
           </p>
         </div>
       ) : (
-        <Question baseUrl={baseUrl} onAsked={() => setAsked(true)} />
+        <RequestResetForm baseUrl={baseUrl} onRequested={() => setRequested(true)} />
       )}
-    </Entrance>
+    </AuthLayout>
   );
 }
 
-function Question({
+function RequestResetForm({
   baseUrl,
-  onAsked,
+  onRequested,
 }: {
   readonly baseUrl: string;
-  readonly onAsked: () => void;
+  readonly onRequested: () => void;
 }) {
   const t = useT();
   const { language } = useLanguage();
@@ -65,7 +67,7 @@ function Question({
     if (name.trim() !== "") {
       void asking.run(async () => {
         await new KodamaApi({ baseUrl }).askForReset(name.trim(), language);
-        onAsked();
+        onRequested();
       });
     }
   };

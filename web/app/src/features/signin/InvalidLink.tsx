@@ -1,12 +1,12 @@
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
-import { Entrance } from "./AuthLayout";
+import { AuthLayout } from "./AuthLayout";
 
 /** A link that was good once, or never: what to do now. */
-export function NoGood({ title, hint }: { readonly title: string; readonly hint: string }) {
+export function InvalidLink({ title, hint }: { readonly title: string; readonly hint: string }) {
   const t = useT();
   return (
-    <Entrance>
+    <AuthLayout>
       <h1 className="phrases text-lg font-bold">{title}</h1>
       <p className="phrases mt-2 text-ink-soft">{hint}</p>
       <p className="mt-5">
@@ -18,6 +18,6 @@ export function NoGood({ title, hint }: { readonly title: string; readonly hint:
           {t("invited.toChat")}
         </Link>
       </p>
-    </Entrance>
+    </AuthLayout>
   );
 }

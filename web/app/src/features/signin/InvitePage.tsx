@@ -8,20 +8,20 @@ import {
 import { useCallback, useEffect, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
-import { describe } from "../../requests/errors";
+import { isolateName, Sentence } from "../../i18n/Sentence";
+import { describeError } from "../../requests/errors";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { AccountForm } from "./AccountForm";
-import { Entrance } from "./AuthLayout";
-import { NoGood } from "./InvalidLink";
-import { OtherWays } from "./PasswordlessSignIn";
-import { canUsePasskeys, makePasskey } from "./passkeys";
-import { useSecondStep } from "./useTwoFactor";
+import { AuthLayout } from "./AuthLayout";
+import { InvalidLink } from "./InvalidLink";
+import { PasswordlessSignIn } from "./PasswordlessSignIn";
+import { canUsePasskeys, createPasskey } from "./passkeys";
+import { useTwoFactor } from "./useTwoFactor";
 
-type Looked =
+type InvitationLookup =
   | { readonly status: "looking" | "absent" }
   | { readonly status: "failed"; readonly cause: unknown }
   | { readonly status: "found"; readonly invitation: Invitation };
@@ -36,42 +36,42 @@ export default function InvitePage({
 }) {
   const t = useT();
   const { baseUrl } = session.api;
-  const [looked, setLooked] = useState<Looked>({ status: "looking" });
-  const look = useCallback(() => {
-    setLooked({ status: "looking" });
+  const [lookup, setLookup] = useState<InvitationLookup>({ status: "looking" });
+  const lookUp = useCallback(() => {
+    setLookup({ status: "looking" });
     new KodamaApi({ baseUrl }).invitation(code).then(
-      (invitation) => setLooked({ status: "found", invitation }),
+      (invitation) => setLookup({ status: "found", invitation }),
       (cause: unknown) =>
-        setLooked(isAbsent(cause) ? { status: "absent" } : { status: "failed", cause }),
+        setLookup(isNotFound(cause) ? { status: "absent" } : { status: "failed", cause }),
     );
   }, [baseUrl, code]);
-  useEffect(look, [look]);
-  switch (looked.status) {
+  useEffect(lookUp, [lookUp]);
+  switch (lookup.status) {
     case "looking":
       return (
-        <Entrance>
+        <AuthLayout>
           <div className="flex justify-center p-6">
             <Spinner label={t("app.loading")} />
           </div>
-        </Entrance>
+        </AuthLayout>
       );
     case "absent":
-      return <NoGood title={t("invited.over")} hint={t("invited.over.hint")} />;
+      return <InvalidLink title={t("invited.over")} hint={t("invited.over.hint")} />;
     case "failed":
       return (
-        <Entrance>
-          <ErrorNotice>{describe(looked.cause, t)}</ErrorNotice>
-          <Button onClick={look} className="mt-4 w-full">
+        <AuthLayout>
+          <ErrorNotice>{describeError(lookup.cause, t)}</ErrorNotice>
+          <Button onClick={lookUp} className="mt-4 w-full">
             {t("app.retry")}
           </Button>
-        </Entrance>
+        </AuthLayout>
       );
     case "found":
-      return <Welcome session={session} code={code} invitation={looked.invitation} />;
+      return <Welcome session={session} code={code} invitation={lookup.invitation} />;
   }
 }
 
-function isAbsent(cause: unknown): boolean {
+function isNotFound(cause: unknown): boolean {
   return cause instanceof ProblemError && cause.status === 404;
 }
 
@@ -88,7 +88,7 @@ function Welcome({
   // Who opened the link: entering changes that before it is done.
   const [self] = useState(session.user);
   const [hasAccount, setHasAccount] = useState(false);
-  const second = useSecondStep(session);
+  const second = useTwoFactor(session);
   const join = async () => {
     if (rooms.length > 0) {
       await session.api.acceptInvite(code);
@@ -103,10 +103,10 @@ function Welcome({
     }
     open();
   };
-  const enterByPasskey = async (person: Omit<Registration, "password">) => {
+  const enterByPasskey = async (user: Omit<Registration, "password">) => {
     const { access } = new KodamaApi({ baseUrl: session.api.baseUrl }); // Nobody is signed in yet.
-    const wanted = { ...person, invite: code };
-    const answer = await makePasskey(await access.preparePasskeyAccount(wanted));
+    const requested = { ...user, invite: code };
+    const answer = await createPasskey(await access.preparePasskeyAccount(requested));
     if (answer !== undefined) {
       await session.enter((api) => api.access.registerByPasskey({ ...answer, invite: code }));
       open();
@@ -117,7 +117,7 @@ function Welcome({
     navigate(room ? { page: "room", roomId: room.roomId } : { page: "home" }, "replace");
   };
   return (
-    <Entrance
+    <AuthLayout
       belowSlot={
         !self && (
           <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
@@ -137,8 +137,8 @@ function Welcome({
         <Sentence
           text={
             asked
-              ? t("invited.asked", { server: named(name) })
-              : t("invited.title", { name: named(invitedBy), server: named(name) })
+              ? t("invited.asked", { server: isolateName(name) })
+              : t("invited.title", { name: isolateName(invitedBy), server: isolateName(name) })
           }
         />
       </h1>
@@ -170,7 +170,7 @@ function Welcome({
                 onEnter={enter}
                 onPasskey={hasAccount || !canUsePasskeys() ? undefined : enterByPasskey}
               />
-              <OtherWays
+              <PasswordlessSignIn
                 session={session}
                 path="/"
                 invite={code}
@@ -180,7 +180,7 @@ function Welcome({
           </>
         )}
       </div>
-    </Entrance>
+    </AuthLayout>
   );
 }
 
@@ -206,7 +206,7 @@ function Join({
         {t("invited.join")}
       </Button>
       <p className="text-center text-fine text-ink-faint">
-        <Sentence text={t("invited.as", { name: named(name) })} />
+        <Sentence text={t("invited.as", { name: isolateName(name) })} />
       </p>
     </div>
   );

@@ -8,7 +8,7 @@ import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 
 /** What somebody wants to be called who needs no password. */
-export function NewPerson({
+export function NewAccountForm({
   identity,
   onEnter,
 }: {

@@ -4,7 +4,7 @@ import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { choosePasskey } from "./passkeys";
+import { getPasskey } from "./passkeys";
 
 /** Signs in with a passkey, which says who the person is. */
 export function PasskeyButton({
@@ -19,7 +19,7 @@ export function PasskeyButton({
   const enter = () =>
     entering.run(async () => {
       const open = new KodamaApi({ baseUrl: session.api.baseUrl }); // Nobody is signed in yet.
-      const answer = await choosePasskey(await open.access.passkeyOptions());
+      const answer = await getPasskey(await open.access.passkeyOptions());
       if (answer !== undefined) {
         await session.enter((api) => api.access.signInByPasskey(answer));
         onEntered?.();

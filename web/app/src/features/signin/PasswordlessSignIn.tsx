@@ -1,18 +1,18 @@
 import { KodamaApi, type Provider, type Session } from "@kodama/client";
 import { Building2 } from "lucide-react";
 import { useEffect, useState } from "react";
-import { fetchOrTake } from "../../browser/prefetch";
+import { fetchOrUsePrefetched } from "../../browser/prefetch";
 import { useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
+import { isolateName, Sentence } from "../../i18n/Sentence";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { PasskeyButton } from "./PasskeyButton";
 import { canUsePasskeys } from "./passkeys";
-import { leaveFor } from "./singleSignOn";
+import { redirectToProvider } from "./singleSignOn";
 
 /** Without a password: with a passkey, or at a company's own page where the server knows one. */
-export function OtherWays({
+export function PasswordlessSignIn({
   session,
   path,
   invite,
@@ -31,7 +31,7 @@ export function OtherWays({
   const leaving = useAction();
   useEffect(() => {
     // Without an answer there is still the password.
-    new KodamaApi({ baseUrl, fetch: fetchOrTake }).access
+    new KodamaApi({ baseUrl, fetch: fetchOrUsePrefetched }).access
       .providers()
       .then(setProviders, () => undefined);
   }, [baseUrl]);
@@ -41,7 +41,11 @@ export function OtherWays({
   }
   const leave = (provider: Provider) =>
     leaving.run(() =>
-      leaveFor(new KodamaApi({ baseUrl }), provider.providerId, { purpose: "enter", path, invite }),
+      redirectToProvider(new KodamaApi({ baseUrl }), provider.providerId, {
+        purpose: "enter",
+        path,
+        invite,
+      }),
     );
   return (
     <div className="mt-5 space-y-3">
@@ -57,7 +61,7 @@ export function OtherWays({
           className="w-full py-2 whitespace-normal md:min-h-11"
         >
           <Building2 size={18} aria-hidden="true" className="shrink-0 text-ink-soft" />
-          <Sentence text={t("company.with", { name: named(provider.name) })} />
+          <Sentence text={t("company.with", { name: isolateName(provider.name) })} />
         </Button>
       ))}
       {leaving.error !== null && <ErrorNotice>{leaving.error}</ErrorNotice>}

@@ -3,11 +3,11 @@ import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Entrance } from "./AuthLayout";
+import { AuthLayout } from "./AuthLayout";
 import { PasswordField } from "./PasswordField";
 
 /** Who is signed in shows that it is them, before another account opens theirs. */
-export function Confirm({
+export function Reauthenticate({
   hasPassword,
   onConfirm,
   onCancel,
@@ -31,7 +31,7 @@ export function Confirm({
     void confirming.run(() => onConfirm(asks ? password : undefined));
   };
   return (
-    <Entrance>
+    <AuthLayout>
       <form onSubmit={submit} noValidate className="space-y-4">
         <h1 className="text-lg font-bold">{t("company.confirm")}</h1>
         <p className="phrases text-ink-soft">{t("company.confirm.hint")}</p>
@@ -57,6 +57,6 @@ export function Confirm({
           {t("app.cancel")}
         </Button>
       </form>
-    </Entrance>
+    </AuthLayout>
   );
 }

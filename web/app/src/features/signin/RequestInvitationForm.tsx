@@ -7,7 +7,7 @@ import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 
 /** Where the company's e-mail addresses open an account: the letter with the link that does. */
-export default function AskToJoin({
+export default function RequestInvitationForm({
   baseUrl,
   domains,
 }: {
@@ -18,7 +18,7 @@ export default function AskToJoin({
   const { language } = useLanguage();
   const [email, setEmail] = useState("");
   const [tried, setTried] = useState(false);
-  const [asked, setAsked] = useState(false);
+  const [requested, setRequested] = useState(false);
   const asking = useAction();
   const [, domain] = email.trim().toLowerCase().split("@");
   const good = domain !== undefined && domains.includes(domain);
@@ -28,12 +28,12 @@ export default function AskToJoin({
     if (good) {
       void asking.run(async () => {
         await new KodamaApi({ baseUrl }).askToJoin(email.trim(), language);
-        setAsked(true);
+        setRequested(true);
       });
     }
   };
-  const which = t("join.domains", { domains: domains.map((one) => `@${one}`).join(", ") });
-  return asked ? (
+  const which = t("join.domains", { domains: domains.map((item) => `@${item}`).join(", ") });
+  return requested ? (
     <div role="status">
       <h1 className="text-lg font-bold">{t("join.asked")}</h1>
       <p className="phrases mt-2 text-ink-soft">{t("join.asked.hint")}</p>

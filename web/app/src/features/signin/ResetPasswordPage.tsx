@@ -6,13 +6,13 @@ import { useAction } from "../../requests/useAction";
 import { isPassword } from "../../text/validation";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Entrance } from "./AuthLayout";
-import { NoGood } from "./InvalidLink";
+import { AuthLayout } from "./AuthLayout";
+import { InvalidLink } from "./InvalidLink";
 import { PasswordField } from "./PasswordField";
-import { useSecondStep } from "./useTwoFactor";
+import { useTwoFactor } from "./useTwoFactor";
 
 /** What opens by an administrator's link: a new password for who forgot theirs. */
-export default function ResetPage({
+export default function ResetPasswordPage({
   session,
   code,
 }: {
@@ -24,7 +24,7 @@ export default function ResetPage({
   const [tried, setTried] = useState(false);
   const [over, setOver] = useState(false);
   const saving = useAction();
-  const second = useSecondStep(session);
+  const second = useTwoFactor(session);
   const first = useRef<HTMLInputElement>(null);
   useEffect(() => first.current?.focus(), []);
   const problem = isPassword(password) ? undefined : t("error.password.form");
@@ -35,19 +35,19 @@ export default function ResetPage({
       void saving.run(async () => {
         try {
           await second.enter(() => session.resetPassword({ code, password }));
-        } catch (refusal) {
-          setOver(refusal instanceof ProblemError && refusal.code === "reset_invalid");
-          throw refusal;
+        } catch (rejection) {
+          setOver(rejection instanceof ProblemError && rejection.code === "reset_invalid");
+          throw rejection;
         }
         navigate({ page: "home" }, "replace");
       });
     }
   };
   if (over) {
-    return <NoGood title={t("reset.over")} hint={t("reset.over.hint")} />;
+    return <InvalidLink title={t("reset.over")} hint={t("reset.over.hint")} />;
   }
   return (
-    <Entrance>
+    <AuthLayout>
       {second.form !== null && <div>{second.form}</div>}
       <form onSubmit={submit} noValidate hidden={second.form !== null} className="space-y-4">
         <h1 className="text-lg font-bold">{t("reset.title")}</h1>
@@ -66,6 +66,6 @@ export default function ResetPage({
         </Button>
         <p className="phrases text-fine text-ink-faint">{t("reset.hint")}</p>
       </form>
-    </Entrance>
+    </AuthLayout>
   );
 }

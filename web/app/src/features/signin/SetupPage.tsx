@@ -6,27 +6,27 @@ import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { AccountForm } from "./AccountForm";
-import { Entrance } from "./AuthLayout";
+import { AuthLayout } from "./AuthLayout";
 
-type Question = "name" | "registration" | "account";
+type SetupStep = "name" | "registration" | "account";
 
 /** What a new server asks the first person who opens it, one thing at a time; then the first invitation. */
-export default function FirstPage({
+export default function SetupPage({
   session,
-  door: { fixed = [] },
+  serverInfo: { fixed = [] },
   invitationSlot,
-  onTaken,
+  onAlreadySetUp,
 }: {
   readonly session: Session;
-  readonly door: ServerDoor;
+  readonly serverInfo: ServerDoor;
   readonly invitationSlot: ReactNode;
   /** Somebody else was faster, and the person goes on to the ordinary sign-in. */
-  readonly onTaken: () => void;
+  readonly onAlreadySetUp: () => void;
 }) {
   const t = useT();
   // What the server's own files say is not asked.
   const questions = (["name", "registration", "account"] as const).filter(
-    (one) => !fixed.includes(one),
+    (item) => !fixed.includes(item),
   );
   const [at, setAt] = useState(0);
   const [name, setName] = useState("");
@@ -43,31 +43,31 @@ export default function FirstPage({
         useTeamName.setState({ name: name.trim() });
       }
       setCame("first");
-    } catch (refusal) {
-      if (refusal instanceof ProblemError && refusal.code === "already_set_up") {
+    } catch (rejection) {
+      if (rejection instanceof ProblemError && rejection.code === "already_set_up") {
         setCame("late");
       }
-      throw refusal;
+      throw rejection;
     }
   };
   if (came === "first") {
-    return <Entrance>{invitationSlot}</Entrance>;
+    return <AuthLayout>{invitationSlot}</AuthLayout>;
   }
   if (came === "late") {
     return (
-      <Entrance>
+      <AuthLayout>
         <h1 className="phrases text-lg font-bold">{t("error.already_set_up")}</h1>
         <p className="phrases mt-2 text-ink-soft">{t("start.late")}</p>
-        <Button kind="primary" onClick={onTaken} className="mt-5 w-full md:min-h-11">
+        <Button kind="primary" onClick={onAlreadySetUp} className="mt-5 w-full md:min-h-11">
           {t("auth.signIn")}
         </Button>
-      </Entrance>
+      </AuthLayout>
     );
   }
-  const question: Question = questions[at] ?? "account";
+  const question: SetupStep = questions[at] ?? "account";
   const next = () => setAt(at + 1);
   return (
-    <Entrance
+    <AuthLayout
       belowSlot={
         at > 0 && (
           <p className="mt-4 text-center">
@@ -81,9 +81,9 @@ export default function FirstPage({
       <p className="text-fine text-ink-soft">
         {t("start.step", { step: at + 1, count: questions.length })}
       </p>
-      {question === "name" && <Name name={name} onChange={setName} onNext={next} />}
+      {question === "name" && <TeamNameStep name={name} onChange={setName} onNext={next} />}
       {question === "registration" && (
-        <Who registration={registration} onChange={setRegistration} onNext={next} />
+        <RegistrationStep registration={registration} onChange={setRegistration} onNext={next} />
       )}
       {question === "account" && (
         <>
@@ -92,11 +92,11 @@ export default function FirstPage({
           <AccountForm register onEnter={enter} />
         </>
       )}
-    </Entrance>
+    </AuthLayout>
   );
 }
 
-function Name({
+function TeamNameStep({
   name,
   onChange,
   onNext,
@@ -129,12 +129,12 @@ function Name({
         hint={t("start.name.hint")}
         error={tried && !good ? t("error.roomName.form", { max: MAX_ROOM_NAME }) : undefined}
       />
-      <Next />
+      <NextButton />
     </form>
   );
 }
 
-function Who({
+function RegistrationStep({
   registration,
   onChange,
   onNext,
@@ -170,12 +170,12 @@ function Who({
           </label>
         ))}
       </fieldset>
-      <Next />
+      <NextButton />
     </form>
   );
 }
 
-function Next() {
+function NextButton() {
   const t = useT();
   return (
     <Button kind="primary" type="submit" className="w-full md:min-h-11">

@@ -3,11 +3,11 @@ import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, expect, it, vi } from "vitest";
 import { useLanguage } from "../../i18n/i18n";
-import CompanyPage from "./SsoCallbackPage";
-import { type Errand, leaveFor } from "./singleSignOn";
+import SsoCallbackPage from "./SsoCallbackPage";
+import { redirectToProvider, type SsoIntent } from "./singleSignOn";
 
 const CONFIRMED = { identity: "who", known: true, username: "sakura", display_name: "さくら" };
-const ENTER: Errand = { purpose: "enter", path: "/r/7" };
+const ENTER: SsoIntent = { purpose: "enter", path: "/r/7" };
 
 /** A server that answers so when somebody comes back, and a browser that is not signed in. */
 function server(confirmed: object, status = 200) {
@@ -36,10 +36,15 @@ function server(confirmed: object, status = 200) {
 }
 
 /** Goes to the company, and comes back with that. */
-async function comeBack(session: Session, errand: Errand, search = "?state=abc&code=xyz") {
-  await leaveFor(new KodamaApi({ baseUrl: "http://localhost" }), "company", errand, () => {});
+async function comeBack(session: Session, intent: SsoIntent, search = "?state=abc&code=xyz") {
+  await redirectToProvider(
+    new KodamaApi({ baseUrl: "http://localhost" }),
+    "company",
+    intent,
+    () => {},
+  );
   history.replaceState(null, "", `/sign-in/company${search}`);
-  render(<CompanyPage session={session} code="company" />);
+  render(<SsoCallbackPage session={session} code="company" />);
 }
 
 beforeEach(() => {

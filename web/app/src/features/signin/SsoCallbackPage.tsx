@@ -2,29 +2,29 @@ import { type ConfirmedIdentity, KodamaApi, type Registration, type Session } fr
 import { useEffect, useRef, useState } from "react";
 import { navigate, parseRoute } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
-import { describe } from "../../requests/errors";
+import { describeError } from "../../requests/errors";
 import { Spinner } from "../../ui/Spinner";
 import { AccountForm } from "./AccountForm";
-import { Entrance } from "./AuthLayout";
-import { NoGood } from "./InvalidLink";
-import { NewPerson } from "./NewAccountForm";
+import { AuthLayout } from "./AuthLayout";
+import { InvalidLink } from "./InvalidLink";
+import { NewAccountForm } from "./NewAccountForm";
 import { proofWithoutPassword } from "./passkeys";
-import { Confirm } from "./Reauthenticate";
-import { comeBack, type Errand } from "./singleSignOn";
-import { useSecondStep } from "./useTwoFactor";
+import { Reauthenticate } from "./Reauthenticate";
+import { readCallback, type SsoIntent } from "./singleSignOn";
+import { useTwoFactor } from "./useTwoFactor";
 
-type Found =
+type CallbackResult =
   | { readonly status: "looking" }
   | { readonly status: "failed"; readonly why: string | undefined }
   | {
       /** Who comes has no account by that yet, or is to say that it is to open theirs. */
       readonly status: "new" | "link";
       readonly identity: ConfirmedIdentity;
-      readonly errand: Errand;
+      readonly errand: SsoIntent;
     };
 
 /** Where a company's page sends people back to: into the chat, or to a name for who is new. */
-export default function CompanyPage({
+export default function SsoCallbackPage({
   session,
   code: provider,
 }: {
@@ -32,43 +32,45 @@ export default function CompanyPage({
   readonly code: string;
 }) {
   const t = useT();
-  const [found, setFound] = useState<Found>({ status: "looking" });
-  const begun = useRef(false);
+  const [found, setFound] = useState<CallbackResult>({ status: "looking" });
+  const started = useRef(false);
   useEffect(() => {
-    if (begun.current) {
+    if (started.current) {
       return;
     }
-    begun.current = true; // What came back is good once.
-    const back = comeBack(location.search);
+    started.current = true; // What came back is good once.
+    const back = readCallback(location.search);
     history.replaceState(history.state, "", location.pathname);
     if (back === undefined) {
       setFound({ status: "failed", why: undefined });
       return;
     }
-    enter(session, provider, back).then(
+    completeSignIn(session, provider, back).then(
       (identity) => {
         if (identity !== undefined) {
           const { errand } = back;
           setFound({ status: errand.purpose === "link" ? "link" : "new", identity, errand });
         }
       },
-      (cause: unknown) => setFound({ status: "failed", why: describe(cause, t) }),
+      (cause: unknown) => setFound({ status: "failed", why: describeError(cause, t) }),
     );
   }, [session, provider, t]);
   switch (found.status) {
     case "looking":
       return (
-        <Entrance>
+        <AuthLayout>
           <div className="flex justify-center p-6">
             <Spinner label={t("app.loading")} />
           </div>
-        </Entrance>
+        </AuthLayout>
       );
     case "failed":
-      return <NoGood title={t("company.failed")} hint={found.why ?? t("company.failed.hint")} />;
+      return (
+        <InvalidLink title={t("company.failed")} hint={found.why ?? t("company.failed.hint")} />
+      );
     case "link":
       return (
-        <Confirm
+        <Reauthenticate
           onConfirm={async (password) => {
             const { access } = session.api;
             const proof = password ?? (await proofWithoutPassword(access));
@@ -82,15 +84,15 @@ export default function CompanyPage({
         />
       );
     case "new":
-      return <Newcomer session={session} identity={found.identity} errand={found.errand} />;
+      return <NewAccountStep session={session} identity={found.identity} errand={found.errand} />;
   }
 }
 
 /** Goes on with what somebody left for; answers who they are when they have no account yet. */
-async function enter(
+async function completeSignIn(
   session: Session,
   provider: string,
-  { answer, errand }: NonNullable<ReturnType<typeof comeBack>>,
+  { answer, errand }: NonNullable<ReturnType<typeof readCallback>>,
 ): Promise<ConfirmedIdentity | undefined> {
   const open = new KodamaApi({ baseUrl: session.api.baseUrl });
   const confirmed = await open.access.returnFrom(provider, answer);
@@ -109,23 +111,23 @@ async function enter(
   return undefined;
 }
 
-function leave(errand: Errand): void {
-  navigate(errand.invite === undefined ? parseRoute(errand.path) : { page: "home" }, "replace");
+function leave(intent: SsoIntent): void {
+  navigate(intent.invite === undefined ? parseRoute(intent.path) : { page: "home" }, "replace");
 }
 
 /** Somebody whom the company knows and this server does not, or not by that. */
-function Newcomer({
+function NewAccountStep({
   session,
   identity,
   errand,
 }: {
   readonly session: Session;
   readonly identity: ConfirmedIdentity;
-  readonly errand: Errand;
+  readonly errand: SsoIntent;
 }) {
   const t = useT();
   const [hasAccount, setHasAccount] = useState(false);
-  const second = useSecondStep(session);
+  const second = useTwoFactor(session);
   const connect = async (account: Registration) => {
     await second.enter(() => session.login(account));
     await session.api.access.link(identity.identity, account.password);
@@ -135,7 +137,7 @@ function Newcomer({
     leave(errand);
   };
   return (
-    <Entrance
+    <AuthLayout
       belowSlot={
         <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
           <span>{t(hasAccount ? "auth.toRegister" : "auth.toSignIn")}</span>
@@ -158,7 +160,7 @@ function Newcomer({
           </div>
         </>
       ) : (
-        <NewPerson
+        <NewAccountForm
           identity={identity}
           onEnter={async (names) => {
             await session.enter((api) =>
@@ -172,6 +174,6 @@ function Newcomer({
           }}
         />
       )}
-    </Entrance>
+    </AuthLayout>
   );
 }

@@ -4,10 +4,10 @@ import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { useLanguage } from "../../i18n/i18n";
 import AuthPage from "./AuthPage";
-import ForgottenPage from "./ForgotPasswordPage";
+import ForgotPasswordPage from "./ForgotPasswordPage";
 import InvitePage from "./InvitePage";
-import ResetPage from "./ResetPasswordPage";
-import FirstPage from "./SetupPage";
+import ResetPasswordPage from "./ResetPasswordPage";
+import SetupPage from "./SetupPage";
 
 const INVITATION = {
   name: "Morino",
@@ -42,7 +42,7 @@ async function fillIn(button: string) {
   await userEvent.type(screen.getByLabelText("Password"), ACCOUNT.password);
   const buttons = screen.getAllByRole("button", { name: button });
   await userEvent.click(
-    buttons.find((one) => one.getAttribute("type") === "submit") as HTMLElement,
+    buttons.find((item) => item.getAttribute("type") === "submit") as HTMLElement,
   );
 }
 
@@ -107,7 +107,7 @@ describe("an invitation", () => {
 describe("a link for a new password", () => {
   it("shouldSignInWithIt", async () => {
     const { session, calls } = open(200, {});
-    render(<ResetPage session={session} code="xyz" />);
+    render(<ResetPasswordPage session={session} code="xyz" />);
     await userEvent.type(screen.getByLabelText("New password"), "short{Enter}");
     expect(calls.resetPassword).not.toHaveBeenCalled();
     await userEvent.type(screen.getByLabelText("New password"), " no more{Enter}");
@@ -118,7 +118,7 @@ describe("a link for a new password", () => {
   it("shouldSayThatItIsOver", async () => {
     const { session, calls } = open(200, {});
     calls.resetPassword.mockRejectedValue(new ProblemError(403, "reset_invalid", "", undefined));
-    render(<ResetPage session={session} code="xyz" />);
+    render(<ResetPasswordPage session={session} code="xyz" />);
     await userEvent.type(screen.getByLabelText("New password"), "long enough{Enter}");
     expect(await screen.findByText(/Ask your administrator/)).toBeVisible();
   });
@@ -130,9 +130,9 @@ it("shouldSayWhatToDoWhereNobodyComesWithoutAnInvitation", async () => {
   const page = (register: boolean) => (
     <AuthPage
       session={session}
-      door={null}
+      serverInfo={null}
       register={register}
-      wanted={{ page: "home" }}
+      destination={{ page: "home" }}
       ended={false}
     />
   );
@@ -150,7 +150,7 @@ describe("a forgotten password", () => {
       "fetch",
       vi.fn(async () => new Response(null, { status: 204 })),
     );
-    render(<ForgottenPage baseUrl="http://localhost" sendsMail />);
+    render(<ForgotPasswordPage baseUrl="http://localhost" sendsMail />);
     await userEvent.type(
       screen.getByLabelText("Username or e-mail address"),
       "ann@a.example{Enter}",
@@ -162,7 +162,7 @@ describe("a forgotten password", () => {
   });
 
   it("shouldLeadToAnAdministratorWhereNoEMailIsSent", () => {
-    render(<ForgottenPage baseUrl="http://localhost" sendsMail={false} />);
+    render(<ForgotPasswordPage baseUrl="http://localhost" sendsMail={false} />);
     expect(screen.getByText(/Ask an administrator/)).toBeVisible();
     expect(screen.queryByRole("textbox")).toBeNull();
   });
@@ -174,8 +174,15 @@ describe("a new server", () => {
     const setUp = vi.fn(async () => undefined);
     Object.assign(calls, { setUp });
     const onTaken = vi.fn();
-    const door = { name: "Kodama", registration: "open", first: true, fixed } as const;
-    render(<FirstPage session={session} door={door} invitationSlot="The link" onTaken={onTaken} />);
+    const serverInfo = { name: "Kodama", registration: "open", first: true, fixed } as const;
+    render(
+      <SetupPage
+        session={session}
+        serverInfo={serverInfo}
+        invitationSlot="The link"
+        onAlreadySetUp={onTaken}
+      />,
+    );
     return { setUp, onTaken };
   };
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { choosePasskey, makePasskey } from "./passkeys";
+import { createPasskey, getPasskey } from "./passkeys";
 
 const OPTIONS = { ticket: "ticket", options: "{}" };
 
@@ -48,7 +48,7 @@ describe.each([
       methods,
     );
 
-    const answer = await makePasskey(OPTIONS);
+    const answer = await createPasskey(OPTIONS);
 
     expect(answer?.ticket).toBe("ticket");
     expect(JSON.parse(answer?.credential ?? "")).toEqual({
@@ -67,7 +67,7 @@ describe.each([
       methods,
     );
 
-    const answer = await choosePasskey(OPTIONS);
+    const answer = await getPasskey(OPTIONS);
 
     expect(JSON.parse(answer?.credential ?? "")).toEqual({
       ...common,

@@ -10,9 +10,9 @@ export function canUsePasskeys(): boolean {
 }
 
 /** Has the person choose a passkey and show that it is them; nothing when they would rather not. */
-export function choosePasskey(asked: PasskeyOptions): Promise<PasskeyAnswer | undefined> {
-  const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(JSON.parse(asked.options));
-  return answer(asked, () => navigator.credentials.get({ publicKey }));
+export function getPasskey(requested: PasskeyOptions): Promise<PasskeyAnswer | undefined> {
+  const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(JSON.parse(requested.options));
+  return answer(requested, () => navigator.credentials.get({ publicKey }));
 }
 
 /**
@@ -21,13 +21,13 @@ export function choosePasskey(asked: PasskeyOptions): Promise<PasskeyAnswer | un
  */
 export async function proofWithoutPassword(access: AccessApi): Promise<Proof | undefined> {
   const passkeys = await access.passkeys();
-  return passkeys.length === 0 ? "" : choosePasskey(await access.passkeyOptions());
+  return passkeys.length === 0 ? "" : getPasskey(await access.passkeyOptions());
 }
 
 /** Has the device make one; nothing when the person would rather not. */
-export function makePasskey(asked: PasskeyOptions): Promise<PasskeyAnswer | undefined> {
-  const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(JSON.parse(asked.options));
-  return answer(asked, () => navigator.credentials.create({ publicKey }));
+export function createPasskey(requested: PasskeyOptions): Promise<PasskeyAnswer | undefined> {
+  const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(JSON.parse(requested.options));
+  return answer(requested, () => navigator.credentials.create({ publicKey }));
 }
 
 async function answer(
@@ -37,11 +37,11 @@ async function answer(
   try {
     const credential = (await ask()) as PublicKeyCredential | null;
     return credential === null ? undefined : { ticket, credential: serialize(credential) };
-  } catch (refusal) {
-    if (refusal instanceof DOMException) {
+  } catch (rejection) {
+    if (rejection instanceof DOMException) {
       return undefined; // Closed, timed out, or there already; the browser has said so.
     }
-    throw refusal;
+    throw rejection;
   }
 }
 

@@ -8,38 +8,38 @@ import { ErrorNotice } from "../../ui/Notice";
 import { PasskeyButton } from "./PasskeyButton";
 import { canUsePasskeys } from "./passkeys";
 
-interface Waiting {
+interface Challenge {
   readonly ticket: string;
   readonly done: () => void;
-  readonly giveUp: () => void;
+  readonly cancel: () => void;
 }
 
 /**
  * For pages on which people sign in: whoever is asked for a code after the password types it into
  * `form`, which stands in the place of all else, and the sign-in goes on as if nothing had been.
  */
-export function useSecondStep(session: Session): {
+export function useTwoFactor(session: Session): {
   readonly form: ReactNode;
   readonly enter: (signIn: () => Promise<unknown>) => Promise<void>;
 } {
-  const [waiting, setWaiting] = useState<Waiting | null>(null);
+  const [waiting, setWaiting] = useState<Challenge | null>(null);
   const enter = useCallback(async (signIn: () => Promise<unknown>) => {
     try {
       await signIn();
-    } catch (refusal) {
-      if (!(refusal instanceof ProblemError) || refusal.ticket === undefined) {
-        throw refusal;
+    } catch (rejection) {
+      if (!(rejection instanceof ProblemError) || rejection.ticket === undefined) {
+        throw rejection;
       }
-      const { ticket } = refusal;
+      const { ticket } = rejection;
       await new Promise<void>((done, refuse) =>
-        setWaiting({ ticket, done, giveUp: () => refuse(refusal) }),
+        setWaiting({ ticket, done, cancel: () => refuse(rejection) }),
       ).finally(() => setWaiting(null));
     }
   }, []);
   const form = waiting && (
     <CodeForm
       passkeySlot={canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />}
-      onBack={waiting.giveUp}
+      onBack={waiting.cancel}
       onCode={async (code) => {
         await session.enter((api) => api.access.signInBySecondStep(waiting.ticket, code));
         waiting.done();

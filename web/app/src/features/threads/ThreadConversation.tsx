@@ -14,7 +14,7 @@ import { ThreadReplies } from "./ThreadReplies";
 import { useThread } from "./useThread";
 
 /** A thread: its first message, its replies and the composer. */
-export default function ThreadTalk({
+export default function ThreadConversation({
   room,
   rootSeq,
   seq,

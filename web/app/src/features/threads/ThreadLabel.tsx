@@ -1,11 +1,11 @@
 import { MessagesSquare } from "lucide-react";
-import { usePassage } from "../../chat/store/useCachedMessage";
+import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 import { Excerpt } from "../messages/Excerpt";
 
 /** Above a reply that its room shows too: the thread in which it stands. */
-export default function ThreadMark({
+export default function ThreadLabel({
   roomId,
   rootSeq,
 }: {
@@ -13,7 +13,7 @@ export default function ThreadMark({
   readonly rootSeq: number;
 }) {
   const t = useT();
-  const root = usePassage(roomId, rootSeq);
+  const root = useCachedMessage(roomId, rootSeq);
   return (
     <Link
       to={{ page: "room", roomId, panel: "thread", root: rootSeq }}

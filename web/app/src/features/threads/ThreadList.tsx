@@ -3,15 +3,15 @@ import { MessagesSquare } from "lucide-react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Empty } from "../../ui/Notice";
-import { FoundMessage } from "../messages/MessageListItem";
-import { ListedItems } from "../messages/ServerListView";
+import { MessageListItem } from "../messages/MessageListItem";
+import { ServerListView } from "../messages/ServerListView";
 
 /** The threads that this person follows, with what is new in each. */
 export default function ThreadList() {
   const t = useT();
   const { threads } = useChat();
   return (
-    <ListedItems
+    <ServerListView
       list={threads.list}
       label={t("foryou.threads")}
       keyOf={({ message }) => message.messageId}
@@ -24,7 +24,7 @@ export default function ThreadList() {
       }
     >
       {(thread) => <Thread thread={thread} />}
-    </ListedItems>
+    </ServerListView>
   );
 }
 
@@ -32,7 +32,7 @@ function Thread({ thread: { message, unread } }: { readonly thread: FollowedThre
   const t = useT();
   const { roomId, seq, replies } = message;
   return (
-    <FoundMessage
+    <MessageListItem
       message={message}
       to={{ page: "room", roomId, panel: "thread", root: seq }}
       isNew={unread > 0}

@@ -3,9 +3,9 @@ import { ArrowLeft, Bell, BellOff, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
-import { useListed } from "../../chat/store/serverList";
-import { find } from "../../chat/store/threads";
-import { usePassage } from "../../chat/store/useCachedMessage";
+import { useServerList } from "../../chat/store/serverList";
+import { findThread } from "../../chat/store/threads";
+import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 
@@ -25,10 +25,10 @@ export default function ThreadPanel({
   const t = useT();
   const chat = useChat();
   const title = useRoomTitle(room);
-  const root = usePassage(room.roomId, rootSeq);
-  const follows = useListed(
+  const root = useCachedMessage(room.roomId, rootSeq);
+  const follows = useServerList(
     chat.threads.list,
-    (all) => find(all, room.roomId, rootSeq) !== undefined,
+    (all) => findThread(all, room.roomId, rootSeq) !== undefined,
   );
   return (
     <>

@@ -2,16 +2,16 @@ import type { Message, Room, Thread, ThreadView } from "@kodama/client";
 import { ArrowDown } from "lucide-react";
 import { useMemo, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { find } from "../../chat/store/threads";
+import { findThread } from "../../chat/store/threads";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { goByArrows } from "../messages/messageFocus";
-import { type Go, GoContext, useGo } from "../messages/navigation";
-import { askedIn } from "../timeline/awaitingReply";
-import { Hug, HugContext } from "../timeline/bubbleSizer";
-import { DayLine, NewMessagesLine } from "../timeline/Dividers";
+import { handleArrowKeys } from "../messages/messageFocus";
+import { type GoToMessage, GoToMessageContext, useGoToMessage } from "../messages/navigation";
+import { findAwaitingReply } from "../timeline/awaitingReply";
+import { BubbleSizer, BubbleSizerContext } from "../timeline/bubbleSizer";
+import { DayDivider, UnreadDivider } from "../timeline/Dividers";
 import { MessageRow } from "../timeline/MessageRow";
-import { useLook } from "../timeline/rowLayout";
+import { useRowLayout } from "../timeline/rowLayout";
 import { type Row, RowBuilder } from "../timeline/rows";
 import { useThreadPosition } from "./useThreadPosition";
 
@@ -35,38 +35,38 @@ export function ThreadReplies({
   readonly onRead: (seq: number) => void;
 }) {
   const t = useT();
-  const look = useLook(room);
-  const [hug] = useState(() => new Hug());
+  const layout = useRowLayout(room);
+  const [sizer] = useState(() => new BubbleSizer());
   const { root, replies, newCount } = useRows(thread, view, readSeq);
   const { list, atEnd, goTo, goToEnd } = useThreadPosition({ thread, view, seq, onRead });
-  const goToRoom = useGo();
-  const go: Go = (roomId, to) =>
+  const goToRoom = useGoToMessage();
+  const go: GoToMessage = (roomId, to) =>
     messages.some((message) => message.seq === to) ? goTo(to) : goToRoom(roomId, to);
   const self = useChatState((state) => state.self);
-  const asked = useMemo(
-    () => (view.hasAfter ? undefined : askedIn(messages, view.pending, room, self)),
+  const requested = useMemo(
+    () => (view.hasAfter ? undefined : findAwaitingReply(messages, view.pending, room, self)),
     [messages, view, room, self],
   );
   const newestOwn = replies.findLast((row) => row.kind === "bubble" && row.mine)?.key;
   const show = (row: Row) => {
     switch (row.kind) {
       case "day":
-        return <DayLine key={row.key} at={row.at} />;
+        return <DayDivider key={row.key} at={row.at} />;
       case "new":
-        return <NewMessagesLine key={row.key} count={newCount} />;
+        return <UnreadDivider key={row.key} count={newCount} />;
       case "event":
-      case "told":
+      case "commandResponse":
         return null;
       case "bubble":
         return (
           <MessageRow
             key={row.key}
             row={row}
-            look={look}
+            layout={layout}
             isRead={false}
             readers={NONE}
             isNewest={row.key === newestOwn}
-            isAsked={asked !== undefined && row.bubble.seq === asked.seq}
+            awaitsReply={requested !== undefined && row.bubble.seq === requested.seq}
           />
         );
     }
@@ -81,12 +81,12 @@ export function ThreadReplies({
         aria-label={t("thread.label")}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it must scroll by keyboard
         tabIndex={0}
-        onKeyDown={goByArrows}
+        onKeyDown={handleArrowKeys}
         className="quiet-scroll min-h-0 flex-1 overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]"
       >
         <div className="px-2 pb-3 md:px-3">
-          <GoContext value={go}>
-            <HugContext value={look === "column" ? null : hug}>
+          <GoToMessageContext value={go}>
+            <BubbleSizerContext value={layout === "column" ? null : sizer}>
               {root.map(show)}
               {!view.root && <p className="p-2 text-sm text-ink-faint">{t("thread.expired")}</p>}
               {count > 0 && (
@@ -117,8 +117,8 @@ export function ThreadReplies({
                   </Button>
                 </p>
               )}
-            </HugContext>
-          </GoContext>
+            </BubbleSizerContext>
+          </GoToMessageContext>
         </div>
       </div>
       {!atEnd && (
@@ -142,7 +142,9 @@ const NONE: readonly never[] = [];
 function useRows({ roomId, rootSeq }: Thread, view: ThreadView, readSeq: number | undefined) {
   const { root, messages, pending, hasBefore, hasAfter } = view;
   const { threads } = useChat();
-  const [unreadAtOpening] = useState(() => find(threads.list.items, roomId, rootSeq)?.unread ?? 0);
+  const [unreadAtOpening] = useState(
+    () => findThread(threads.list.items, roomId, rootSeq)?.unread ?? 0,
+  );
   const selfId = useChatState((state) => state.self.userId);
   const [builders] = useState(() => [new RowBuilder(), new RowBuilder()] as const);
   // The marker as it was when the thread opened, so that the line does not move while reading.

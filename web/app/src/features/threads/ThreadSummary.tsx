@@ -1,16 +1,16 @@
 import type { Message } from "@kodama/client";
 import { useChat } from "../../chat/context";
-import { useListed } from "../../chat/store/serverList";
-import { find } from "../../chat/store/threads";
-import { usePeople } from "../../chat/store/useUsers";
+import { useServerList } from "../../chat/store/serverList";
+import { findThread } from "../../chat/store/threads";
+import { useUsers } from "../../chat/store/useUsers";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
-import { Faces } from "../../ui/AvatarStack";
+import { AvatarStack } from "../../ui/AvatarStack";
 import { Link } from "../../ui/Link";
 
 /** Below a message that others have answered in a thread: who, how often and when last. */
-export default function RepliesLine({ message }: { readonly message: Message }) {
+export default function ThreadSummary({ message }: { readonly message: Message }) {
   const { replies } = message;
   return replies === undefined || replies.count === 0 ? null : (
     <Line message={message} replies={replies} />
@@ -27,15 +27,15 @@ function Line({
   const t = useT();
   const dates = useDates();
   const today = useToday();
-  const people = usePeople(userIds);
+  const users = useUsers(userIds);
   const { threads } = useChat();
-  const unread = useListed(threads.list, (all) => find(all, roomId, seq)?.unread ?? 0);
+  const unread = useServerList(threads.list, (all) => findThread(all, roomId, seq)?.unread ?? 0);
   return (
     <Link
       to={{ page: "room", roomId, panel: "thread", root: seq }}
       className="mt-0.5 flex min-h-7 w-fit max-w-full items-center gap-2 rounded-lg pr-2 text-fine hover:bg-wash max-md:min-h-11"
     >
-      <Faces people={people} size="tiny" />
+      <AvatarStack users={users} size="tiny" />
       <span className="font-semibold text-accent-text">{t("thread.replies", { count })}</span>
       {unread > 0 && (
         <span className="size-2 shrink-0 rounded-full bg-moss">

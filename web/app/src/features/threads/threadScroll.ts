@@ -1,7 +1,7 @@
 /** Closer to the bottom than this counts as being there; in pixels. */
-const AT_END = 80;
+const END_THRESHOLD = 80;
 /** A reply counts as seen once this much of it is on screen: its author and first line; in pixels. */
-const SEEN = 48;
+const MIN_VISIBLE_HEIGHT = 48;
 
 /**
  * Keeps the scroll position of a thread while its content changes: at the end if it is there, and
@@ -70,7 +70,7 @@ export class ThreadScroll {
     this.#anchor = replies.find((reply) => reply === this.#anchor) ?? replies[0];
     this.#anchorTop = this.#anchor ? this.#topOf(this.#anchor) : 0;
     this.#scrollTop = this.#list.scrollTop;
-    this.#atEnd = !this.hasAfter && this.below < AT_END;
+    this.#atEnd = !this.hasAfter && this.below < END_THRESHOLD;
   }
 
   /** The distance from the top of the content, which scrolling does not change. */
@@ -86,7 +86,7 @@ export class ThreadScroll {
     );
     return [...replies].filter((reply) => {
       const { top, bottom } = reply.getBoundingClientRect();
-      return bottom > screen.top && Math.min(top + SEEN, bottom) <= screen.bottom + 1;
+      return bottom > screen.top && Math.min(top + MIN_VISIBLE_HEIGHT, bottom) <= screen.bottom + 1;
     });
   }
 }

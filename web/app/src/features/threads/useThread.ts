@@ -12,7 +12,7 @@ const LOADING: ThreadView = {
   loadingAfter: false,
 };
 const FAILED: ThreadView = { ...LOADING, status: "failed" };
-const nothing = { subscribe: () => () => undefined, get: () => LOADING };
+const noop = { subscribe: () => () => undefined, get: () => LOADING };
 
 /**
  * Keeps a thread open while the component is mounted. It opens once the read markers are loaded: opening
@@ -58,7 +58,7 @@ export function useThread(
       opened.close();
     };
   }, [client, roomId, rootSeq, hasMarkers]);
-  const source = thread ?? nothing;
+  const source = thread ?? noop;
   const view = useSyncExternalStore(source.subscribe, source.get);
   return {
     thread,

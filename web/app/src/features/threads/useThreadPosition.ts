@@ -1,9 +1,13 @@
 import type { Thread, ThreadView } from "@kodama/client";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
-import { usePageAttended } from "../../browser/page";
+import { usePageActive } from "../../browser/page";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { shine, useWanted, type Wanted } from "../timeline/scroll/useScrollToMessage";
+import {
+  highlight,
+  type ScrollTarget,
+  useScrollTarget,
+} from "../timeline/scroll/useScrollToMessage";
 import { ThreadScroll } from "./threadScroll";
 
 /** Stands for the end of the thread where a `seq` is wanted. */
@@ -26,22 +30,22 @@ export function useThreadPosition({
 }) {
   const t = useT();
   const chat = useChat();
-  const attended = usePageAttended();
+  const attended = usePageActive();
   const list = useRef<HTMLDivElement>(null);
   const scroll = useRef<ThreadScroll>(null);
   const [atEnd, setAtEnd] = useState(true);
-  const [wanted, setWanted] = useWanted(seq);
+  const [scrollTarget, setScrollTarget] = useScrollTarget(seq);
   /** The last wanted position whose window was requested, has arrived, and was gone to. */
-  const requested = useRef<Wanted>(null);
-  const [loaded, setLoaded] = useState<Wanted | null>(null);
-  const reached = useRef<Wanted>(null);
+  const requested = useRef<ScrollTarget>(null);
+  const [loaded, setLoaded] = useState<ScrollTarget | null>(null);
+  const reached = useRef<ScrollTarget>(null);
   const reported = useRef(0);
 
   const sent = view.pending.at(-1);
   const [sentAtMs, setSentAtMs] = useState(sent?.createdAtMs ?? 0);
   if (sent && sent.createdAtMs > sentAtMs) {
     setSentAtMs(sent.createdAtMs);
-    setWanted({ seq: END });
+    setScrollTarget({ seq: END });
   }
 
   const open = (position: ThreadScroll) => {
@@ -53,7 +57,7 @@ export function useThreadPosition({
     }
   };
 
-  const goTo = (target: Wanted, position: ThreadScroll) => {
+  const goTo = (target: ScrollTarget, position: ThreadScroll) => {
     const message = list.current?.querySelector<HTMLElement>(`[data-seq="${target.seq}"]`);
     const isEnd = target.seq === END;
     const isHere = message || (isEnd && !view.hasAfter);
@@ -70,7 +74,7 @@ export function useThreadPosition({
     reached.current = target;
     if (message) {
       position.to(message, "middle");
-      shine(message);
+      highlight(message);
     } else if (isEnd) {
       position.toEnd();
     }
@@ -91,10 +95,10 @@ export function useThreadPosition({
       open(position);
     }
     position.update();
-    if (wanted && reached.current !== wanted) {
-      goTo(wanted, position);
+    if (scrollTarget && reached.current !== scrollTarget) {
+      goTo(scrollTarget, position);
     }
-    if (reached.current !== wanted) {
+    if (reached.current !== scrollTarget) {
       return; // What is on screen now is about to be replaced.
     }
     setAtEnd(position.atEnd);
@@ -128,7 +132,7 @@ export function useThreadPosition({
     /** For the scrolling element, which has one child. */
     list,
     atEnd,
-    goTo: (to: number) => setWanted({ seq: to }),
-    goToEnd: () => setWanted({ seq: END }),
+    goTo: (to: number) => setScrollTarget({ seq: to }),
+    goToEnd: () => setScrollTarget({ seq: END }),
   };
 }

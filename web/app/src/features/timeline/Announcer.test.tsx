@@ -10,7 +10,7 @@ import { Announcer } from "./Announcer";
 function announcing() {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   const ann = { userId: OTHER, username: "ann", displayName: "Ann" };
-  store.setState({ people: new Map([[OTHER, ann]]) });
+  store.setState({ users: new Map([[OTHER, ann]]) });
   const chat = { client: { userId: SELF }, store } as unknown as Chat;
   const shown = (seqs: readonly number[], change: Partial<TimelineView> = {}) => {
     const messages = seqs.map((seq) => message(seq, { userId: seq % 10 === 0 ? SELF : OTHER }));

@@ -4,7 +4,7 @@ import { useChat, useChatState } from "../../chat/context";
 import { plainText } from "../../markdown/parse";
 
 /** Who comes back to a screen reader after a burst wants to hear its end. */
-const MOST = 5;
+const MAX_ANNOUNCEMENTS = 5;
 
 /**
  * Tells a screen reader of messages of others as they come in, each by itself. (The list itself is silent:
@@ -19,24 +19,24 @@ export function Announcer({
   readonly view: TimelineView;
 }) {
   const { client } = useChat();
-  const people = useChatState((state) => state.people);
-  const told = useChatState((state) => state.told.get(roomId ?? ""));
+  const users = useChatState((state) => state.users);
+  const announcements = useChatState((state) => state.commandResponses.get(roomId ?? ""));
   const [spoken, setSpoken] = useState<readonly Message[]>([]);
   /** The newest that was there or has been told; null until the room is loaded. */
-  const heard = useRef<number | null>(null);
+  const received = useRef<number | null>(null);
   const { status, messages, hasAfter } = view;
   useEffect(() => {
     const last = messages.at(-1)?.seq ?? 0;
-    const before = heard.current;
+    const before = received.current;
     if (status !== "ready" || hasAfter) {
       return;
     }
-    heard.current = Math.max(before ?? 0, last);
+    received.current = Math.max(before ?? 0, last);
     if (before !== null && last > before) {
       const fresh = messages
-        .slice(-MOST)
+        .slice(-MAX_ANNOUNCEMENTS)
         .filter(({ seq, userId }) => seq > before && userId !== client.userId);
-      setSpoken((known) => [...known, ...fresh].slice(-MOST));
+      setSpoken((known) => [...known, ...fresh].slice(-MAX_ANNOUNCEMENTS));
     }
   }, [status, messages, hasAfter, client]);
   return (
@@ -44,9 +44,9 @@ export function Announcer({
       {spoken.map(({ seq, userId, content, mentions }) => (
         <p
           key={seq}
-        >{`${people.get(userId)?.displayName ?? ""}: ${plainText(content, mentions, people)}`}</p>
+        >{`${users.get(userId)?.displayName ?? ""}: ${plainText(content, mentions, users)}`}</p>
       ))}
-      {told?.map(({ number, text }) => (
+      {announcements?.map(({ number, text }) => (
         <p key={number}>{plainText(text)}</p>
       ))}
     </div>

@@ -1,36 +1,36 @@
 import { useChat } from "../../chat/context";
 import { useName } from "../../chat/store/names";
-import type { Told } from "../../chat/store/store";
+import type { CommandResponse } from "../../chat/store/store";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
-import { person } from "../../ui/userColor";
-import { toggleTold } from "../integrations/bots/commandResponses";
-import { OnlyYou } from "../integrations/bots/EphemeralMessage";
-import { BotSign } from "../users/UserBadges";
-import type { Look } from "./rowLayout";
+import { userColor } from "../../ui/userColor";
+import { toggleCommandResponse } from "../integrations/bots/commandResponses";
+import { EphemeralMessage } from "../integrations/bots/EphemeralMessage";
+import { AccountBadge } from "../users/UserBadges";
+import type { RowLayout } from "./rowLayout";
 
 /** What a program answered to a command of this person, whom alone it told. */
-export default function ToldLine({
+export default function CommandResponseRow({
   roomId,
-  told,
-  look,
+  response,
+  layout,
 }: {
   readonly roomId: string;
-  readonly told: Told;
-  readonly look: Look;
+  readonly response: CommandResponse;
+  readonly layout: RowLayout;
 }) {
   const { store } = useChat();
-  const { userId, command, text } = told;
+  const { userId, command, text } = response;
   const name = useName(userId);
   return (
     <div
-      {...person(userId)}
-      className={cx("flex px-2 py-1.75", look === "column" ? "gap-3" : "gap-2")}
+      {...userColor(userId)}
+      className={cx("flex px-2 py-1.75", layout === "column" ? "gap-3" : "gap-2")}
     >
       <Avatar
         id={userId}
         name={name}
-        size={look === "column" ? "medium" : "bubble"}
+        size={layout === "column" ? "medium" : "bubble"}
         className="mt-0.5 self-start"
       />
       <div className="min-w-0">
@@ -38,12 +38,15 @@ export default function ToldLine({
           <bdi translate="no" className="truncate text-sm font-semibold text-name">
             {name}
           </bdi>
-          <BotSign userId={userId} />
+          <AccountBadge userId={userId} />
           <span translate="no" className="truncate text-fine text-ink-faint">
             {command}
           </span>
         </p>
-        <OnlyYou text={text} onClose={() => toggleTold(store, roomId, told)} />
+        <EphemeralMessage
+          text={text}
+          onClose={() => toggleCommandResponse(store, roomId, response)}
+        />
       </div>
     </div>
   );

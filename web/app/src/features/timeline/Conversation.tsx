@@ -5,39 +5,39 @@ import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { later } from "../../ui/lazy";
+import { lazyComponent } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { ArchivedNote } from "../composer/ArchivedNote";
 import { Composer } from "../composer/Composer";
-import { GoContext } from "../messages/navigation";
+import { GoToMessageContext } from "../messages/navigation";
 import { Announcer } from "./Announcer";
 import { ConversationHeader } from "./ConversationHeader";
 import { MessageList } from "./MessageList";
-import { useWanted } from "./scroll/useScrollToMessage";
+import { useScrollTarget } from "./scroll/useScrollToMessage";
 import {
-  type HeadSlotProps,
+  type HeaderSlotProps,
   type MessageSlots,
   MessageSlotsContext,
   type RoomSlotProps,
 } from "./slots";
-import { TypingLine } from "./TypingIndicator";
+import { TypingIndicator } from "./TypingIndicator";
 import { useTimeline } from "./useTimeline";
 
-const DeliveryWarnings = later(() => import("../composer/DeliveryWarnings"));
-const Invitation = later(() => import("./JoinChannelPrompt"));
+const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"));
+const JoinChannelPrompt = lazyComponent(() => import("./JoinChannelPrompt"));
 
 /** What other features bring along. */
 interface Slots {
   /** Something of the room was read. */
   readonly onSeen: (roomId: string) => void;
   readonly messageSlots: MessageSlots;
-  readonly Head: ComponentType<HeadSlotProps>;
+  readonly Header: ComponentType<HeaderSlotProps>;
   readonly Tools: ComponentType<RoomSlotProps>;
 }
 
 /** The room at an address: its conversation, the way in, or that it is not there. */
-export function ConversationAt({
+export function RoomPage({
   roomId,
   seq,
   ...slots
@@ -49,21 +49,21 @@ export function ConversationAt({
   const t = useT();
   const chat = useChat();
   const room = useChatState((state) => state.rooms.get(roomId));
-  const absent = useChatState((state) => state.absent.has(roomId));
+  const isMissing = useChatState((state) => state.missingRooms.has(roomId));
   const online = useChatState((state) => state.connection.status === "online");
   const known = room !== undefined;
   // Not in the part of the list that is loaded, or not a member yet: ask, and again when back online.
   // biome-ignore lint/correctness/useExhaustiveDependencies: being online again is a reason to ask
   useEffect(() => {
-    if (!known && !absent) {
+    if (!known && !isMissing) {
       void chat.lookFor(roomId);
     }
-  }, [chat, roomId, known, absent, online]);
+  }, [chat, roomId, known, isMissing, online]);
 
   if (room === undefined) {
     return (
       <main id="main" className="flex flex-1 items-center justify-center">
-        {absent ? (
+        {isMissing ? (
           <Empty title={t("room.gone")}>
             <Button onClick={() => navigate({ page: "home" }, "replace")}>
               {t("room.gone.back")}
@@ -76,7 +76,7 @@ export function ConversationAt({
     );
   }
   return room.role === null ? (
-    <Invitation room={room} />
+    <JoinChannelPrompt room={room} />
   ) : (
     <Conversation key={roomId} room={room} seq={seq} {...slots} />
   );
@@ -87,14 +87,14 @@ function Conversation({
   seq,
   onSeen,
   messageSlots,
-  Head,
+  Header,
   Tools,
 }: { readonly room: Room; readonly seq: number | undefined } & Slots) {
   const t = useT();
   const chat = useChat();
   const { roomId } = room;
   const { timeline, view, opening } = useTimeline(room, seq);
-  const [wanted, setWanted] = useWanted(seq);
+  const [scrollTarget, setScrollTarget] = useScrollTarget(seq);
 
   useEffect(() => {
     chat.reads.held.delete(roomId);
@@ -141,20 +141,23 @@ function Conversation({
   const onRetry = useCallback(() => timeline?.retry(), [timeline]);
   const onView = useCallback((seq: number) => timeline?.reading(seq), [timeline]);
 
-  const go = useCallback((_: string, to: number) => setWanted({ seq: to }), [setWanted]);
+  const go = useCallback(
+    (_: string, to: number) => setScrollTarget({ seq: to }),
+    [setScrollTarget],
+  );
 
   return (
     <main id="main" tabIndex={-1} className="flex min-w-0 flex-1 flex-col outline-none">
       <ConversationHeader room={room} />
-      <Head room={room} onGo={(seq) => setWanted({ seq })} />
-      <GoContext value={go}>
+      <Header room={room} onGo={(seq) => setScrollTarget({ seq })} />
+      <GoToMessageContext value={go}>
         <MessageSlotsContext value={messageSlots}>
           <CoveredContext value={isCovered}>
             <MessageList
               key={opening}
               room={room}
               view={view}
-              wanted={wanted}
+              scrollTarget={scrollTarget}
               onLoadBefore={onLoadBefore}
               onLoadAfter={onLoadAfter}
               onLoadNewest={onLoadNewest}
@@ -165,9 +168,9 @@ function Conversation({
             />
           </CoveredContext>
         </MessageSlotsContext>
-      </GoContext>
+      </GoToMessageContext>
       <Tools room={room} messages={view.messages} />
-      <TypingLine roomId={roomId} />
+      <TypingIndicator roomId={roomId} />
       <Suspense>
         <DeliveryWarnings room={room} />
       </Suspense>

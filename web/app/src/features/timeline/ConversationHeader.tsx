@@ -1,18 +1,18 @@
 import type { Room, UserStatus } from "@kodama/client";
 import { ArrowLeft, PanelRight, Search } from "lucide-react";
 import { useWidth } from "../../browser/page";
-import { before, navigate, useRoute } from "../../browser/router";
+import { navigate, previousRoute, useRoute } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
-import { searchedAs, useOnline, useRoomName } from "../../chat/store/names";
+import { roomSearchTerm, useOnline, useRoomName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
 import { Avatar } from "../../ui/Avatar";
-import { Faces } from "../../ui/AvatarStack";
+import { AvatarStack } from "../../ui/AvatarStack";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
-import { written } from "../search/query";
+import { formatFilter } from "../search/query";
 
 /** Which room this is; on a phone with the way back to the list. */
 export function ConversationHeader({ room }: { readonly room: Room }) {
@@ -21,7 +21,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
   const detailed = route.page === "room" && route.panel === "about";
   const label = useRoomName(room);
   // Who came from what they found goes back to that.
-  const isFound = before().page === "search";
+  const isFound = previousRoute().page === "search";
   const backLabel = t(isFound ? "search.back" : "app.toList");
   const isOnline = useOnline(room.peer?.userId);
   // Where there is little room, how many hear it matters more than what it is.
@@ -50,14 +50,14 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
           ) : room.roomType === "direct" ? (
             <>
               {room.peer?.bot ? <span>{t("bot")}</span> : <Presence userId={room.peer?.userId} />}
-              <Doing status={room.peer?.status} />
+              <PeerStatus status={room.peer?.status} />
             </>
           ) : (
             <span>{isNarrow ? members : `${kind} · ${members}`}</span>
           )}
         </p>
       </div>
-      {room.role !== null && <SearchHere room={room} />}
+      {room.role !== null && <SearchInRoomButton room={room} />}
       {room.role !== null && (
         <button
           type="button"
@@ -74,7 +74,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
           )}
         >
           <span className="sr-only">{t("room.details")}</span>
-          {room.roomType !== "direct" && <Company room={room} />}
+          {room.roomType !== "direct" && <MemberAvatars room={room} />}
           <PanelRight size={19} strokeWidth={1.75} aria-hidden="true" />
         </button>
       )}
@@ -83,14 +83,14 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
 }
 
 /** The way to what was said in this room. */
-function SearchHere({ room }: { readonly room: Room }) {
+function SearchInRoomButton({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();
   return (
     <IconButton
       label={t("room.search")}
       onClick={async () => {
-        chat.search.begin(`${written("in", await searchedAs(chat, room))} `);
+        chat.search.begin(`${formatFilter("in", await roomSearchTerm(chat, room))} `);
         navigate({ page: "search" });
       }}
       className="max-md:size-11"
@@ -101,7 +101,7 @@ function SearchHere({ room }: { readonly room: Room }) {
 }
 
 /** Some of the others in the room, those first who are there now. */
-function Company({ room }: { readonly room: Room }) {
+function MemberAvatars({ room }: { readonly room: Room }) {
   const selfId = useChatState((state) => state.self.userId);
   const members = useChatState((state) => state.members.get(room.roomId));
   const presence = useChatState((state) => state.presence);
@@ -110,11 +110,11 @@ function Company({ room }: { readonly room: Room }) {
     .filter(({ userId }) => userId !== selfId)
     .sort((a, b) => rank(a.userId) - rank(b.userId))
     .slice(0, 3);
-  return <Faces people={others} size="small" className="hidden md:inline-flex" />;
+  return <AvatarStack users={others} size="small" className="hidden md:inline-flex" />;
 }
 
 /** What the other one of a talk is doing now. */
-function Doing({ status }: { readonly status: UserStatus | undefined }) {
+function PeerStatus({ status }: { readonly status: UserStatus | undefined }) {
   return (
     status && (
       <span translate="no">{` · ${[status.emoji, status.text].filter(Boolean).join(" ")}`}</span>

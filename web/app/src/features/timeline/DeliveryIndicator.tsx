@@ -3,7 +3,7 @@ import { useT } from "../../i18n/i18n";
 import type { Delivery } from "./bubble";
 
 /** Whether the server's answer came while the message was on the page. */
-export function useAnswered(delivery: Delivery | null): boolean {
+export function useAckedWhileMounted(delivery: Delivery | null): boolean {
   const [waited, setWaited] = useState(delivery === "queued");
   if (delivery === "queued" && !waited) {
     setWaited(true);
@@ -15,13 +15,13 @@ export function useAnswered(delivery: Delivery | null): boolean {
  * The receipt of one's own message: a dot that breathes until the server has kept it, and then answers
  * once, in rings. After two seconds without an answer it says that the message waits.
  */
-export function Echo({
+export function DeliveryIndicator({
   delivery,
-  rings,
+  animates,
 }: {
   readonly delivery: Delivery;
   /** Whether the answer has just come; else a bubble sends them out, or nothing does. */
-  readonly rings: boolean;
+  readonly animates: boolean;
 }) {
   const t = useT();
   if (delivery === "read" || delivery === "refused") {
@@ -37,7 +37,7 @@ export function Echo({
   ) : (
     <span aria-hidden="true" className="relative flex h-4 items-center justify-end">
       <span className="echo-dot echo-kept" />
-      {rings && <span className="echo-rings" />}
+      {animates && <span className="echo-rings" />}
     </span>
   );
 }

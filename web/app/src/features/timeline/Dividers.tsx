@@ -8,7 +8,7 @@ import { useToday } from "../../i18n/today";
 import { Empty } from "../../ui/Notice";
 import type { Row } from "./rows";
 
-export function DayLine({ at }: { readonly at: Date }) {
+export function DayDivider({ at }: { readonly at: Date }) {
   const day = useDates().separator(at, useToday());
   return (
     <h2 className="pt-3 pb-1.5 text-center text-fine leading-5 font-semibold text-ink-faint">
@@ -41,7 +41,7 @@ function dayOf(row: Row): number | null {
   return row.kind === "bubble" ? row.bubble.day : null;
 }
 
-export function NewMessagesLine({ count }: { readonly count: number }) {
+export function UnreadDivider({ count }: { readonly count: number }) {
   const t = useT();
   return (
     <div
@@ -55,20 +55,20 @@ export function NewMessagesLine({ count }: { readonly count: number }) {
   );
 }
 
-function useBeginning(room: Room): string {
+function useRoomStartText(room: Room): string {
   const t = useT();
   const name = useRoomTitle(room);
   return t(room.roomType === "direct" ? "room.beginning.direct" : "room.beginning", { name });
 }
 
-export const BeginningLine = memo(function BeginningLine({ room }: { readonly room: Room }) {
-  return <p className="pt-4 text-center text-balance wrap-anywhere">{useBeginning(room)}</p>;
+export const RoomStartDivider = memo(function BeginningLine({ room }: { readonly room: Room }) {
+  return <p className="pt-4 text-center text-balance wrap-anywhere">{useRoomStartText(room)}</p>;
 });
 
 /** In place of messages, where none have been written. */
-export function Beginning({ room }: { readonly room: Room }) {
+export function EmptyRoom({ room }: { readonly room: Room }) {
   const t = useT();
-  const title = useBeginning(room);
+  const title = useRoomStartText(room);
   return (
     <div className="absolute inset-0 flex items-center justify-center">
       <Empty

@@ -2,7 +2,7 @@ import type { RoomEvent } from "@kodama/client";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
+import { isolateName, Sentence } from "../../i18n/Sentence";
 import { Avatar } from "../../ui/Avatar";
 
 /** Who came or went, or what the room is called from here on. */
@@ -17,20 +17,24 @@ export function EventLine({ events }: { readonly events: readonly RoomEvent[] })
       title={dates.full(new Date(event.timestamp))}
       className="flex items-center gap-2 py-1.5 pr-2 pl-4 text-fine leading-5 text-ink-faint max-md:pl-3.5"
     >
-      <Face userId={event.userId} />
-      {next ? <Several event={event} count={events.length - 1} /> : <One event={event} />}
+      <EventAvatar userId={event.userId} />
+      {next ? (
+        <GroupedEvents event={event} count={events.length - 1} />
+      ) : (
+        <SingleEvent event={event} />
+      )}
     </p>
   );
 }
 
-function Face({ userId }: { readonly userId: string }) {
+function EventAvatar({ userId }: { readonly userId: string }) {
   return <Avatar id={userId} name={useName(userId)} size="tiny" className="mr-2.5" />;
 }
 
-function One({ event }: { readonly event: RoomEvent }) {
+function SingleEvent({ event }: { readonly event: RoomEvent }) {
   const t = useT();
-  const name = named(useName(event.userId));
-  const other = named(useName(event.byUserId ?? event.userId));
+  const name = isolateName(useName(event.userId));
+  const other = isolateName(useName(event.byUserId ?? event.userId));
   switch (event.kind) {
     case "joined":
       return event.byUserId === undefined ? (
@@ -45,14 +49,14 @@ function One({ event }: { readonly event: RoomEvent }) {
         <Sentence text={t("event.removed", { name, other })} />
       );
     case "renamed":
-      return <Sentence text={t("event.renamed", { name, room: named(event.name ?? "") })} />;
+      return <Sentence text={t("event.renamed", { name, room: isolateName(event.name ?? "") })} />;
   }
 }
 
 /** Of people who did the same, the first and how many more. */
-function Several({ event, count }: { readonly event: RoomEvent; readonly count: number }) {
+function GroupedEvents({ event, count }: { readonly event: RoomEvent; readonly count: number }) {
   const t = useT();
-  const name = named(useName(event.userId));
+  const name = isolateName(useName(event.userId));
   return (
     <Sentence
       text={t(event.kind === "left" ? "event.left.several" : "event.joined.several", {

@@ -8,7 +8,7 @@ import { Empty, ErrorNotice } from "../../ui/Notice";
 import { ConversationHeader } from "./ConversationHeader";
 
 /** A channel that may be joined. */
-export default function Invitation({ room }: { readonly room: Room }) {
+export default function JoinChannelPrompt({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();
   const title = useRoomTitle(room);

@@ -6,7 +6,7 @@ import type { StoreApi } from "zustand/vanilla";
 import { useT } from "../../i18n/i18n";
 import type { InView } from "./scroll/useInView";
 
-const MOST = 999;
+const MAX_COUNT = 999;
 
 /** Goes to the newest message, and says how many there are till then. */
 export const JumpButton = memo(function JumpButton({
@@ -35,7 +35,7 @@ export const JumpButton = memo(function JumpButton({
       <ArrowDown size={18} aria-hidden="true" />
       {count > 0 && (
         <span className="tabular absolute -top-2 min-w-4.5 rounded-full bg-ink px-1 text-center text-[0.6875rem] leading-4.5 font-semibold text-canvas">
-          {count > MOST ? `${MOST}+` : count}
+          {count > MAX_COUNT ? `${MAX_COUNT}+` : count}
         </span>
       )}
     </button>

@@ -1,6 +1,6 @@
 import type { Message } from "@kodama/client";
 import { useEffect, useRef } from "react";
-import { usePageAttended } from "../../browser/page";
+import { usePageActive } from "../../browser/page";
 import { useChat, useChatState } from "../../chat/context";
 import { isUnreadMention } from "../../chat/store/mentions";
 
@@ -10,7 +10,7 @@ const MAX_LISTED = 100;
 /** Reports a mention as seen once the middle of its row is on screen. Place it inside the row. */
 export function MentionSensor({ message }: { readonly message: Message }) {
   const { reads } = useChat();
-  const attended = usePageAttended();
+  const attended = usePageActive();
   const isUnread = useChatState(({ rooms }) => {
     const room = rooms.get(message.roomId);
     return (

@@ -1,12 +1,12 @@
 import type { Mention } from "@kodama/client";
 import { Markdown } from "../../markdown/Markdown";
-import { useReader } from "../../markdown/parse";
+import { useParser } from "../../markdown/parse";
 import { cx } from "../../ui/classes";
-import { useMentioned } from "../messages/preview";
-import { useHug } from "./bubbleSizer";
+import { useMentionedUsers } from "../messages/preview";
+import { useBubbleSizer } from "./bubbleSizer";
 
 /** What somebody wrote. */
-export function Body({
+export function MessageBody({
   id,
   content,
   mentions,
@@ -17,10 +17,10 @@ export function Body({
   readonly mentions?: readonly Mention[] | undefined;
   readonly className: string;
 }) {
-  useMentioned(mentions);
+  useMentionedUsers(mentions);
   return (
     <div
-      ref={useHug(content, useReader())}
+      ref={useBubbleSizer(content, useParser())}
       id={id}
       data-prose
       className={cx("min-w-0 text-body text-pretty wrap-anywhere text-ink", className)}

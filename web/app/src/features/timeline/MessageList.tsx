@@ -2,33 +2,33 @@ import type { Room, TimelineView } from "@kodama/client";
 import { ArrowUp } from "lucide-react";
 import { memo, useCallback, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { CoveredContext, usePageAttended } from "../../browser/page";
+import { CoveredContext, usePageActive } from "../../browser/page";
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { goByArrows } from "../messages/messageFocus";
-import { Beginning, BeginningLine, FloatingDay } from "./Dividers";
+import { handleArrowKeys } from "../messages/messageFocus";
+import { EmptyRoom, FloatingDay, RoomStartDivider } from "./Dividers";
 import { JumpButton } from "./JumpButton";
-import { useLook } from "./rowLayout";
-import { type Happening, type Row, RowBuilder } from "./rows";
-import { useFollow, useStay, useToLatest } from "./scroll/useEnd";
-import { useOpening, useSeek, useSkipReplies } from "./scroll/useInitialScroll";
+import { useRowLayout } from "./rowLayout";
+import { type Row, RowBuilder, type TimelineEvent } from "./rows";
+import { useAnchorOnResize, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
+import { useInitialScroll, useScrollToUnread, useSkipReplies } from "./scroll/useInitialScroll";
 import { useInView } from "./scroll/useInView";
-import { useScrolling } from "./scroll/useScrollListener";
-import { useGoing, type Wanted } from "./scroll/useScrollToMessage";
-import { useRowsOnPage } from "./scroll/useVirtualRows";
+import { useScrollListener } from "./scroll/useScrollListener";
+import { type ScrollTarget, useScrollToMessage } from "./scroll/useScrollToMessage";
+import { useVirtualRows } from "./scroll/useVirtualRows";
 import type { NewMessages } from "./unreadDivider";
-import { useEvents } from "./useRoomEvents";
-import { useNewLine } from "./useUnreadDivider";
-import { ListRows } from "./VisibleRows";
+import { useRoomEvents } from "./useRoomEvents";
+import { useUnreadDivider } from "./useUnreadDivider";
+import { VisibleRows } from "./VisibleRows";
 
 export interface MessageListProps {
   readonly room: Room;
   readonly view: TimelineView;
-  readonly wanted: Wanted | null;
+  readonly scrollTarget: ScrollTarget | null;
   readonly onLoadBefore: () => void;
   readonly onLoadAfter: () => void;
   readonly onLoadNewest: () => void;
@@ -40,7 +40,7 @@ export interface MessageListProps {
   readonly onRead: (seq: number) => void;
 }
 
-const NOTHING: TimelineView["pending"] = [];
+const EMPTY: TimelineView["pending"] = [];
 
 /**
  * The messages of a room. Only what is near the screen is on the page. The list opens at the first unread
@@ -66,51 +66,51 @@ function List(props: MessageListProps) {
   const self = useChatState((state) => state.self);
   const scroller = useRef<HTMLDivElement>(null);
   const pane = useRef<HTMLDivElement>(null);
-  const look = useLook(room);
-  const attended = usePageAttended();
+  const layout = useRowLayout(room);
+  const attended = usePageActive();
   const [atEnd, setAtEnd] = useState(true);
-  const line = useNewLine(room, view, attended && atEnd, self.userId);
-  const events = useEvents(room, view);
+  const line = useUnreadDivider(room, view, attended && atEnd, self.userId);
+  const events = useRoomEvents(room, view);
   const rows = useRows(events, view, line, self.userId);
   const ready = view.status === "ready";
-  const { virtualizer, standing } = useRowsOnPage(
+  const { virtualizer, scrollState } = useVirtualRows(
     rows,
-    look,
+    layout,
     scroller,
     !view.hasAfter,
     attended,
-    ready && line === null && props.wanted === null,
+    ready && line === null && props.scrollTarget === null,
   );
-  const opened = useOpening(ready ? rows : null, props.wanted, standing);
-  const { inView, lookSoon } = useInView({ ...props, standing, opened, attended });
+  const opened = useInitialScroll(ready ? rows : null, props.scrollTarget, scrollState);
+  const { inView, scheduleCheck } = useInView({ ...props, scrollState, opened, attended });
   const isAtEnd = useStore(inView, (state) => state.atEnd);
   if (isAtEnd !== atEnd) {
     setAtEnd(isAtEnd);
   }
   const onScroll = useCallback(() => {
-    const list = standing.list();
+    const list = scrollState.list();
     if (list && opened) {
-      standing.keeper.scrolled(list);
+      scrollState.anchor.scrolled(list);
     }
-    lookSoon();
-  }, [standing, opened, lookSoon]);
-  useScrolling(scroller, pane, onScroll);
-  useStay(scroller, standing);
-  const toLatest = useToLatest(view, standing, onLoadNewest);
-  useFollow(view.pending.at(-1)?.clientId, toLatest);
-  useFollow(events.findLast(({ kind }) => kind === "told")?.number, toLatest);
-  useGoing(props.wanted, ready ? rows : null, standing, onLoadAround);
+    scheduleCheck();
+  }, [scrollState, opened, scheduleCheck]);
+  useScrollListener(scroller, pane, onScroll);
+  useAnchorOnResize(scroller, scrollState);
+  const toLatest = useScrollToLatest(view, scrollState, onLoadNewest);
+  useScrollOnSend(view.pending.at(-1)?.clientId, toLatest);
+  useScrollOnSend(events.findLast(({ kind }) => kind === "commandResponse")?.number, toLatest);
+  useScrollToMessage(props.scrollTarget, ready ? rows : null, scrollState, onLoadAround);
   useSkipReplies(view, onLoadBefore, onLoadAfter);
-  const { seeking, seek } = useSeek(line, standing, onLoadAround);
+  const { seeking, seek } = useScrollToUnread(line, scrollState, onLoadAround);
 
-  const top = standing.lastSeen().offset + 8;
+  const top = scrollState.lastSeen().offset + 8;
   const firstShown = rows[virtualizer.getVirtualItems().find(({ end }) => end > top)?.index ?? 0];
   const isEmpty = ready && rows.length === 0 && !view.hasBefore && !view.hasAfter;
   const unreadAbove =
     opened && line !== null && view.hasBefore && line.since < (view.messages[0]?.seq ?? 0);
   return (
     <div className="relative min-h-0 flex-1">
-      {isEmpty && <Beginning room={room} />}
+      {isEmpty && <EmptyRoom room={room} />}
       {!opened && !isEmpty && (
         <div className="absolute inset-0 flex items-center justify-center">
           <Spinner label={t("history.loading")} />
@@ -125,7 +125,7 @@ function List(props: MessageListProps) {
         aria-busy={!opened && !isEmpty}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: who has no mouse must be able to scroll it
         tabIndex={0}
-        onKeyDown={goByArrows}
+        onKeyDown={handleArrowKeys}
         className={cx(
           "quiet-scroll absolute inset-0 flex flex-col contain-strict overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]",
           // Until it stands where it opens, there is nothing to see.
@@ -139,22 +139,22 @@ function List(props: MessageListProps) {
           {ready && rows.length > 0 && (
             <div className="absolute inset-x-0 top-0 flex h-18 items-center justify-center px-6 text-sm text-ink-faint">
               {view.hasBefore ? (
-                <More view={view} onLoad={onLoadBefore} />
+                <LoadingIndicator view={view} onLoad={onLoadBefore} />
               ) : (
-                <BeginningLine room={room} />
+                <RoomStartDivider room={room} />
               )}
             </div>
           )}
           {view.hasAfter && view.error && (
             <div className="absolute inset-x-0 bottom-0 z-10 flex justify-center pb-1 text-sm text-ink-faint">
-              <More view={view} onLoad={onLoadAfter} />
+              <LoadingIndicator view={view} onLoad={onLoadAfter} />
             </div>
           )}
           <CoveredContext value={!opened || !attended}>
-            <ListRows
+            <VisibleRows
               room={room}
               view={view}
-              look={look}
+              layout={layout}
               rows={rows}
               events={events}
               virtualizer={virtualizer}
@@ -182,14 +182,14 @@ function List(props: MessageListProps) {
 }
 
 function useRows(
-  events: readonly Happening[],
+  events: readonly TimelineEvent[],
   view: TimelineView,
   line: NewMessages | null,
   selfId: string,
 ): readonly Row[] {
   const [builder] = useState(() => new RowBuilder());
   // What is being sent follows the newest message; where that is not here, it is not either.
-  const pending = view.hasAfter ? NOTHING : view.pending;
+  const pending = view.hasAfter ? EMPTY : view.pending;
   const { messages, hasBefore } = view;
   const newSince = line?.since ?? null;
   return useMemo(
@@ -199,7 +199,7 @@ function useRows(
 }
 
 /** That more is being loaded, or that it could not be. */
-const More = memo(function More({
+const LoadingIndicator = memo(function More({
   view,
   onLoad,
 }: {

@@ -15,9 +15,9 @@ function show(
   readers: readonly Member[] = [],
 ) {
   const client = { retry: vi.fn(), discard: vi.fn() };
-  const people = { want: vi.fn() };
+  const users = { request: vi.fn() };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const chat = { client, store, people } as unknown as Chat;
+  const chat = { client, store, users } as unknown as Chat;
   const rows = new RowBuilder().build(messages, pending, {
     selfId: SELF,
     newSince: null,
@@ -30,10 +30,16 @@ function show(
   }
   render(
     <ChatProvider value={chat}>
-      <MessageRow row={row} look="column" isRead={readers.length > 0} readers={readers} isNewest />
+      <MessageRow
+        row={row}
+        layout="column"
+        isRead={readers.length > 0}
+        readers={readers}
+        isNewest
+      />
     </ChatProvider>,
   );
-  return { client, people, store };
+  return { client, users, store };
 }
 
 const delivery = () => screen.getByTestId("delivery").dataset["delivery"];
@@ -69,8 +75,8 @@ describe("MessageRow", () => {
   });
 
   it("shouldLetARefusedMessageBeSentAgainOrDiscarded", () => {
-    const refusal = { code: "rate_limited", message: "too fast" };
-    const { client } = show([], [entry({ clientId: "x", state: "refused", refusal })]);
+    const rejection = { code: "rate_limited", message: "too fast" };
+    const { client } = show([], [entry({ clientId: "x", state: "refused", refusal: rejection })]);
     expect(delivery()).toBe("refused");
     expect(screen.getByText("Too fast. Wait a moment.")).toBeInTheDocument();
     fireEvent.click(screen.getByRole("button", { name: "Send again" }));
@@ -80,8 +86,8 @@ describe("MessageRow", () => {
   });
 
   it("shouldAskForTheNameOfWhoIsNotKnown", () => {
-    const { people } = show([message(1)]);
-    expect(people.want).toHaveBeenCalledWith(OTHER);
+    const { users } = show([message(1)]);
+    expect(users.request).toHaveBeenCalledWith(OTHER);
     expect(screen.queryByTestId("delivery")).toBeNull();
   });
 });

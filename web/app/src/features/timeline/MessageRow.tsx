@@ -7,25 +7,25 @@ import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
-import { later } from "../../ui/lazy";
-import { person } from "../../ui/userColor";
-import { heightOf } from "../attachments/imageSize";
-import { BotSign, StatusSign } from "../users/UserBadges";
+import { lazyComponent } from "../../ui/lazy";
+import { userColor } from "../../ui/userColor";
+import { attachmentsHeight } from "../attachments/imageSize";
+import { AccountBadge, StatusBadge } from "../users/UserBadges";
 import { deliveryOf } from "./bubble";
-import { Echo, useAnswered } from "./DeliveryIndicator";
+import { DeliveryIndicator, useAckedWhileMounted } from "./DeliveryIndicator";
 import { MentionSensor } from "./MentionSensor";
-import { Body } from "./MessageBody";
+import { MessageBody } from "./MessageBody";
 import { ReadBy } from "./ReadBy";
-import type { Look } from "./rowLayout";
+import type { RowLayout } from "./rowLayout";
 import type { BubbleRow } from "./rows";
-import { Failure } from "./SendFailure";
+import { SendFailure } from "./SendFailure";
 import { MessageSlotsContext } from "./slots";
 
-const Attachments = later(() => import("../attachments/Attachments"));
+const Attachments = lazyComponent(() => import("../attachments/Attachments"));
 
 export interface MessageRowProps {
   readonly row: BubbleRow;
-  readonly look: Look;
+  readonly layout: RowLayout;
   /** Whether anybody else has read it. */
   readonly isRead: boolean;
   /** Who has read up to here, and no further. */
@@ -33,23 +33,23 @@ export interface MessageRowProps {
   /** Of all that the reader wrote. */
   readonly isNewest: boolean;
   /** Whether it waits for a word of the reader. */
-  readonly isAsked?: boolean | undefined;
+  readonly awaitsReply?: boolean | undefined;
 }
 
 /** One message, as part of those that somebody wrote one after another. */
 export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
-  const { row, look, isRead, isNewest } = props;
+  const { row, layout, isRead, isNewest } = props;
   const t = useT();
   const name = useName(row.bubble.userId);
   const delivery = row.mine ? deliveryOf(row.bubble, isRead) : null;
-  const answered = useAnswered(delivery) && isNewest;
+  const answered = useAckedWhileMounted(delivery) && isNewest;
   const textId = useId();
   const { message } = row.bubble;
   const isMention = useChatState(({ self }) => !!message && mentionsUser(message, self.userId));
-  const Shape = look === "column" ? InColumn : InBubble;
+  const Layout = layout === "column" ? ColumnLayout : BubbleLayout;
   return (
     <article
-      {...person(row.bubble.userId)}
+      {...userColor(row.bubble.userId)}
       aria-label={name}
       aria-describedby={textId}
       data-seq={row.bubble.seq}
@@ -57,21 +57,24 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
       tabIndex={-1}
       className="group relative rounded-lg pointer-coarse:select-none"
     >
-      <Shape
+      <Layout
         {...props}
         isMention={isMention}
         name={name}
         textId={textId}
         answered={answered}
-        echoSlot={
-          isNewest && delivery && <Echo delivery={delivery} rings={answered && look === "column"} />
+        deliverySlot={
+          isNewest &&
+          delivery && (
+            <DeliveryIndicator delivery={delivery} animates={answered && layout === "column"} />
+          )
         }
       />
       {message && isMention && <MentionSensor message={message} />}
       {delivery === "refused" && row.bubble.pending && (
-        <Failure
+        <SendFailure
           entry={row.bubble.pending}
-          className={look === "column" ? "pl-14" : "justify-end"}
+          className={layout === "column" ? "pl-14" : "justify-end"}
         />
       )}
       {delivery && (
@@ -83,20 +86,28 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   );
 });
 
-interface ShapeProps extends MessageRowProps {
+interface LayoutProps extends MessageRowProps {
   readonly name: string;
   readonly textId: string;
   readonly isMention: boolean;
   /** Whether the server has just taken it. */
   readonly answered: boolean;
-  readonly echoSlot: ReactNode;
+  readonly deliverySlot: ReactNode;
 }
 
 /**
  * In one reading column: a face and a name above all that somebody wrote together. What calls the reader has
  * the colour of who calls.
  */
-function InColumn({ row, name, textId, readers, echoSlot, isAsked, isMention }: ShapeProps) {
+function ColumnLayout({
+  row,
+  name,
+  textId,
+  readers,
+  deliverySlot,
+  awaitsReply,
+  isMention,
+}: LayoutProps) {
   const { bubble, first } = row;
   return (
     <div
@@ -120,38 +131,38 @@ function InColumn({ row, name, textId, readers, echoSlot, isAsked, isMention }: 
         {first && (
           <p className="mb-px flex items-baseline gap-2 leading-5">
             <Name name={name} className="text-sm" />
-            <StatusSign userId={bubble.userId} />
+            <StatusBadge userId={bubble.userId} />
             <Time at={bubble.at} />
             <Edited row={row} />
           </p>
         )}
-        <Before row={row} className="items-start" />
-        <Said row={row} id={textId} className="w-fit max-w-full leading-6" />
-        <Under row={row} isAsked={isAsked} />
+        <MessageContext row={row} className="items-start" />
+        <MessageContent row={row} id={textId} className="w-fit max-w-full leading-6" />
+        <Footer row={row} awaitsReply={awaitsReply} />
         {!first && <Edited row={row} />}
       </div>
       <span className="absolute right-2 bottom-2 flex">
-        {readers.length > 0 ? <ReadBy readers={readers} /> : echoSlot}
+        {readers.length > 0 ? <ReadBy readers={readers} /> : deliverySlot}
       </span>
     </div>
   );
 }
 
 /** In a talk: what the reader wrote on the right, what others did on the left. */
-function InBubble(props: ShapeProps) {
-  const { row, look, name, textId, isRead, readers, answered, echoSlot, isAsked } = props;
+function BubbleLayout(props: LayoutProps) {
+  const { row, layout, name, textId, isRead, readers, answered, deliverySlot, awaitsReply } = props;
   const t = useT();
   const { bubble, first, mine } = row;
-  const seen = look === "direct" && mine && isRead && readers.length > 0;
+  const seen = layout === "direct" && mine && isRead && readers.length > 0;
   return (
     <div className={cx("px-2", first ? "pt-1.5" : "pt-0.5", row.last ? "pb-1" : "pb-0.5")}>
-      {first && !mine && look === "group" && (
+      {first && !mine && layout === "group" && (
         <p className="mb-0.5 flex items-baseline gap-1.5 pl-10 leading-4.5">
           <Name name={name} className="text-fine" />
-          <BotSign userId={row.bubble.userId} />
+          <AccountBadge userId={row.bubble.userId} />
         </p>
       )}
-      <Before row={row} className={mine ? "items-end pl-16" : "items-start pr-16 pl-10"} />
+      <MessageContext row={row} className={mine ? "items-end pl-16" : "items-start pr-16 pl-10"} />
       <div className={cx("flex items-end gap-2", mine && "flex-row-reverse")}>
         {!mine && (
           <span className="w-8 shrink-0 self-start">
@@ -164,13 +175,13 @@ function InBubble(props: ShapeProps) {
             mine ? "max-w-[min(34rem,calc(100%-4rem))]" : "max-w-[min(34rem,calc(100%-6.25rem))]",
           )}
         >
-          <Said
+          <MessageContent
             row={row}
             id={textId}
             className={cx(
               "rounded-bubble bg-tint px-3.25 py-1.75 leading-[1.4375rem]",
               mine && "rounded-ee-[0.3125rem]",
-              !mine && first && look === "group" && "rounded-ss-[0.3125rem]",
+              !mine && first && layout === "group" && "rounded-ss-[0.3125rem]",
             )}
           />
           {answered && (
@@ -181,16 +192,16 @@ function InBubble(props: ShapeProps) {
           {seen ? (
             <span className="font-semibold text-ink-soft">{t("message.read")}</span>
           ) : (
-            echoSlot
+            deliverySlot
           )}
           <Edited row={row} />
           {row.showTime && <Time at={bubble.at} className="pb-0.75" />}
         </span>
       </div>
       <div className={mine ? "flex flex-col items-end pl-16" : "pl-10"}>
-        <Under row={row} isAsked={isAsked} />
+        <Footer row={row} awaitsReply={awaitsReply} />
       </div>
-      {look === "group" && readers.length > 0 && (
+      {layout === "group" && readers.length > 0 && (
         <span className="mt-1 flex justify-end">
           <ReadBy readers={readers} />
         </span>
@@ -200,7 +211,7 @@ function InBubble(props: ShapeProps) {
 }
 
 /** Above what was written: the thread in which it stands, and what it answers. */
-function Before({
+function MessageContext({
   row,
   className,
 }: {
@@ -219,7 +230,7 @@ function Before({
 }
 
 /** The text, if there is one, and the files below it, which stay while the text is written anew. */
-function Said({
+function MessageContent({
   row,
   id,
   className,
@@ -235,7 +246,7 @@ function Said({
     <>
       <Text row={row}>
         {hasText && (
-          <Body
+          <MessageBody
             id={id}
             content={content}
             mentions={message?.mentions}
@@ -245,7 +256,7 @@ function Said({
       </Text>
       {files && (
         <div id={hasText ? undefined : id}>
-          <Suspense fallback={<div style={{ height: heightOf(files) }} />}>
+          <Suspense fallback={<div style={{ height: attachmentsHeight(files) }} />}>
             <Attachments files={files} />
           </Suspense>
         </div>
@@ -261,10 +272,12 @@ function Text({ row, children }: { readonly row: BubbleRow; readonly children: R
   return message === undefined ? children : <slots.Text message={message}>{children}</slots.Text>;
 }
 
-function Under({ row, isAsked = false }: Pick<MessageRowProps, "row" | "isAsked">) {
+function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awaitsReply">) {
   const slots = use(MessageSlotsContext);
   const { message } = row.bubble;
-  return message === undefined ? null : <slots.Under message={message} isAsked={isAsked} />;
+  return message === undefined ? null : (
+    <slots.Footer message={message} awaitsReply={awaitsReply} />
+  );
 }
 
 function Edited({ row }: { readonly row: BubbleRow }) {

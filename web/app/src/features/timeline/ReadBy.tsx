@@ -3,11 +3,11 @@ import { useChatState } from "../../chat/context";
 import { nameOf } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
-import { Faces } from "../../ui/AvatarStack";
+import { AvatarStack } from "../../ui/AvatarStack";
 import { Popover } from "../../ui/Popover";
 
 /** Up to how many people are named; of more the number is told. */
-const NAMED = 2;
+const MAX_NAMES = 2;
 
 /** The faces of those who have read up to a message; behind them, all of their names. */
 export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
@@ -18,7 +18,7 @@ export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
   ).split("\n");
   const [first, second] = names;
   const label =
-    readers.length > NAMED || first === undefined
+    readers.length > MAX_NAMES || first === undefined
       ? t("message.seen.count", { count: readers.length })
       : second === undefined
         ? t("message.seen.one", { name: first })
@@ -32,7 +32,7 @@ export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
           className="rounded-full outline-offset-2 max-md:-m-2 max-md:p-2"
         >
           <span className="sr-only">{label}</span>
-          <Faces people={readers} />
+          <AvatarStack users={readers} />
         </button>
       }
       label={t("message.seen")}

@@ -1,13 +1,13 @@
 import type { OutboxEntry } from "@kodama/client";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { refusalKey } from "../../requests/errors";
+import { rejectionKey } from "../../requests/errors";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { loadRecovery } from "../composer/editor/Recoverable";
 
 /** Why the server did not take a message, and what can be done. */
-export function Failure({
+export function SendFailure({
   entry,
   className,
 }: {
@@ -22,21 +22,21 @@ export function Failure({
   return (
     <div className={cx("flex flex-wrap items-center gap-x-1 px-2 pb-1.5 text-fine", className)}>
       <span role="alert" className="mr-1 text-danger">
-        {t(refusalKey(entry.refusal))}
+        {t(rejectionKey(entry.refusal))}
       </span>
-      <Button kind="quiet" className={SMALL} onClick={() => client.retry(entry.clientId)}>
+      <Button kind="quiet" className={SMALL_BUTTON} onClick={() => client.retry(entry.clientId)}>
         {t("message.retry")}
       </Button>
       {entry.content !== "" && !isArchived && (
-        <Button kind="quiet" className={SMALL} onClick={recover}>
+        <Button kind="quiet" className={SMALL_BUTTON} onClick={recover}>
           {t("message.edit")}
         </Button>
       )}
-      <Button kind="quiet" className={SMALL} onClick={() => client.discard(entry.clientId)}>
+      <Button kind="quiet" className={SMALL_BUTTON} onClick={() => client.discard(entry.clientId)}>
         {t("message.discard")}
       </Button>
     </div>
   );
 }
 
-const SMALL = "min-h-8 px-2 text-fine max-md:min-h-11";
+const SMALL_BUTTON = "min-h-8 px-2 text-fine max-md:min-h-11";

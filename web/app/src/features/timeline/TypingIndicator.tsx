@@ -1,13 +1,13 @@
 import { useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
+import { isolateName, Sentence } from "../../i18n/Sentence";
 
-const NOBODY: readonly string[] = [];
+const NO_USERS: readonly string[] = [];
 
 /** Who is writing; the line keeps its height when nobody is, so that nothing moves. */
-export function TypingLine({ roomId }: { readonly roomId: string }) {
-  const typing = useChatState((state) => state.typing.get(roomId)) ?? NOBODY;
+export function TypingIndicator({ roomId }: { readonly roomId: string }) {
+  const typing = useChatState((state) => state.typing.get(roomId)) ?? NO_USERS;
   const [first, second] = typing;
   return (
     <div
@@ -40,11 +40,11 @@ export function TypingLine({ roomId }: { readonly roomId: string }) {
 }
 
 function One({ userId }: { readonly userId: string }) {
-  return <Sentence text={useT()("typing.one", { name: named(useName(userId)) })} />;
+  return <Sentence text={useT()("typing.one", { name: isolateName(useName(userId)) })} />;
 }
 
 function Two({ first, second }: { readonly first: string; readonly second: string }) {
-  const names = { first: named(useName(first)), second: named(useName(second)) };
+  const names = { first: isolateName(useName(first)), second: isolateName(useName(second)) };
   return <Sentence text={useT()("typing.two", names)} />;
 }
 

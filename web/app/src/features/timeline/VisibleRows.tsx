@@ -1,29 +1,29 @@
 import type { Member, Room, TimelineView } from "@kodama/client";
 import { type RefObject, Suspense, useEffect, useMemo, useRef, useState } from "react";
 import { useChatState } from "../../chat/context";
-import { NO_MEMBERS, Readers } from "../../chat/store/members";
-import { later } from "../../ui/lazy";
-import { askedIn } from "./awaitingReply";
-import { Hug, HugContext } from "./bubbleSizer";
-import { DayLine, NewMessagesLine } from "./Dividers";
+import { NO_MEMBERS, ReadCounter } from "../../chat/store/members";
+import { lazyComponent } from "../../ui/lazy";
+import { findAwaitingReply } from "./awaitingReply";
+import { BubbleSizer, BubbleSizerContext } from "./bubbleSizer";
+import { DayDivider, UnreadDivider } from "./Dividers";
 import { EventLine } from "./EventLine";
 import { MessageRow } from "./MessageRow";
 import { type ReadersAt, readersAt, withoutNewcomers } from "./readers";
-import type { Look } from "./rowLayout";
-import type { Happening, Row } from "./rows";
-import type { RowsOnPage } from "./scroll/useVirtualRows";
+import type { RowLayout } from "./rowLayout";
+import type { Row, TimelineEvent } from "./rows";
+import type { VirtualRows } from "./scroll/useVirtualRows";
 
-const ToldLine = later(() => import("./CommandResponseRow"));
+const CommandResponseRow = lazyComponent(() => import("./CommandResponseRow"));
 
 /** Up to how many members everybody is told who has read what. */
 const SMALL_GROUP = 50;
-const NOBODY: readonly Member[] = [];
+const NO_USERS: readonly Member[] = [];
 
 /** The rows that are near the screen. */
-export function ListRows({
+export function VisibleRows({
   room,
   view,
-  look,
+  layout,
   rows,
   events,
   virtualizer,
@@ -32,30 +32,30 @@ export function ListRows({
 }: {
   readonly room: Room;
   readonly view: TimelineView;
-  readonly look: Look;
+  readonly layout: RowLayout;
   readonly rows: readonly Row[];
-  readonly events: readonly Happening[];
-  readonly virtualizer: RowsOnPage;
+  readonly events: readonly TimelineEvent[];
+  readonly virtualizer: VirtualRows;
   readonly scroller: RefObject<HTMLElement | null>;
   /** How many messages the line of new ones announces. */
   readonly newCount: number;
 }) {
-  const hug = useHugging(look, scroller);
+  const sizer = useBubbleSizing(layout, scroller);
   const { readers, at } = useReaders(room, view, events);
-  const asked = useAsked(room, view);
+  const requested = useAwaitingReply(room, view);
   const newestOwn = rows.findLast((row) => row.kind === "bubble" && row.mine)?.key;
   const show = (row: Row) => {
     switch (row.kind) {
       case "day":
-        return <DayLine at={row.at} />;
+        return <DayDivider at={row.at} />;
       case "new":
-        return <NewMessagesLine count={newCount} />;
+        return <UnreadDivider count={newCount} />;
       case "event":
         return <EventLine events={row.events} />;
-      case "told":
+      case "commandResponse":
         return (
           <Suspense>
-            <ToldLine roomId={room.roomId} told={row.told} look={look} />
+            <CommandResponseRow roomId={room.roomId} response={row.response} layout={layout} />
           </Suspense>
         );
       case "bubble": {
@@ -63,18 +63,18 @@ export function ListRows({
         return (
           <MessageRow
             row={row}
-            look={look}
+            layout={layout}
             isRead={row.mine && seq !== undefined && readers.of(seq) > 0}
-            readers={(seq !== undefined && at.get(seq)) || NOBODY}
+            readers={(seq !== undefined && at.get(seq)) || NO_USERS}
             isNewest={row.key === newestOwn}
-            isAsked={seq !== undefined && seq === asked}
+            awaitsReply={seq !== undefined && seq === requested}
           />
         );
       }
     }
   };
   return (
-    <HugContext value={hug}>
+    <BubbleSizerContext value={sizer}>
       {virtualizer.getVirtualItems().map((item) => {
         const row = rows[item.index];
         return (
@@ -90,49 +90,52 @@ export function ListRows({
           )
         );
       })}
-    </HugContext>
+    </BubbleSizerContext>
   );
 }
 
 /** The message that waits for a word of the reader, where what came after it is here too. */
-function useAsked(
+function useAwaitingReply(
   { roomType }: Room,
   { messages, pending, hasAfter }: TimelineView,
 ): number | undefined {
   const self = useChatState((state) => state.self);
   return useMemo(
-    () => (hasAfter ? undefined : askedIn(messages, pending, { roomType }, self)?.seq),
+    () => (hasAfter ? undefined : findAwaitingReply(messages, pending, { roomType }, self)?.seq),
     [messages, pending, hasAfter, roomType, self],
   );
 }
 
 /** Bubbles that fit their text, also when a panel or the window takes width away. */
-function useHugging(look: Look, scroller: RefObject<HTMLElement | null>): Hug | null {
-  const [hug] = useState(() => new Hug());
+function useBubbleSizing(
+  layout: RowLayout,
+  scroller: RefObject<HTMLElement | null>,
+): BubbleSizer | null {
+  const [sizer] = useState(() => new BubbleSizer());
   useEffect(() => {
-    const observer = new ResizeObserver(() => hug.refit());
+    const observer = new ResizeObserver(() => sizer.refit());
     if (scroller.current) {
       observer.observe(scroller.current);
     }
     return () => observer.disconnect();
-  }, [hug, scroller]);
-  return look === "column" ? null : hug;
+  }, [sizer, scroller]);
+  return layout === "column" ? null : sizer;
 }
 
 function useReaders(
   room: Room,
   { messages, hasAfter }: TimelineView,
-  events: readonly Happening[],
-): { readonly readers: Readers; readonly at: ReadersAt } {
+  events: readonly TimelineEvent[],
+): { readonly readers: ReadCounter; readonly at: ReadersAt } {
   const selfId = useChatState((state) => state.self.userId);
   const all = useChatState((state) => state.members.get(room.roomId)) ?? NO_MEMBERS;
   const members = useMemo(() => withoutNewcomers(all, events), [all, events]);
   const before = useRef<ReadersAt>(undefined);
-  const readers = useMemo(() => new Readers(members, selfId), [members, selfId]);
-  const told = room.membersCount <= SMALL_GROUP ? members : NO_MEMBERS;
+  const readers = useMemo(() => new ReadCounter(members, selfId), [members, selfId]);
+  const visibleMembers = room.membersCount <= SMALL_GROUP ? members : NO_MEMBERS;
   const at = useMemo(
-    () => readersAt(told, selfId, messages, !hasAfter, before.current),
-    [told, selfId, messages, hasAfter],
+    () => readersAt(visibleMembers, selfId, messages, !hasAfter, before.current),
+    [visibleMembers, selfId, messages, hasAfter],
   );
   useEffect(() => {
     before.current = at;

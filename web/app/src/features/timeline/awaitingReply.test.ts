@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { entry, message, SELF } from "../../../test/values";
-import { askedIn, asks } from "./awaitingReply";
+import { findAwaitingReply, isQuestion } from "./awaitingReply";
 
 const self = { userId: SELF, username: "aiko" };
 const channel = { roomType: "channel" } as const;
@@ -14,13 +14,13 @@ test.each([
   "どれでしたっけ？",
   "Please have a look",
 ])("%s asks", (text) => {
-  expect(asks(text)).toBe(true);
+  expect(isQuestion(text)).toBe(true);
 });
 
 test.each(["ありがとう！", "https://example.com/a?b=c", "I was pleased", "静かな朝ですかね屋"])(
   "%s does not",
   (text) => {
-    expect(asks(text)).toBe(false);
+    expect(isQuestion(text)).toBe(false);
   },
 );
 
@@ -30,8 +30,8 @@ test("a message that names somebody waits for them, until they write or react", 
     mentions: [{ from: 0, to: 5, userId: SELF }],
   });
   const later = message(3, { content: "and the door" });
-  const find = (...messages: Parameters<typeof askedIn>[0]) =>
-    askedIn(messages, [], channel, self)?.seq;
+  const find = (...messages: Parameters<typeof findAwaitingReply>[0]) =>
+    findAwaitingReply(messages, [], channel, self)?.seq;
 
   expect(find(message(1), named, later)).toBe(2);
   expect(find(message(1), later)).toBeUndefined();
@@ -39,13 +39,13 @@ test("a message that names somebody waits for them, until they write or react", 
   const reactions = [{ reaction: "了解", count: 1, userIds: [SELF], mine: true }];
   expect(find({ ...named, reactions }, later)).toBeUndefined();
   expect(find({ ...named, messageType: "deleted" }, later)).toBeUndefined();
-  expect(askedIn([named], [entry()], channel, self)).toBeUndefined();
+  expect(findAwaitingReply([named], [entry()], channel, self)).toBeUndefined();
 });
 
 test("a question waits in a talk, and elsewhere where it answers what somebody wrote", () => {
   const question = message(2, { content: "When?", quoteSeq: 1 });
-  expect(askedIn([message(1), question], [], direct, self)).toBe(question);
-  expect(askedIn([message(1), question], [], channel, self)).toBeUndefined();
+  expect(findAwaitingReply([message(1), question], [], direct, self)).toBe(question);
+  expect(findAwaitingReply([message(1), question], [], channel, self)).toBeUndefined();
   const own = message(1, { userId: SELF });
-  expect(askedIn([own, question], [], channel, self)).toBe(question);
+  expect(findAwaitingReply([own, question], [], channel, self)).toBe(question);
 });

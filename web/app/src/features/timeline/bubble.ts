@@ -21,10 +21,10 @@ export interface Bubble {
 }
 
 /** A message that changes is another object, so what is made of one is made once. */
-const made = new WeakMap<Message | OutboxEntry, Bubble>();
+const cache = new WeakMap<Message | OutboxEntry, Bubble>();
 
 export function bubbleOfMessage(message: Message): Bubble {
-  return once(message, () => {
+  return cached(message, () => {
     const at = new Date(message.timestamp);
     return {
       key: `${message.userId}:${message.clientId}`,
@@ -40,7 +40,7 @@ export function bubbleOfMessage(message: Message): Bubble {
 }
 
 export function bubbleOfEntry(entry: OutboxEntry, selfId: string): Bubble {
-  return once(entry, () => {
+  return cached(entry, () => {
     const at = new Date(entry.createdAtMs);
     return {
       key: `${selfId}:${entry.clientId}`,
@@ -54,13 +54,13 @@ export function bubbleOfEntry(entry: OutboxEntry, selfId: string): Bubble {
   });
 }
 
-function once(of: Message | OutboxEntry, make: () => Bubble): Bubble {
-  const known = made.get(of);
+function cached(of: Message | OutboxEntry, make: () => Bubble): Bubble {
+  const known = cache.get(of);
   if (known) {
     return known;
   }
   const bubble = make();
-  made.set(of, bubble);
+  cache.set(of, bubble);
   return bubble;
 }
 

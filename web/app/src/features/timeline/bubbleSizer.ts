@@ -1,13 +1,13 @@
 import { createContext, useContext, useLayoutEffect, useRef } from "react";
 
 /** What scrolls or is a frame of its own, and is as wide as it is. */
-const FRAMED = "pre, table, figure, img";
+const FIXED_WIDTH = "pre, table, figure, img";
 
 /**
  * Makes bubbles as wide as their longest line: a text that breaks is else as wide as a bubble may be at
  * most. All that come together are measured first and changed then, so that the page is laid out once.
  */
-export class Hug {
+export class BubbleSizer {
   readonly #bubbles = new Set<HTMLElement>();
   #fresh: HTMLElement[] = [];
 
@@ -31,7 +31,7 @@ export class Hug {
     for (const bubble of bubbles) {
       bubble.style.width = "";
     }
-    const widths = bubbles.map(snugWidth);
+    const widths = bubbles.map(fittedWidth);
     bubbles.forEach((bubble, i) => {
       const width = widths[i];
       if (width) {
@@ -42,8 +42,8 @@ export class Hug {
 }
 
 /** Null where it is as wide as its text already. */
-function snugWidth(bubble: HTMLElement): number | null {
-  if (!bubble.isConnected || bubble.querySelector(FRAMED)) {
+function fittedWidth(bubble: HTMLElement): number | null {
+  if (!bubble.isConnected || bubble.querySelector(FIXED_WIDTH)) {
     return null;
   }
   const lines = linesOf(bubble);
@@ -76,16 +76,16 @@ function linesOf(element: HTMLElement): readonly DOMRect[] {
 }
 
 /** Of the list that bubbles are in; null where there are none. */
-export const HugContext = createContext<Hug | null>(null);
+export const BubbleSizerContext = createContext<BubbleSizer | null>(null);
 
 /** For a bubble. Its text is drawn anew when it is another one, or read by another reader. */
-export function useHug(content: string, reader: unknown) {
-  const hug = useContext(HugContext);
+export function useBubbleSizer(content: string, reader: unknown) {
+  const sizer = useContext(BubbleSizerContext);
   const bubble = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another text has other lines
   useLayoutEffect(
-    () => (bubble.current ? hug?.add(bubble.current) : undefined),
-    [hug, content, reader],
+    () => (bubble.current ? sizer?.add(bubble.current) : undefined),
+    [sizer, content, reader],
   );
   return bubble;
 }

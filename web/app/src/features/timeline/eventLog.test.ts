@@ -5,14 +5,14 @@ import { EventLog } from "./eventLog";
 
 /** A server with these events, which remembers what it was asked for. */
 function serverWith(events: RoomEvent[]) {
-  const asked: EventRange[] = [];
+  const requests: EventRange[] = [];
   const log = new EventLog(async (range) => {
-    asked.push(range);
+    requests.push(range);
     const wanted = events.filter((event) => event.afterSeq >= (range.fromSeq ?? 0));
     const page = wanted.slice(-(range.limit ?? 100));
     return { events: page, hasMore: page.length < wanted.length };
   });
-  return { log, asked };
+  return { log, requests };
 }
 
 const numbers = (log: EventLog) => log.get().map((event) => event.number);
@@ -20,30 +20,30 @@ const numbers = (log: EventLog) => log.get().map((event) => event.number);
 describe("EventLog", () => {
   it("shouldAddWhatHappenedSince", async () => {
     const events = [joined(1, 0), joined(2, 7)];
-    const { log, asked } = serverWith(events);
+    const { log, requests } = serverWith(events);
     await log.refresh();
     events.push(joined(3, 7), joined(4, 9));
     await log.refresh();
     expect(numbers(log)).toEqual([1, 2, 3, 4]);
-    expect(asked.at(-1)?.fromSeq).toBe(7);
+    expect(requests.at(-1)?.fromSeq).toBe(7);
   });
 
   it("shouldAskForTheOlderOnesOnceAndOnlyWhoReadsThere", async () => {
-    const { log, asked } = serverWith(Array.from({ length: 300 }, (_, i) => joined(i + 1, i)));
+    const { log, requests } = serverWith(Array.from({ length: 300 }, (_, i) => joined(i + 1, i)));
     await log.refresh();
     expect(log.get()).toHaveLength(100);
-    await log.reach(201);
-    expect(asked).toHaveLength(1);
-    await log.reach(120);
-    await log.reach(20);
+    await log.loadBackTo(201);
+    expect(requests).toHaveLength(1);
+    await log.loadBackTo(120);
+    await log.loadBackTo(20);
     expect(log.get()).toHaveLength(300);
-    expect(asked).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
   it("shouldShowWhatItHasWhenTheServerFails", async () => {
     const log = new EventLog(() => Promise.reject(new Error("away")));
     await log.refresh();
-    await log.reach(1);
+    await log.loadBackTo(1);
     expect(log.get()).toEqual([]);
   });
 });

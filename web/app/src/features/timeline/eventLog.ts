@@ -1,9 +1,9 @@
 import type { EventPage, EventRange, RoomEvent } from "@kodama/client";
 
 /** What is asked for first; few rooms have more. */
-const FIRST = 100;
+const INITIAL_LIMIT = 100;
 /** More than this the server does not keep. */
-const ALL = 500;
+const MAX_EVENTS = 500;
 
 /** Who came and went in a room, as far back as somebody reads. It never fails: what is missing is not shown. */
 export class EventLog {
@@ -28,22 +28,22 @@ export class EventLog {
   async refresh(): Promise<void> {
     const newest = this.#events.at(-1);
     if (newest) {
-      await this.#take({ fromSeq: newest.afterSeq, limit: ALL });
+      await this.#merge({ fromSeq: newest.afterSeq, limit: MAX_EVENTS });
     } else {
-      this.#hasOlder = (await this.#take({ limit: FIRST }))?.hasMore ?? false;
+      this.#hasOlder = (await this.#merge({ limit: INITIAL_LIMIT }))?.hasMore ?? false;
     }
   }
 
   /** Messages from this one on are shown. */
-  async reach(seq: number): Promise<void> {
+  async loadBackTo(seq: number): Promise<void> {
     const oldest = this.#events[0];
     if (this.#hasOlder && oldest && seq <= oldest.afterSeq) {
       this.#hasOlder = false;
-      this.#hasOlder = (await this.#take({ limit: ALL })) === null;
+      this.#hasOlder = (await this.#merge({ limit: MAX_EVENTS })) === null;
     }
   }
 
-  async #take(range: EventRange): Promise<EventPage | null> {
+  async #merge(range: EventRange): Promise<EventPage | null> {
     try {
       const page = await this.#load(range);
       const byNumber = new Map(this.#events.map((event) => [event.number, event]));

@@ -9,25 +9,28 @@ function list(...read: [string, number][]): MemberList {
 }
 
 const messages = [4, 5, 6].map((seq) => message(seq));
-const told = (...[members, ...rest]: Parameters<typeof readersAt>) =>
-  [...readersAt(members, ...rest)].map(([seq, people]) => [seq, people.map((one) => one.userId)]);
+const readerList = (...[members, ...rest]: Parameters<typeof readersAt>) =>
+  [...readersAt(members, ...rest)].map(([seq, users]) => [
+    seq,
+    users.map((member) => member.userId),
+  ]);
 
 describe("readersAt", () => {
   it("shouldPutEverybodyOnceAtTheLastThatTheyRead", () => {
     const members = list([SELF, 6], ["ann", 4], ["ben", 6], ["cem", 9]);
-    expect(told(members, SELF, messages, true)).toEqual([
+    expect(readerList(members, SELF, messages, true)).toEqual([
       [4, ["ann"]],
       [6, ["ben", "cem"]],
     ]);
   });
 
   it("shouldLeaveOutWhoIsElsewhere", () => {
-    expect(told(list(["ann", 3], ["ben", 9]), SELF, messages, false)).toEqual([]);
-    expect(told(list(["ann", 3]), SELF, [], true)).toEqual([]);
+    expect(readerList(list(["ann", 3], ["ben", 9]), SELF, messages, false)).toEqual([]);
+    expect(readerList(list(["ann", 3]), SELF, [], true)).toEqual([]);
   });
 
   it("shouldNotTellThatPeopleReadWhatTheyWrote", () => {
-    expect(told(list([OTHER, 6]), SELF, messages, true)).toEqual([]);
+    expect(readerList(list([OTHER, 6]), SELF, messages, true)).toEqual([]);
   });
 
   it("shouldKeepWhoStaysWhereTheyWere", () => {

@@ -1,11 +1,11 @@
 import type { Member, Message } from "@kodama/client";
 import type { MemberList } from "../../chat/store/members";
-import type { Happening } from "./rows";
+import type { TimelineEvent } from "./rows";
 
 /** By the `seq` of a message: who has read up to it, and no further. */
 export type ReadersAt = ReadonlyMap<number, readonly Member[]>;
 
-const NOBODY: ReadersAt = new Map();
+const NO_READERS: ReadersAt = new Map();
 
 /**
  * Where everybody else has got to, among the messages that are here. Who is at a message that they wrote
@@ -17,7 +17,7 @@ export function readersAt(
   selfId: string,
   messages: readonly Message[],
   isWhole: boolean,
-  before: ReadersAt = NOBODY,
+  before: ReadersAt = NO_READERS,
 ): ReadersAt {
   const first = messages[0]?.seq ?? Number.POSITIVE_INFINITY;
   const seqs = messages.map((message) => message.seq);
@@ -32,9 +32,9 @@ export function readersAt(
       found.set(seq, [...(found.get(seq) ?? []), member]);
     }
   }
-  for (const [seq, people] of found) {
+  for (const [seq, users] of found) {
     const known = before.get(seq);
-    if (known && samePeople(known, people)) {
+    if (known && sameUsers(known, users)) {
       found.set(seq, known);
     }
   }
@@ -42,12 +42,12 @@ export function readersAt(
 }
 
 /** The index of the last one that is not greater; they ascend, with gaps where only a thread shows something. */
-function lastUpTo(seqs: readonly number[], most: number): number {
+function lastUpTo(seqs: readonly number[], max: number): number {
   let low = 0;
   let high = seqs.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((seqs[middle] ?? 0) <= most) {
+    if ((seqs[middle] ?? 0) <= max) {
       low = middle + 1;
     } else {
       high = middle;
@@ -56,7 +56,7 @@ function lastUpTo(seqs: readonly number[], most: number): number {
   return low - 1;
 }
 
-function samePeople(some: readonly Member[], others: readonly Member[]): boolean {
+function sameUsers(some: readonly Member[], others: readonly Member[]): boolean {
   return (
     some.length === others.length &&
     some.every(
@@ -70,7 +70,7 @@ function samePeople(some: readonly Member[], others: readonly Member[]): boolean
  * Without those who have read nothing since they came in: to the server, nothing that was said before is
  * unread, but they need not have seen it.
  */
-export function withoutNewcomers(list: MemberList, events: readonly Happening[]): MemberList {
+export function withoutNewcomers(list: MemberList, events: readonly TimelineEvent[]): MemberList {
   const cameAfter = new Map(
     events.flatMap(({ kind, userId, afterSeq }) => (kind === "joined" ? [[userId, afterSeq]] : [])),
   );

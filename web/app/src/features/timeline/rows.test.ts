@@ -171,8 +171,8 @@ describe("RowBuilder", () => {
             seqs = { ...seqs, first: seqs.first - count };
             break;
           case 2:
-            messages = messages.map((one, i) =>
-              i === at ? { ...one, content: `${one.content}, ${step}` } : one,
+            messages = messages.map((message, i) =>
+              i === at ? { ...message, content: `${message.content}, ${step}` } : message,
             );
             break;
           case 3:
@@ -189,8 +189,8 @@ describe("RowBuilder", () => {
           events = [...older, ...events, joined(1_000 + step, afterSeq)];
         }
         const now = { selfId: SELF, newSince, hasBefore: random(4) === 0, events };
-        const wanted = `seed ${seed}, step ${step}`;
-        expect(builder.build(messages, pending, now), wanted).toEqual(
+        const requested = `seed ${seed}, step ${step}`;
+        expect(builder.build(messages, pending, now), requested).toEqual(
           buildRows(messages, pending, now),
         );
       }
@@ -211,10 +211,15 @@ describe("RowBuilder", () => {
 
   it("shouldHaveEachAnswerOfAProgramWhereItWasAskedFor", () => {
     const messages = [4, 5].map((seq) => message(seq));
-    const answer = { ...joined(-1, 4), kind: "told", command: "/deploy", text: "Done" } as const;
+    const answer = {
+      ...joined(-1, 4),
+      kind: "commandResponse",
+      command: "/deploy",
+      text: "Done",
+    } as const;
     const events = [joined(1, 4), answer, { ...answer, number: -2 }];
     const rows = buildRows(messages, [], { ...settings, events, hasBefore: true });
-    expect(kinds(rows)).toEqual(["4", "event", "told", "told", "5"]);
+    expect(kinds(rows)).toEqual(["4", "event", "commandResponse", "commandResponse", "5"]);
     expect(new Set(rows.map(({ key }) => key)).size).toBe(5);
   });
 
@@ -245,8 +250,8 @@ describe("deliveryOf", () => {
 
   it("shouldGoFromClockToDoubleCheck", () => {
     const pending = (state: "queued" | "sent" | "acked" | "refused") => {
-      const [one] = bubbles(buildRows([], [entry({ state })], settings));
-      return one && deliveryOf(one.bubble, false);
+      const [row] = bubbles(buildRows([], [entry({ state })], settings));
+      return row && deliveryOf(row.bubble, false);
     };
     expect(pending("queued")).toBe("queued");
     expect(pending("sent")).toBe("queued");

@@ -1,5 +1,5 @@
 import type { Message, OutboxEntry, RoomEvent } from "@kodama/client";
-import type { Told } from "../../chat/store/store";
+import type { CommandResponse } from "../../chat/store/store";
 import { type Bubble, bubbleOfEntry, bubbleOfMessage, localDay } from "./bubble";
 
 export interface BubbleRow {
@@ -20,11 +20,11 @@ export type Row =
   | BubbleRow
   | { readonly kind: "day"; readonly key: string; readonly at: Date }
   | { readonly kind: "new"; readonly key: string }
-  | { readonly kind: "told"; readonly key: string; readonly told: Told }
+  | { readonly kind: "commandResponse"; readonly key: string; readonly response: CommandResponse }
   | EventRow;
 
 /** What has its place among the messages and is none. */
-export type Happening = RoomEvent | Told;
+export type TimelineEvent = RoomEvent | CommandResponse;
 
 /** Who came or went, or what the room was named; people who did the same one after another are told of at once. */
 export interface EventRow {
@@ -34,7 +34,7 @@ export interface EventRow {
 }
 
 /** The key of the line of new messages. */
-export const NEW = "new";
+export const UNREAD_KEY = "new";
 
 export interface RowSettings {
   readonly selfId: string;
@@ -47,7 +47,7 @@ export interface RowSettings {
    */
   readonly hasBefore: boolean;
   /** What happened besides the messages, ascending: each stands after the message that it followed. */
-  readonly events: readonly Happening[];
+  readonly events: readonly TimelineEvent[];
 }
 
 /** A pause after which an author is named again. */
@@ -62,7 +62,7 @@ const RUN_MS = 5 * 60_000;
  * A row that looks as before is the same object as before, whatever has changed around it.
  */
 export class RowBuilder {
-  readonly #lines = new Lines();
+  readonly #buffer = new RowBuffer();
   #messages: readonly Message[] = [];
   #settings: RowSettings | null = null;
 
@@ -71,17 +71,17 @@ export class RowBuilder {
     pending: readonly OutboxEntry[],
     settings: RowSettings,
   ): readonly Row[] {
-    this.#lines.cut(this.#unchanged(messages, settings));
-    this.#lines.settings = settings;
-    for (let i = this.#lines.length; i < messages.length; i++) {
-      this.#lines.add(bubbleOfMessage(messages[i] as Message));
+    this.#buffer.cut(this.#unchanged(messages, settings));
+    this.#buffer.settings = settings;
+    for (let i = this.#buffer.length; i < messages.length; i++) {
+      this.#buffer.add(bubbleOfMessage(messages[i] as Message));
     }
-    this.#lines.end(messages.at(-1)?.seq ?? 0);
+    this.#buffer.end(messages.at(-1)?.seq ?? 0);
     for (const entry of pending) {
-      this.#lines.add(bubbleOfEntry(entry, settings.selfId));
+      this.#buffer.add(bubbleOfEntry(entry, settings.selfId));
     }
-    const rows = this.#lines.rows.slice();
-    this.#lines.cut(messages.length);
+    const rows = this.#buffer.rows.slice();
+    this.#buffer.cut(messages.length);
     this.#messages = messages;
     this.#settings = settings;
     return rows;
@@ -108,9 +108,9 @@ export class RowBuilder {
 
 /** How many are the same in both, from the first on. */
 function sameUpTo<T>(some: readonly T[], others: readonly T[]): number {
-  const most = Math.min(some.length, others.length);
+  const max = Math.min(some.length, others.length);
   let count = 0;
-  while (count < most && some[count] === others[count]) {
+  while (count < max && some[count] === others[count]) {
     count++;
   }
   return count;
@@ -125,7 +125,7 @@ function sameSettings(before: RowSettings, now: RowSettings): boolean {
 }
 
 /** Where the lines stand between two bubbles. */
-interface Mark {
+interface Checkpoint {
   readonly rows: number;
   /** The bubble right before, as it looks while nothing follows it. */
   readonly last: BubbleRow | null;
@@ -135,7 +135,7 @@ interface Mark {
   readonly events: number;
 }
 
-const BEGINNING: Mark = {
+const INITIAL_CHECKPOINT: Checkpoint = {
   rows: 0,
   last: null,
   day: Number.NEGATIVE_INFINITY,
@@ -144,25 +144,25 @@ const BEGINNING: Mark = {
 };
 
 /** The lines so far; each bubble that is added may change how the one before it looks. */
-class Lines {
+class RowBuffer {
   readonly rows: Row[] = [];
   settings: RowSettings = { selfId: "", newSince: null, hasBefore: false, events: [] };
   /** Before each bubble and what happened right before it. */
-  readonly #marks: Mark[] = [];
-  #now = BEGINNING;
+  readonly #checkpoints: Checkpoint[] = [];
+  #now = INITIAL_CHECKPOINT;
 
   /** How many bubbles there are. */
   get length(): number {
-    return this.#marks.length;
+    return this.#checkpoints.length;
   }
 
   /** Goes back to the first so many bubbles. */
   cut(count: number): void {
-    const mark = this.#marks[count];
+    const mark = this.#checkpoints[count];
     if (mark === undefined) {
       return;
     }
-    this.#marks.length = count;
+    this.#checkpoints.length = count;
     this.rows.length = mark.rows;
     if (mark.last) {
       this.rows[mark.rows - 1] = mark.last;
@@ -172,9 +172,9 @@ class Lines {
 
   add(bubble: Bubble): void {
     const { selfId, newSince } = this.settings;
-    this.#marks.push(this.#now);
+    this.#checkpoints.push(this.#now);
     if (bubble.seq !== undefined) {
-      this.#happened(bubble.seq - 1);
+      this.#addEventsBefore(bubble.seq - 1);
     }
     const before = this.#now.last;
     const newDay = this.#begin(bubble.day, bubble.at);
@@ -182,7 +182,7 @@ class Lines {
     const newLine =
       !this.#now.newLineDrawn && newSince !== null && !mine && (bubble.seq ?? 0) >= newSince;
     if (newLine) {
-      this.rows.push({ kind: "new", key: NEW });
+      this.rows.push({ kind: "new", key: UNREAD_KEY });
     }
     const first = newDay || newLine || before === null || !sameRun(before.bubble, bubble);
     if (before !== null && !first) {
@@ -201,33 +201,33 @@ class Lines {
 
   /** The messages end here, with what happened after the last of them; what is being sent may follow. */
   end(lastSeq: number): void {
-    this.#marks.push(this.#now);
-    this.#happened(lastSeq);
+    this.#checkpoints.push(this.#now);
+    this.#addEventsBefore(lastSeq);
   }
 
   /** Adds what happened up to after a message. */
-  #happened(seq: number): void {
+  #addEventsBefore(seq: number): void {
     const { events, hasBefore } = this.settings;
     for (let event = events[this.#now.events]; event && event.afterSeq <= seq; ) {
       // What came before the first message that is here is told with those before it.
       if (this.#now.rows > 0 || !hasBefore) {
-        this.#tell(event);
+        this.#addEvent(event);
       }
       this.#now = { ...this.#now, rows: this.rows.length, events: this.#now.events + 1 };
       event = events[this.#now.events];
     }
   }
 
-  #tell(event: Happening): void {
+  #addEvent(event: TimelineEvent): void {
     const at = new Date(event.timestamp);
     const newDay = this.#begin(localDay(at), at);
     const before = this.rows.at(-1);
-    if (event.kind === "told") {
-      this.rows.push({ kind: "told", key: `told${event.number}`, told: event });
+    if (event.kind === "commandResponse") {
+      this.rows.push({ kind: "commandResponse", key: `response${event.number}`, response: event });
     } else if (
       !newDay &&
       before?.kind === "event" &&
-      before.events.every((one) => sameDeed(one, event))
+      before.events.every((item) => sameAction(item, event))
     ) {
       this.rows[this.rows.length - 1] = { ...before, events: [...before.events, event] };
     } else {
@@ -248,20 +248,20 @@ class Lines {
   }
 }
 
-function sameDeed(one: RoomEvent, other: RoomEvent): boolean {
-  return one.kind === other.kind && one.kind !== "renamed" && one.byUserId === other.byUserId;
+function sameAction(event: RoomEvent, other: RoomEvent): boolean {
+  return event.kind === other.kind && event.kind !== "renamed" && event.byUserId === other.byUserId;
 }
 
-type Look = Pick<BubbleRow, "bubble" | "mine" | "first" | "last" | "showTime">;
+type RowVariant = Pick<BubbleRow, "bubble" | "mine" | "first" | "last" | "showTime">;
 
 /** The rows that were made of a bubble, one for each way it has looked. */
-const looks = new WeakMap<Bubble, BubbleRow[]>();
+const rowCache = new WeakMap<Bubble, BubbleRow[]>();
 
-function rowOf({ bubble, mine, first, last, showTime }: Look): BubbleRow {
-  let known = looks.get(bubble);
+function rowOf({ bubble, mine, first, last, showTime }: RowVariant): BubbleRow {
+  let known = rowCache.get(bubble);
   if (known === undefined) {
     known = [];
-    looks.set(bubble, known);
+    rowCache.set(bubble, known);
   }
   const same = known.find(
     (row) =>

@@ -5,10 +5,10 @@ import { type ComponentType, createContext, Fragment, type ReactNode } from "rea
 export interface MessageSlots {
   /** Around what somebody wrote; it may show something else instead. */
   readonly Text: ComponentType<{ readonly message: Message; readonly children: ReactNode }>;
-  readonly Under: ComponentType<{
+  readonly Footer: ComponentType<{
     readonly message: Message;
     /** Whether it waits for a word of the reader. */
-    readonly isAsked: boolean;
+    readonly awaitsReply: boolean;
   }>;
   /** What it answers, also while it is on its way. */
   readonly Quote: ComponentType<{ readonly roomId: string; readonly seq: number }>;
@@ -25,7 +25,7 @@ export interface RoomSlotProps {
 }
 
 /** Below the title. */
-export interface HeadSlotProps {
+export interface HeaderSlotProps {
   readonly room: Room;
   /** Shows a message in its place. */
   readonly onGo: (seq: number) => void;
@@ -33,7 +33,7 @@ export interface HeadSlotProps {
 
 export const MessageSlotsContext = createContext<MessageSlots>({
   Text: Fragment as MessageSlots["Text"],
-  Under: () => null,
+  Footer: () => null,
   Quote: () => null,
   Thread: () => null,
 });

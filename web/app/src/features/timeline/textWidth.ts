@@ -1,22 +1,23 @@
 /** Longer lines are measured by their beginning. */
-const MOST = 200;
+const MAX_MEASURED_LENGTH = 200;
 /** Of a letter, where nothing can be measured; a Chinese sign takes two. */
-const HALF_SQUARE = 7.5;
+const FALLBACK_CHAR_WIDTH = 7.5;
 
-type Paper = Pick<CanvasRenderingContext2D, "measureText">;
+type TextContext = Pick<CanvasRenderingContext2D, "measureText">;
 
-let paper: Paper | null | undefined;
+let textContext: TextContext | null | undefined;
 
 /** How wide a line of a message's text is, in pixels, while it is not on the page. */
 export function textWidth(line: string): number {
-  paper ??= lettersOfThePage();
-  const measured = line.slice(0, MOST);
-  const width = paper?.measureText(measured).width ?? halvesOf(measured) * HALF_SQUARE;
-  return line.length > MOST ? (width * line.length) / MOST : width;
+  textContext ??= createTextContext();
+  const measured = line.slice(0, MAX_MEASURED_LENGTH);
+  const width =
+    textContext?.measureText(measured).width ?? halfWidthsOf(measured) * FALLBACK_CHAR_WIDTH;
+  return line.length > MAX_MEASURED_LENGTH ? (width * line.length) / MAX_MEASURED_LENGTH : width;
 }
 
 /** Something to write on in the letters that messages have. */
-function lettersOfThePage(): Paper | null {
+function createTextContext(): TextContext | null {
   const context = globalThis.OffscreenCanvas && new OffscreenCanvas(1, 1).getContext("2d");
   if (!context) {
     return null;
@@ -26,7 +27,7 @@ function lettersOfThePage(): Paper | null {
   return context;
 }
 
-function halvesOf(line: string): number {
+function halfWidthsOf(line: string): number {
   let width = line.length;
   for (let i = 0; i < line.length; i++) {
     // From here on come Korean, kana, Chinese signs and full-width letters.

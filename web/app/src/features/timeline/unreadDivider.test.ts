@@ -1,31 +1,31 @@
 import { describe, expect, it } from "vitest";
-import { nextNewLine } from "./unreadDivider";
+import { nextUnreadDivider } from "./unreadDivider";
 
 describe("the line of new messages", () => {
   const arrives = { kind: "message", seq: 8, attended: false, readSeq: 7 } as const;
 
   it("shouldStandBeforeTheFirstUnreadOnOpening", () => {
     const opened = (readSeq: number, unread: number) =>
-      nextNewLine(null, { kind: "opened", readSeq, unread });
+      nextUnreadDivider(null, { kind: "opened", readSeq, unread });
     expect(opened(4, 5)).toEqual({ since: 5, count: 5 });
     expect(opened(9, 0)).toBeNull();
   });
 
   it("shouldAppearForWhatArrivesUnattended", () => {
-    expect(nextNewLine(null, arrives)).toEqual({ since: 8, count: 1 });
-    expect(nextNewLine(null, { ...arrives, attended: true })).toBeNull();
+    expect(nextUnreadDivider(null, arrives)).toEqual({ since: 8, count: 1 });
+    expect(nextUnreadDivider(null, { ...arrives, attended: true })).toBeNull();
   });
 
   it("shouldCountWhatFollowsUnattended", () => {
     const line = { since: 8, count: 1 };
-    expect(nextNewLine(line, { ...arrives, seq: 9 })).toEqual({ since: 8, count: 2 });
-    expect(nextNewLine(line, { ...arrives, seq: 9, attended: true })).toBe(line);
+    expect(nextUnreadDivider(line, { ...arrives, seq: 9 })).toEqual({ since: 8, count: 2 });
+    expect(nextUnreadDivider(line, { ...arrives, seq: 9, attended: true })).toBe(line);
   });
 
   it("shouldStayWhenAllIsReadAndMoveToWhatComesInUnattendedThen", () => {
     const line = { since: 7, count: 2 };
     const read = { ...arrives, seq: 9, readSeq: 8 };
-    expect(nextNewLine(line, { ...read, attended: true })).toBe(line);
-    expect(nextNewLine(line, read)).toEqual({ since: 9, count: 1 });
+    expect(nextUnreadDivider(line, { ...read, attended: true })).toBe(line);
+    expect(nextUnreadDivider(line, read)).toEqual({ since: 9, count: 1 });
   });
 });

@@ -9,9 +9,9 @@ export interface NewMessages {
   readonly count: number;
 }
 
-export type NewLine = NewMessages | null;
+export type UnreadDividerState = NewMessages | null;
 
-export type NewLineEvent =
+export type UnreadDividerEvent =
   | { readonly kind: "opened"; readonly readSeq: number; readonly unread: number }
   | {
       /** Somebody else's message came in. */
@@ -22,7 +22,10 @@ export type NewLineEvent =
       readonly readSeq: number;
     };
 
-export function nextNewLine(line: NewLine, event: NewLineEvent): NewLine {
+export function nextUnreadDivider(
+  line: UnreadDividerState,
+  event: UnreadDividerEvent,
+): UnreadDividerState {
   if (event.kind === "opened") {
     const { readSeq, unread } = event;
     return unread > 0 ? { since: readSeq + 1, count: unread } : null;

@@ -2,41 +2,43 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { EventLog } from "./eventLog";
-import type { Happening } from "./rows";
+import type { TimelineEvent } from "./rows";
 
 /**
  * Who came and went among the messages that are here, and what programs told this person alone. Asked for with the first page, again when the
  * room's members or name are others than before, and once more by who reads far back.
  */
-export function useEvents(room: Room, view: TimelineView): readonly Happening[] {
+export function useRoomEvents(room: Room, view: TimelineView): readonly TimelineEvent[] {
   const { client } = useChat();
   const [log] = useState(() => new EventLog((range) => client.api.events(room.roomId, range)));
   const first = view.messages[0]?.seq;
   // Two people who talk with each other neither come nor go.
-  const wanted = first !== undefined && room.roomType !== "direct";
+  const requested = first !== undefined && room.roomType !== "direct";
   // biome-ignore lint/correctness/useExhaustiveDependencies: these tell that something has happened
   useEffect(() => {
-    if (wanted) {
+    if (requested) {
       void log.refresh();
     }
-  }, [log, wanted, room.membersCount, room.name]);
+  }, [log, requested, room.membersCount, room.name]);
   useEffect(() => {
-    if (wanted) {
-      void log.reach(first);
+    if (requested) {
+      void log.loadBackTo(first);
     }
-  }, [log, wanted, first]);
+  }, [log, requested, first]);
   const events = useSyncExternalStore(log.subscribe, log.get);
-  const told = useChatState((state) => state.told.get(room.roomId));
+  const responses = useChatState((state) => state.commandResponses.get(room.roomId));
   // The newest message of the room may stand in a thread alone.
   const last = view.hasAfter ? room.lastSeq : (view.messages.at(-1)?.seq ?? 0);
   return useMemo(
     () =>
-      told
+      responses
         ? [
             ...events,
-            ...told.map((one) => (one.afterSeq > last ? { ...one, afterSeq: last } : one)),
+            ...responses.map((response) =>
+              response.afterSeq > last ? { ...response, afterSeq: last } : response,
+            ),
           ].sort((a, b) => a.afterSeq - b.afterSeq)
         : events,
-    [events, told, last],
+    [events, responses, last],
   );
 }

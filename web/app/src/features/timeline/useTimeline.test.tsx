@@ -13,10 +13,10 @@ const known = room({ lastSeq: 1, readSeq: 1 });
 /** A conversation that was open in the last visit; each opening gets the next of the `answers`. */
 function open(...answers: readonly Partial<TimelineView>[]) {
   const self = { userId: SELF, username: "self", displayName: "Self" };
-  const talk = { roomId: "r1", messages: [message(1, { content: "kept" })] };
+  const conversation = { roomId: "r1", messages: [message(1, { content: "kept" })] };
   const store = createChatStore(self, {
-    ...{ userId: SELF, rooms: [known], talk },
-    ...{ people: [], company: [], notify: [] },
+    ...{ userId: SELF, rooms: [known], conversation },
+    ...{ users: [], groupMembers: [], notify: [] },
   });
   const timelines = answers.map((answer) => {
     const view = { messages: [], pending: [], ...answer };
@@ -48,7 +48,7 @@ const fresh = { status: "ready", messages: [message(1, { content: "fresh" })] } 
 it("shouldShowTheLastVisitUntilTheServerHasToldOfTheRooms", () => {
   const { store, shown } = open(fresh);
   expect(shown()).toEqual(["kept"]);
-  act(() => store.setState({ lastVisit: null, roomsStatus: "ready" }));
+  act(() => store.setState({ snapshot: null, roomsStatus: "ready" }));
   expect(shown()).toEqual(["fresh"]);
 });
 
@@ -57,7 +57,7 @@ it("shouldNeverShowTheEndOfARoomThatOpensAnewAtWhatIsUnread", () => {
   const unread = { status: "ready", messages: [message(2, { content: "unread" })] } as const;
   const { store, everShown } = open(end, unread);
   const rooms = new Map([["r1", room({ lastSeq: 99, readSeq: 1, unread: 98 })]]);
-  act(() => store.setState({ rooms, lastVisit: null, roomsStatus: "ready" }));
+  act(() => store.setState({ rooms, snapshot: null, roomsStatus: "ready" }));
   expect([...everShown]).toEqual(["kept", "unread"]);
 });
 

@@ -18,7 +18,7 @@ const LOADING: TimelineView = {
   loadingAfter: false,
 };
 
-const nothing = {
+const noop = {
   subscribe: () => () => undefined,
   get: () => LOADING,
 };
@@ -29,7 +29,7 @@ const EXPIRED = 3;
 /** Without what only threads show, and what has expired while the room was open. */
 function inRoom(view: TimelineView): TimelineView {
   const { messages, pending, hasBefore } = view;
-  const expired = hasBefore ? 0 : deletedFirst(messages);
+  const expired = hasBefore ? 0 : countLeadingDeleted(messages);
   if (expired < EXPIRED && messages.every(isInRoom) && pending.every(isInRoom)) {
     return view;
   }
@@ -41,7 +41,7 @@ function inRoom(view: TimelineView): TimelineView {
 }
 
 /** Counts the leading deleted messages. One that still has replies stays, because it links to them. */
-function deletedFirst(messages: readonly Message[]): number {
+function countLeadingDeleted(messages: readonly Message[]): number {
   const first = messages.findIndex(
     (message) => message.messageType !== "deleted" || message.replies?.count,
   );
@@ -49,7 +49,7 @@ function deletedFirst(messages: readonly Message[]): number {
 }
 
 /** Where a room opens: another place is another list. */
-function placeOf({ readSeq, lastSeq }: Pick<Room, "readSeq" | "lastSeq">): string {
+function openingKeyOf({ readSeq, lastSeq }: Pick<Room, "readSeq" | "lastSeq">): string {
   return `${readSeq}/${lastSeq}`;
 }
 
@@ -61,7 +61,7 @@ function placeOf({ readSeq, lastSeq }: Pick<Room, "readSeq" | "lastSeq">): strin
 export function useTimeline(
   room: Room,
   /** The message at which it opens. */
-  wantedSeq?: number,
+  targetSeq?: number,
 ): {
   readonly timeline: Timeline | null;
   readonly view: TimelineView;
@@ -69,42 +69,44 @@ export function useTimeline(
 } {
   const chat = useChat();
   const { roomId } = room;
-  const lastVisit = useChatState((state) => state.lastVisit);
-  const [kept] = useState(() => (lastVisit?.talk?.roomId === roomId ? lastVisit.talk : null));
-  const [opened, setOpened] = useState({ lastVisit, at: placeOf(room) });
-  if (opened.lastVisit !== lastVisit) {
-    setOpened({ lastVisit, at: placeOf(room) });
+  const snapshot = useChatState((state) => state.snapshot);
+  const [stored] = useState(() =>
+    snapshot?.conversation?.roomId === roomId ? snapshot.conversation : null,
+  );
+  const [opened, setOpened] = useState({ snapshot, at: openingKeyOf(room) });
+  if (opened.snapshot !== snapshot) {
+    setOpened({ snapshot, at: openingKeyOf(room) });
   }
   const opening = opened.at;
 
-  const [begun, setBegun] = useState<{ timeline: Timeline; opening: string } | null>(null);
+  const [started, setStarted] = useState<{ timeline: Timeline; opening: string } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it begins where the room is opened
   useLayoutEffect(() => {
-    const timeline = chat.timeline(roomId, wantedSeq);
-    setBegun({ timeline, opening });
+    const timeline = chat.timeline(roomId, targetSeq);
+    setStarted({ timeline, opening });
     return () => {
-      setBegun(null);
+      setStarted(null);
       timeline.close();
     };
   }, [chat, roomId, opening]);
   // A list takes its place by the first messages that it gets: never those of the opening before.
-  const timeline = begun?.opening === opening ? begun.timeline : null;
-  const source = timeline ?? nothing;
+  const timeline = started?.opening === opening ? started.timeline : null;
+  const source = timeline ?? noop;
   const live = useSyncExternalStore(source.subscribe, source.get);
 
   const asksForRooms = useChatState((state) => state.roomsStatus === "loading");
   // Where the rooms could not be read, messages that could be are still shown.
-  const waits = lastVisit !== null && (asksForRooms || (kept !== null && live.status !== "ready"));
+  const waits = snapshot !== null && (asksForRooms || (stored !== null && live.status !== "ready"));
   const isAnswered = !waits && live.status !== "loading";
   const view = useMemo((): TimelineView => {
     if (isAnswered) {
       return inRoom(live);
     }
     const { pending } = live;
-    const lastSeq = kept?.messages.at(-1)?.seq;
-    return kept && lastSeq && opening === placeOf({ readSeq: lastSeq, lastSeq })
-      ? inRoom({ ...LOADING, status: "ready", messages: kept.messages, hasBefore: true, pending })
+    const lastSeq = stored?.messages.at(-1)?.seq;
+    return stored && lastSeq && opening === openingKeyOf({ readSeq: lastSeq, lastSeq })
+      ? inRoom({ ...LOADING, status: "ready", messages: stored.messages, hasBefore: true, pending })
       : inRoom({ ...LOADING, pending });
-  }, [isAnswered, live, kept, opening]);
+  }, [isAnswered, live, stored, opening]);
   return { timeline, view, opening };
 }

@@ -1,17 +1,17 @@
 import type { Room, TimelineView } from "@kodama/client";
 import { useLayoutEffect, useRef, useState } from "react";
-import { type NewLine, nextNewLine } from "./unreadDivider";
+import { nextUnreadDivider, type UnreadDividerState } from "./unreadDivider";
 
 /** Where the line of new messages stands, if there is one. */
-export function useNewLine(
+export function useUnreadDivider(
   room: Room,
   view: TimelineView,
   attended: boolean,
   selfId: string,
-): NewLine {
+): UnreadDividerState {
   const { readSeq, unread } = room;
-  const opened = () => nextNewLine(null, { kind: "opened", readSeq, unread });
-  const [line, setLine] = useState<NewLine>(opened);
+  const opened = () => nextUnreadDivider(null, { kind: "opened", readSeq, unread });
+  const [line, setLine] = useState<UnreadDividerState>(opened);
   const [readBefore, setReadBefore] = useState(readSeq);
   if (readBefore !== readSeq) {
     setReadBefore(readSeq);
@@ -35,7 +35,7 @@ export function useNewLine(
     }
     for (const { seq, userId } of view.messages.slice(-(last.seq - since))) {
       if (userId !== selfId && seq > since) {
-        setLine((before) => nextNewLine(before, { kind: "message", seq, attended, readSeq }));
+        setLine((before) => nextUnreadDivider(before, { kind: "message", seq, attended, readSeq }));
       }
     }
   }, [last, view.messages, selfId, attended, readSeq]);

@@ -6,10 +6,10 @@ import { useAction } from "../../requests/useAction";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { squareOf } from "./cropAvatar";
+import { cropToSquare } from "./cropAvatar";
 
 /** The person's picture, which changes as soon as another is chosen. */
-export function PictureField() {
+export function AvatarField() {
   const t = useT();
   const chat = useChat();
   const self = useChatState((state) => state.self);
@@ -22,9 +22,9 @@ export function PictureField() {
     if (chosen) {
       setUnreadable(false);
       await changing.run(async () => {
-        const picture = await squareOf(chosen);
+        const image = await cropToSquare(chosen);
         await chat
-          .changeProfile((api) => api.setPicture(picture))
+          .changeProfile((api) => api.setPicture(image))
           .catch((error: unknown) => {
             if (!(error instanceof ProblemError && error.code === "invalid")) {
               throw error;

@@ -7,8 +7,8 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
-import { PictureField } from "./AvatarField";
-import { HoursField } from "./WorkingHoursField";
+import { AvatarField } from "./AvatarField";
+import { WorkingHoursField } from "./WorkingHoursField";
 
 /** How others see the person. */
 export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
@@ -33,7 +33,7 @@ export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog open onClose={onClose} title={t("profile.title")}>
       <form onSubmit={(event) => void save(event)} className="flex min-h-0 flex-col">
         <DialogBody>
-          <PictureField />
+          <AvatarField />
           <div className="space-y-5 pb-1">
             <Field
               data-autofocus
@@ -51,7 +51,7 @@ export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
               error={isReading(reading) ? undefined : t("profile.reading.form")}
               autoComplete="off"
             />
-            <HoursField hours={hours} onChange={setHours} />
+            <WorkingHoursField hours={hours} onChange={setHours} />
             {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
           </div>
         </DialogBody>

@@ -7,10 +7,10 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
 import { Popover } from "../../ui/Popover";
-import { endOf, UNTILS, type Until } from "./statusExpiry";
+import { EXPIRY_OPTIONS, type ExpiryOption, expiryTime } from "./statusExpiry";
 
 /** What people tell most, with when that is usually over. */
-const USUAL = [
+const PRESETS = [
   ["📅", "meeting", "1h"],
   ["🍱", "lunch", "1h"],
   ["🚃", "out", "today"],
@@ -24,7 +24,7 @@ export function StatusDialog({
   emojiSlot,
   onClose,
 }: {
-  readonly emojiSlot: (onChoose: (sign: string) => void) => ReactNode;
+  readonly emojiSlot: (onChoose: (emoji: string) => void) => ReactNode;
   readonly onClose: () => void;
 }) {
   const t = useT();
@@ -32,11 +32,11 @@ export function StatusDialog({
   const present = useChatState((state) => state.self.status);
   const [emoji, setEmoji] = useState(present?.emoji);
   const [text, setText] = useState(present?.text ?? "");
-  const [until, setUntil] = useState<Until>("today");
+  const [until, setUntil] = useState<ExpiryOption>("today");
   const saving = useAction();
   const isEmpty = emoji === undefined && text.trim() === "";
   const put = async (clear: boolean) => {
-    const end = endOf(until, new Date());
+    const end = expiryTime(until, new Date());
     const status = {
       ...(emoji !== undefined && { emoji }),
       ...(text.trim() !== "" && { text: text.trim() }),
@@ -71,8 +71,8 @@ export function StatusDialog({
               }
             >
               {(close) =>
-                emojiSlot((sign) => {
-                  setEmoji(sign);
+                emojiSlot((emoji) => {
+                  setEmoji(emoji);
                   close();
                 })
               }
@@ -88,18 +88,18 @@ export function StatusDialog({
             />
           </div>
           <ul className="mt-3 grid grid-cols-2 gap-1">
-            {USUAL.map(([sign, word, usually]) => (
+            {PRESETS.map(([emoji, word, usually]) => (
               <li key={word}>
                 <button
                   type="button"
                   onClick={() => {
-                    setEmoji(sign);
+                    setEmoji(emoji);
                     setText(t(`status.${word}`));
                     setUntil(usually);
                   }}
                   className="flex min-h-10 w-full items-center gap-2.5 rounded-lg px-2.5 text-left hover:bg-wash"
                 >
-                  <span aria-hidden="true">{sign}</span>
+                  <span aria-hidden="true">{emoji}</span>
                   <span>{t(`status.${word}`)}</span>
                 </button>
               </li>
@@ -109,12 +109,12 @@ export function StatusDialog({
             <span>{t("status.until")}</span>
             <select
               value={until}
-              onChange={(event) => setUntil(event.target.value as Until)}
+              onChange={(event) => setUntil(event.target.value as ExpiryOption)}
               className="h-10 rounded-lg border border-edge bg-raise px-3 font-normal md:h-9"
             >
-              {UNTILS.map((one) => (
-                <option key={one} value={one}>
-                  {t(`status.until.${one}`)}
+              {EXPIRY_OPTIONS.map((item) => (
+                <option key={item} value={item}>
+                  {t(`status.until.${item}`)}
                 </option>
               ))}
             </select>

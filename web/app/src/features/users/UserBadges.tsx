@@ -2,10 +2,10 @@ import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 
 /** The emoji of what somebody is doing, with its words for who rests on it or listens; or that it is a program. */
-export function StatusSign({ userId }: { readonly userId: string }) {
-  const { status, deactivated } = useChatState((state) => state.people.get(userId)) ?? {};
+export function StatusBadge({ userId }: { readonly userId: string }) {
+  const { status, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
   if (deactivated || status?.emoji === undefined) {
-    return <BotSign userId={userId} />;
+    return <AccountBadge userId={userId} />;
   }
   const label = status.text ?? status.emoji;
   return (
@@ -16,12 +16,12 @@ export function StatusSign({ userId }: { readonly userId: string }) {
 }
 
 /** Marks a bot or a deactivated user beside the name. */
-export function BotSign({ userId }: { readonly userId: string }) {
-  const { bot, deactivated } = useChatState((state) => state.people.get(userId)) ?? {};
-  return (bot || deactivated) && <BotMark deactivated={deactivated} />;
+export function AccountBadge({ userId }: { readonly userId: string }) {
+  const { bot, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
+  return (bot || deactivated) && <BotBadge deactivated={deactivated} />;
 }
 
-export function BotMark({ deactivated }: { readonly deactivated?: boolean | undefined }) {
+export function BotBadge({ deactivated }: { readonly deactivated?: boolean | undefined }) {
   const t = useT();
   return (
     <span className="shrink-0 rounded-md bg-press px-1.5 text-xs leading-4.5 font-normal text-ink-soft">

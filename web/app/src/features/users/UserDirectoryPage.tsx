@@ -6,35 +6,35 @@ import { useChat, useChatState } from "../../chat/context";
 import { byName } from "../../chat/store/members";
 import { useOnline } from "../../chat/store/names";
 import { useLanguage, useT } from "../../i18n/i18n";
-import { named, Sentence } from "../../i18n/Sentence";
-import { describe } from "../../requests/errors";
+import { isolateName, Sentence } from "../../i18n/Sentence";
+import { describeError } from "../../requests/errors";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
 import { Avatar } from "../../ui/Avatar";
-import { CHOICE, useChoices } from "../../ui/listNavigation";
+import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
 import { Spinner } from "../../ui/Spinner";
-import { BotSign } from "./UserBadges";
+import { AccountBadge } from "./UserBadges";
 
-const MOST = 100;
+const MAX_RESULTS = 100;
 
 /** Everybody on this server; whoever is chosen is talked to. */
-export default function PeoplePage({ actionsSlot }: { readonly actionsSlot?: ReactNode }) {
+export default function UserDirectoryPage({ actionsSlot }: { readonly actionsSlot?: ReactNode }) {
   const t = useT();
   const chat = useChat();
   const [query, setQuery] = useState("");
   const find = useCallback(
     (text: string, signal: AbortSignal) =>
-      chat.people.find(text.replace(/^@/, ""), { signal, limit: MOST }),
+      chat.users.find(text.replace(/^@/, ""), { signal, limit: MAX_RESULTS }),
     [chat],
   );
   const found = useSearch<User>(query.trim(), find);
   const opening = useAction();
-  const choices = useChoices<HTMLDivElement>();
+  const choices = useListNavigation<HTMLDivElement>();
   const language = useLanguage((state) => state.language);
   // What is looked for comes with the best first; everybody, by name; programs after people.
-  const people = useMemo(() => {
+  const users = useMemo(() => {
     const all = found.query === "" ? byName(found.items, language) : found.items;
     return all.toSorted((a, b) => Number(a.bot ?? false) - Number(b.bot ?? false));
   }, [found, language]);
@@ -56,13 +56,13 @@ export default function PeoplePage({ actionsSlot }: { readonly actionsSlot?: Rea
           className="h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
         />
         {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-        {found.failure != null && <ErrorNotice>{describe(found.failure, t)}</ErrorNotice>}
+        {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
         <div aria-busy={found.searching} className="mt-3">
           {found.items.length > 0 ? (
             <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,15.5rem),1fr))] gap-1">
-              {people.map((user) => (
+              {users.map((user) => (
                 <li key={user.userId}>
-                  <PersonItem user={user} onChoose={() => open(user)} />
+                  <UserItem user={user} onChoose={() => open(user)} />
                 </li>
               ))}
             </ul>
@@ -84,15 +84,15 @@ export default function PeoplePage({ actionsSlot }: { readonly actionsSlot?: Rea
   );
 }
 
-function PersonItem({ user, onChoose }: { readonly user: User; readonly onChoose: () => void }) {
+function UserItem({ user, onChoose }: { readonly user: User; readonly onChoose: () => void }) {
   const t = useT();
   const isSelf = useChatState((state) => state.self.userId === user.userId);
   const online = useOnline(user.userId);
-  const status = useChatState((state) => state.people.get(user.userId)?.status ?? user.status);
+  const status = useChatState((state) => state.users.get(user.userId)?.status ?? user.status);
   const doing = [status?.emoji, status?.text].filter(Boolean).join(" ");
   return (
     <button
-      {...CHOICE}
+      {...LIST_ITEM}
       type="button"
       disabled={isSelf}
       onClick={onChoose}
@@ -105,12 +105,12 @@ function PersonItem({ user, onChoose }: { readonly user: User; readonly onChoose
             <Sentence
               text={
                 isSelf
-                  ? t("members.you", { name: named(user.displayName) })
-                  : named(user.displayName)
+                  ? t("members.you", { name: isolateName(user.displayName) })
+                  : isolateName(user.displayName)
               }
             />
           </span>
-          <BotSign userId={user.userId} />
+          <AccountBadge userId={user.userId} />
         </span>
         <span translate="no" className="block truncate text-fine text-ink-faint">
           {doing ? `@${user.username} · ${doing}` : `@${user.username}`}

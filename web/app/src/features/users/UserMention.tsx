@@ -1,13 +1,13 @@
 import { useChatState } from "../../chat/context";
 import { nameOf } from "../../chat/store/names";
 import { cx } from "../../ui/classes";
-import { person } from "../../ui/userColor";
+import { userColor } from "../../ui/userColor";
 
 /**
  * A name in a text that means somebody, in their colour; one's own stands out. It is the name by which they
  * are known, and what was typed for it is told on pointing at it and copied.
  */
-export function NameInText({
+export function UserMention({
   text,
   userId,
 }: {
@@ -19,7 +19,7 @@ export function NameInText({
   const name = useChatState((state) => (userId === null ? undefined : nameOf(state, userId)));
   return (
     <span
-      {...(userId !== null && person(userId))}
+      {...(userId !== null && userColor(userId))}
       translate="no"
       title={name && text}
       data-for={name && text}

@@ -3,19 +3,19 @@ import { Check, X } from "lucide-react";
 import { useCallback, useId, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { describe } from "../../requests/errors";
+import { describeError } from "../../requests/errors";
 import { useSearch } from "../../requests/useSearch";
 import { fold } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
-import { isDesk } from "../../ui/focus";
-import { CHOICE, useChoices } from "../../ui/listNavigation";
+import { hasKeyboard } from "../../ui/focus";
+import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { BotSign } from "./UserBadges";
+import { AccountBadge } from "./UserBadges";
 
 /** Finds people by name and chooses some; with `single`, choosing one is all there is to do. */
-export function PeoplePicker({
+export function UserPicker({
   chosen,
   onChange,
   single = false,
@@ -34,7 +34,7 @@ export function PeoplePicker({
   const [query, setQuery] = useState("");
   const find = useCallback(
     (text: string, signal: AbortSignal) =>
-      chat.people.find(text.replace(/^@/, ""), { signal, limit: 30 }),
+      chat.users.find(text.replace(/^@/, ""), { signal, limit: 30 }),
     [chat],
   );
   const found = useSearch<User>(query.trim(), find);
@@ -45,17 +45,17 @@ export function PeoplePicker({
   const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
   const labelOf = ({ userId, displayName, username }: User) =>
     [...chosen, ...shown].some(
-      (one) => one.userId !== userId && fold(one.displayName) === fold(displayName),
+      (user) => user.userId !== userId && fold(user.displayName) === fold(displayName),
     )
       ? `${displayName} (@${username})`
       : displayName;
-  const choices = useChoices<HTMLDivElement>();
+  const choices = useListNavigation<HTMLDivElement>();
   const field = useRef<HTMLInputElement>(null);
   const toggle = (user: User) => {
     if (query !== "") {
       // On to the next one; whoever was chosen may not be in the list then, and cannot keep the focus.
       setQuery("");
-      if (isDesk()) {
+      if (hasKeyboard()) {
         field.current?.focus();
       }
     }
@@ -116,7 +116,7 @@ export function PeoplePicker({
         aria-busy={found.searching}
         className="quiet-scroll mt-2 h-56 overflow-y-auto rounded-lg border border-line p-1"
       >
-        {found.failure != null && <ErrorNotice>{describe(found.failure, t)}</ErrorNotice>}
+        {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
         {found.searching && shown.length === 0 ? (
           <div className="flex h-full items-center justify-center">
             <Spinner label={t("search.searching")} />
@@ -132,7 +132,7 @@ export function PeoplePicker({
               return (
                 <li key={user.userId}>
                   <button
-                    {...CHOICE}
+                    {...LIST_ITEM}
                     type="button"
                     aria-disabled={member}
                     aria-pressed={single ? undefined : isChosen(user)}
@@ -149,7 +149,7 @@ export function PeoplePicker({
                         <span translate="no" className="truncate">
                           {member ? labelOf(user) : user.displayName}
                         </span>
-                        <BotSign userId={user.userId} />
+                        <AccountBadge userId={user.userId} />
                       </span>
                       <span
                         translate={member ? undefined : "no"}

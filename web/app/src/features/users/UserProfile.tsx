@@ -4,16 +4,16 @@ import { useOnline } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
-import { clockAt, isAtWork } from "./workingHours";
+import { isAtWork, localTimeAt } from "./workingHours";
 
 /** What somebody tells of themselves, beside the talk with them. */
-export function PersonFacts({ user }: { readonly user: User }) {
+export function UserProfile({ user }: { readonly user: User }) {
   const t = useT();
   const dates = useDates();
   const now = useMinute();
   const online = useOnline(user.userId);
   const { status, workingHours: hours, reading } = user;
-  const clock = hours && clockAt(hours.timeZone, now);
+  const clock = hours && localTimeAt(hours.timeZone, now);
   const timeOf = (time: string) => dates.time(new Date(`2000-01-01T${time}`));
   const until = status?.until === undefined ? undefined : new Date(status.until);
   const doing = [status?.emoji, status?.text].filter(Boolean).join(" ");

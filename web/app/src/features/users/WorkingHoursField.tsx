@@ -2,10 +2,10 @@ import type { WorkingHours } from "@kodama/client";
 import { useId } from "react";
 import { useT } from "../../i18n/i18n";
 import { Switch } from "../../ui/Setting";
-import { Days } from "../../ui/WeekdayPicker";
+import { WeekdayPicker } from "../../ui/WeekdayPicker";
 
 /** When the person works, by the clock of where they are now. */
-export function HoursField({
+export function WorkingHoursField({
   hours,
   onChange,
 }: {
@@ -32,7 +32,7 @@ export function HoursField({
       <p className="phrases mt-1 text-[0.8125rem] text-ink-faint">{t("profile.hours.hint")}</p>
       {hours !== null && (
         <div className="mt-2.5 flex flex-wrap items-center gap-x-4 gap-y-2.5">
-          <Days
+          <WeekdayPicker
             label={t("profile.hours.days")}
             days={hours.days}
             onChange={(days) => onChange({ ...hours, days })}

@@ -5,17 +5,17 @@ const SIDE = 768;
  * The middle of a picture as a square that is quickly sent. What this browser cannot read goes as it is:
  * the server may.
  */
-export async function squareOf(file: Blob): Promise<Blob> {
+export async function cropToSquare(file: Blob): Promise<Blob> {
   try {
-    const picture = await createImageBitmap(file);
-    const from = Math.min(picture.width, picture.height);
+    const image = await createImageBitmap(file);
+    const from = Math.min(image.width, image.height);
     const side = Math.min(from, SIDE);
     const canvas = document.createElement("canvas");
     canvas.width = side;
     canvas.height = side;
-    const [x, y] = [(picture.width - from) / 2, (picture.height - from) / 2];
-    canvas.getContext("2d")?.drawImage(picture, x, y, from, from, 0, 0, side, side);
-    picture.close();
+    const [x, y] = [(image.width - from) / 2, (image.height - from) / 2];
+    canvas.getContext("2d")?.drawImage(image, x, y, from, from, 0, 0, side, side);
+    image.close();
     return await new Promise((resolve) =>
       canvas.toBlob((blob) => resolve(blob ?? file), "image/png"),
     );

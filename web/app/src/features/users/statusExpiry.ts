@@ -1,13 +1,13 @@
 /** When a status ends that somebody sets now. */
-export const UNTILS = ["30m", "1h", "4h", "today", "week", "never"] as const;
+export const EXPIRY_OPTIONS = ["30m", "1h", "4h", "today", "week", "never"] as const;
 
-export type Until = (typeof UNTILS)[number];
+export type ExpiryOption = (typeof EXPIRY_OPTIONS)[number];
 
 const MINUTE = 60_000;
 const MINUTES = { "30m": 30, "1h": 60, "4h": 240 } as const;
 
 /** Days end at midnight, weeks before Monday, here. */
-export function endOf(until: Until, now: Date): string | undefined {
+export function expiryTime(until: ExpiryOption, now: Date): string | undefined {
   switch (until) {
     case "never":
       return undefined;

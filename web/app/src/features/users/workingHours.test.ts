@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
-import { clockAt, isAtWork } from "./workingHours";
+import { isAtWork, localTimeAt } from "./workingHours";
 
 // A Monday, 09:30 in Tokyo.
 const MONDAY = new Date("2026-05-04T00:30:00Z");
 const day = { days: [1, 2, 3, 4, 5], from: "09:00", to: "18:00", timeZone: "Asia/Tokyo" };
 
 it("shouldTellTheTimeWhereSomebodyIs", () => {
-  expect(clockAt("Asia/Tokyo", MONDAY)).toEqual({ day: 1, time: "09:30" });
-  expect(clockAt("America/New_York", MONDAY)).toEqual({ day: 7, time: "20:30" });
-  expect(clockAt("Nowhere/Land", MONDAY)).toBeUndefined();
+  expect(localTimeAt("Asia/Tokyo", MONDAY)).toEqual({ day: 1, time: "09:30" });
+  expect(localTimeAt("America/New_York", MONDAY)).toEqual({ day: 7, time: "20:30" });
+  expect(localTimeAt("Nowhere/Land", MONDAY)).toBeUndefined();
 });
 
 it("shouldKnowWhoIsAtWorkByTheirOwnClock", () => {

@@ -1,7 +1,7 @@
 import type { WorkingHours } from "@kodama/client";
 
 /** Day of the week, 1 for Monday, and time of day where somebody works. */
-export interface Clock {
+export interface LocalTime {
   readonly day: number;
   /** Such as `09:05`. */
   readonly time: string;
@@ -10,7 +10,7 @@ export interface Clock {
 const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 
 /** Nothing for a time zone that this browser does not know. */
-export function clockAt(timeZone: string, now: Date): Clock | undefined {
+export function localTimeAt(timeZone: string, now: Date): LocalTime | undefined {
   try {
     const parts = new Intl.DateTimeFormat("en-GB", {
       timeZone,
@@ -18,7 +18,7 @@ export function clockAt(timeZone: string, now: Date): Clock | undefined {
       hour: "2-digit",
       minute: "2-digit",
     }).formatToParts(now);
-    const part = (type: string) => parts.find((one) => one.type === type)?.value ?? "";
+    const part = (type: string) => parts.find((part) => part.type === type)?.value ?? "";
     return {
       day: DAYS.indexOf(part("weekday")) + 1,
       time: `${part("hour")}:${part("minute")}`,
@@ -30,7 +30,7 @@ export function clockAt(timeZone: string, now: Date): Clock | undefined {
 
 /** Whether somebody works now; hours beyond midnight belong to the day on which they begin. */
 export function isAtWork({ days, from, to, timeZone }: WorkingHours, now: Date): boolean {
-  const clock = clockAt(timeZone, now);
+  const clock = localTimeAt(timeZone, now);
   if (clock === undefined) {
     return true;
   }

@@ -4,21 +4,21 @@ import { useT } from "../../../i18n/i18n";
 import { ACTIONS } from "./actions";
 
 /** What an administrator looks for in the log. */
-export interface Wanted {
+export interface AuditQuery {
   /** A user name or an address, as it is typed. */
-  readonly person: string;
+  readonly user: string;
   readonly action: string;
   /** Days as the browser has them, `2026-12-24`; empty for none. */
   readonly from: string;
   readonly to: string;
 }
 
-export const EVERYTHING: Wanted = { person: "", action: "", from: "", to: "" };
+export const EMPTY_QUERY: AuditQuery = { user: "", action: "", from: "", to: "" };
 
 const BOX = "h-11 w-full rounded-lg border border-edge bg-raise px-2.5 text-base md:h-9 md:text-sm";
 
 /** The first moment of a day here, or of the one after. */
-function moment(day: string, after = 0): string | undefined {
+function startOfDay(day: string, after = 0): string | undefined {
   if (day === "") {
     return undefined;
   }
@@ -27,19 +27,19 @@ function moment(day: string, after = 0): string | undefined {
 }
 
 /** The same for the server; both days are wanted whole. */
-export function rangeOf({ action, from, to }: Wanted, userId?: string): AuditRange {
-  return { userId, action: action || undefined, since: moment(from), until: moment(to, 1) };
+export function rangeOf({ action, from, to }: AuditQuery, userId?: string): AuditRange {
+  return { userId, action: action || undefined, since: startOfDay(from), until: startOfDay(to, 1) };
 }
 
 export function AuditFilter({
-  wanted,
+  filter,
   onChange,
 }: {
-  readonly wanted: Wanted;
-  readonly onChange: (wanted: Wanted) => void;
+  readonly filter: AuditQuery;
+  readonly onChange: (filter: AuditQuery) => void;
 }) {
   const t = useT();
-  const change = (some: Partial<Wanted>) => onChange({ ...wanted, ...some });
+  const change = (some: Partial<AuditQuery>) => onChange({ ...filter, ...some });
   return (
     <div className="grid grid-cols-2 gap-3 pb-3 md:grid-cols-4">
       <Labelled label={t("audit.person")}>
@@ -48,8 +48,8 @@ export function AuditFilter({
             id={id}
             type="search"
             autoComplete="off"
-            value={wanted.person}
-            onChange={(event) => change({ person: event.target.value })}
+            value={filter.user}
+            onChange={(event) => change({ user: event.target.value })}
             className={BOX}
           />
         )}
@@ -58,14 +58,14 @@ export function AuditFilter({
         {(id) => (
           <select
             id={id}
-            value={wanted.action}
+            value={filter.action}
             onChange={(event) => change({ action: event.target.value })}
             className={BOX}
           >
             <option value="">{t("audit.any")}</option>
-            {ACTIONS.map((one) => (
-              <option key={one} value={one}>
-                {t(`audit.${one}`)}
+            {ACTIONS.map((item) => (
+              <option key={item} value={item}>
+                {t(`audit.${item}`)}
               </option>
             ))}
           </select>
@@ -77,7 +77,7 @@ export function AuditFilter({
             <input
               id={id}
               type="date"
-              value={wanted[end]}
+              value={filter[end]}
               onChange={(event) => change({ [end]: event.target.value })}
               className={BOX}
             />

@@ -1,52 +1,52 @@
 import type { AuditEntry, AuditPage, AuditRange } from "@kodama/client";
 import { useCallback, useState } from "react";
-import { saveCsv } from "../../../browser/csv";
+import { downloadCsv } from "../../../browser/csv";
 import { useChat, useChatState } from "../../../chat/context";
 import { useName } from "../../../chat/store/names";
 import { useDates } from "../../../i18n/dates";
-import { type Translate, useSpoken, useT } from "../../../i18n/i18n";
-import { useSize } from "../../../i18n/size";
-import { ListEnd } from "../../../requests/LoadMore";
+import { type Translate, useCurrentLanguage, useT } from "../../../i18n/i18n";
+import { useFormatSize } from "../../../i18n/size";
+import { LoadMore } from "../../../requests/LoadMore";
 import { useAction } from "../../../requests/useAction";
-import { useSettled } from "../../../requests/useDebounced";
+import { useDebounced } from "../../../requests/useDebounced";
 import { usePages } from "../../../requests/usePages";
 import { Button } from "../../../ui/Button";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
-import { AuditFilter, EVERYTHING, rangeOf } from "./AuditFilter";
+import { AuditFilter, EMPTY_QUERY, rangeOf } from "./AuditFilter";
 import { ACTIONS } from "./actions";
-import { told } from "./settingChanges";
+import { describeSettingChanges } from "./settingChanges";
 
 /** What is done to somebody has their id as its target. */
-const TO_PEOPLE = /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed)_/;
+const USER_ACTIONS = /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed)_/;
 /** Letters go to somebody, or to an address of nobody who is here yet. */
 const ID = /^\d+$/;
 /** What is done with an invitation or a room has its number, which says nothing to people. */
-const WITH_NUMBERS = /^(invite|room)_/;
+const ACTIONS_WITH_IDS = /^(invite|room)_/;
 /** How somebody came in; which invitation it was says the saved log. */
 const INVITED = /^invitation \d+$/;
 
 /** The most that the server tells at once, and that one file takes. */
-const PAGE = 200;
-const MOST_SAVED = 20_000;
+const PAGE_SIZE = 200;
+const MAX_EXPORTED = 20_000;
 
 /** What administrators did, who came and who was refused, the newest first. */
 export function AuditLog() {
   const t = useT();
   const { api } = useChat().client;
-  const people = useChatState((state) => state.people);
-  const [wanted, setWanted] = useState(EVERYTHING);
-  const { action, from, to } = wanted;
-  const typed = useSettled(wanted.person.trim());
+  const users = useChatState((state) => state.users);
+  const [filter, setFilter] = useState(EMPTY_QUERY);
+  const { action, from, to } = filter;
+  const typed = useDebounced(filter.user.trim());
   const saving = useAction();
   const ask = useCallback(
     async (range: AuditRange, signal?: AbortSignal) => {
       const options = { signal };
-      const [person] =
+      const [user] =
         typed === "" ? [] : (await api.admin.people({ query: typed, limit: 1 }, options)).users;
-      return typed !== "" && person === undefined
+      return typed !== "" && user === undefined
         ? { entries: [] }
         : await api.admin.audit(
-            { ...rangeOf({ person: typed, action, from, to }, person?.userId), ...range },
+            { ...rangeOf({ user: typed, action, from, to }, user?.userId), ...range },
             options,
           );
     },
@@ -64,12 +64,12 @@ export function AuditLog() {
     const all: AuditEntry[] = [];
     let cursor: string | undefined;
     do {
-      const page: AuditPage = await ask({ cursor, limit: PAGE });
+      const page: AuditPage = await ask({ cursor, limit: PAGE_SIZE });
       all.push(...page.entries);
       cursor = page.nextCursor;
-    } while (cursor !== undefined && all.length < MOST_SAVED);
-    const name = (id: string) => people.get(id)?.username ?? id;
-    saveCsv("kodama-log.csv", [
+    } while (cursor !== undefined && all.length < MAX_EXPORTED);
+    const name = (id: string) => users.get(id)?.username ?? id;
+    downloadCsv("kodama-log.csv", [
       [
         t("audit.time"),
         t("audit.action"),
@@ -78,19 +78,19 @@ export function AuditLog() {
         t("audit.detail"),
         "IP",
       ],
-      ...all.map((one) => [
-        one.timestamp,
-        say(one.action, t),
-        one.userId === null ? (one.application ?? "") : name(one.userId),
-        name(one.target),
-        one.detail ?? "",
-        one.address,
+      ...all.map((entry) => [
+        entry.timestamp,
+        actionLabel(entry.action, t),
+        entry.userId === null ? (entry.application ?? "") : name(entry.userId),
+        name(entry.target),
+        entry.detail ?? "",
+        entry.address,
       ]),
     ]);
   };
   return (
     <>
-      <AuditFilter wanted={wanted} onChange={setWanted} />
+      <AuditFilter filter={filter} onChange={setFilter} />
       <div className="flex justify-end">
         <Button kind="quiet" busy={saving.busy} onClick={() => void saving.run(save)}>
           {t("app.saveCsv")}
@@ -109,7 +109,7 @@ export function AuditLog() {
           </li>
         ))}
       </ol>
-      <ListEnd pages={pages} />
+      <LoadMore pages={pages} />
     </>
   );
 }
@@ -117,53 +117,53 @@ export function AuditLog() {
 function Entry({ entry }: { readonly entry: AuditEntry }) {
   const t = useT();
   const dates = useDates();
-  const language = useSpoken();
-  const size = useSize();
+  const language = useCurrentLanguage();
+  const size = useFormatSize();
   const at = new Date(entry.timestamp);
   return (
     <>
       <p className="flex flex-wrap gap-x-2">
-        <span className="font-semibold">{say(entry.action, t)}</span>
-        {TO_PEOPLE.test(entry.action) ? (
-          <PersonName userId={entry.target} />
-        ) : WITH_NUMBERS.test(entry.action) ? null : ID.test(entry.target) ? (
-          <PersonName userId={entry.target} />
+        <span className="font-semibold">{actionLabel(entry.action, t)}</span>
+        {USER_ACTIONS.test(entry.action) ? (
+          <UserName userId={entry.target} />
+        ) : ACTIONS_WITH_IDS.test(entry.action) ? null : ID.test(entry.target) ? (
+          <UserName userId={entry.target} />
         ) : (
-          <Given text={entry.target} />
+          <UserText text={entry.target} />
         )}
         {entry.detail !== undefined &&
           (INVITED.test(entry.detail) ? (
             <span>{t("audit.invited")}</span>
           ) : entry.action === "settings_changed" ? (
-            <Given text={told(entry.detail, { t, language, size })} />
+            <UserText text={describeSettingChanges(entry.detail, { t, language, size })} />
           ) : (
-            <Given text={entry.detail} />
+            <UserText text={entry.detail} />
           ))}
       </p>
       <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint">
-        {entry.userId !== null && <PersonName userId={entry.userId} />}
-        {entry.application !== undefined && <Given text={entry.application} />}
+        {entry.userId !== null && <UserName userId={entry.userId} />}
+        {entry.application !== undefined && <UserText text={entry.application} />}
         <time dateTime={entry.timestamp} title={dates.full(at)}>
           {`${dates.date(at)} ${dates.time(at)}`}
         </time>
-        <Given text={entry.address} />
+        <UserText text={entry.address} />
       </p>
     </>
   );
 }
 
 /** A later server may know more than this page. */
-function say(action: string, t: Translate): string {
-  const known = ACTIONS.find((one) => one === action);
+function actionLabel(action: string, t: Translate): string {
+  const known = ACTIONS.find((item) => item === action);
   return known === undefined ? action : t(`audit.${known}`);
 }
 
-function PersonName({ userId }: { readonly userId: string }) {
-  return <Given text={useName(userId)} />;
+function UserName({ userId }: { readonly userId: string }) {
+  return <UserText text={useName(userId)} />;
 }
 
 /** What people or programs wrote. */
-function Given({ text }: { readonly text: string }) {
+function UserText({ text }: { readonly text: string }) {
   return (
     <bdi translate="no" className="min-w-0 wrap-anywhere">
       {text}

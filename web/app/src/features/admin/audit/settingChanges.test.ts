@@ -1,25 +1,27 @@
 import { expect, test } from "vitest";
 import { translator } from "../../../i18n/i18n";
-import { type Speaks, told } from "./settingChanges";
+import { describeSettingChanges, type Formatters } from "./settingChanges";
 
-const ENGLISH: Speaks = {
+const ENGLISH: Formatters = {
   t: translator("en"),
   language: "en",
   size: (bytes) => `${bytes / 1e6} MB`,
 };
 
 test("the log says in words what was chosen for the team", () => {
-  expect(told("name: Bread, butter, registration: invite", ENGLISH)).toBe(
+  expect(describeSettingChanges("name: Bread, butter, registration: invite", ENGLISH)).toBe(
     "Name of the team: Bread, butter · Who can register: Invited people",
   );
-  expect(told("edit_window_s: 900, max_file_size: 25000000, file_quota: 0", ENGLISH)).toBe(
+  expect(
+    describeSettingChanges("edit_window_s: 900, max_file_size: 25000000, file_quota: 0", ENGLISH),
+  ).toBe(
     "Messages can be edited for: 15 minutes · Largest file: 25 MB · Room for all files: Unlimited",
   );
-  expect(told("retention_days: 365, room_retention: owners", ENGLISH)).toBe(
+  expect(describeSettingChanges("retention_days: 365, room_retention: owners", ENGLISH)).toBe(
     "How long messages are kept: 1 year · Who can choose otherwise for a conversation: Its owner too",
   );
 });
 
 test("what this page does not know stays as it is written", () => {
-  expect(told("colour: red", ENGLISH)).toBe("colour: red");
+  expect(describeSettingChanges("colour: red", ENGLISH)).toBe("colour: red");
 });

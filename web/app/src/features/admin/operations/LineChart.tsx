@@ -11,10 +11,10 @@ export interface Series {
 }
 
 /** The stroke of each series, by its place; fixed, so that a colour means the same everywhere. */
-const COLOURS = ["var(--series-1)", "var(--series-2)", "var(--series-3)", "var(--series-4)"];
+const COLORS = ["var(--series-1)", "var(--series-2)", "var(--series-3)", "var(--series-4)"];
 const WIDTH = 600;
 const HEIGHT = 150;
-const LINES = [0, 0.5, 1];
+const GRID_LINES = [0, 0.5, 1];
 /** A longer silence is a gap in the line. */
 const GAP_MS = 15_000;
 
@@ -75,7 +75,7 @@ export function LineChart({
           onPointerLeave={() => setPointed(null)}
           className="block h-36 w-full touch-pan-y overflow-hidden"
         >
-          {LINES.map((part) => (
+          {GRID_LINES.map((part) => (
             <line
               key={part}
               x1={0}
@@ -90,16 +90,16 @@ export function LineChart({
             const drawn = runs(samples, values[i] ?? [], x, y);
             const stroke = {
               fill: "none",
-              stroke: COLOURS[i],
+              stroke: COLORS[i],
               strokeLinejoin: "round",
               strokeLinecap: "round",
               vectorEffect: "non-scaling-stroke",
             } as const;
             return (
               <g key={line.label}>
-                {i === 0 && <path d={below(drawn)} fill={COLOURS[i]} opacity={0.12} />}
-                <path d={through(drawn)} {...stroke} strokeWidth={1.75} />
-                <path d={alone(drawn)} {...stroke} strokeWidth={5} />
+                {i === 0 && <path d={areaPath(drawn)} fill={COLORS[i]} opacity={0.12} />}
+                <path d={linePath(drawn)} {...stroke} strokeWidth={1.75} />
+                <path d={dotPath(drawn)} {...stroke} strokeWidth={5} />
               </g>
             );
           })}
@@ -133,7 +133,7 @@ export function LineChart({
             <div key={line.label} className="flex items-center gap-1.5">
               <dt className="flex items-center gap-1.5 text-ink-soft">
                 <svg viewBox="0 0 14 4" aria-hidden="true" className="h-1 w-3.5">
-                  <rect width="14" height="4" rx="2" fill={COLOURS[i]} />
+                  <rect width="14" height="4" rx="2" fill={COLORS[i]} />
                 </svg>
                 <span>{line.label}</span>
               </dt>
@@ -177,17 +177,17 @@ export function runs(
 type Runs = ReturnType<typeof runs>;
 
 /** A line through each run. */
-function through(drawn: Runs): string {
+function linePath(drawn: Runs): string {
   return drawn.map((places) => (places.length > 1 ? `M${places.join("L")}` : "")).join("");
 }
 
 /** A dot (a line of no length) for each that stands alone: on a quiet server that is all there is. */
-function alone(drawn: Runs): string {
+function dotPath(drawn: Runs): string {
   return drawn.map((places) => (places.length > 1 ? "" : `M${places[0]}h0`)).join("");
 }
 
 /** The area under each run. */
-function below(drawn: Runs): string {
+function areaPath(drawn: Runs): string {
   return drawn
     .map((places) => `M${places[0]?.split(" ")[0]} ${HEIGHT}L${places.join("L")}V${HEIGHT}Z`)
     .join("");

@@ -2,14 +2,14 @@ import type { StoredFiles } from "@kodama/client";
 import { CircleAlert, CircleCheck, TriangleAlert } from "lucide-react";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
-import { useSize } from "../../../i18n/size";
+import { useFormatSize } from "../../../i18n/size";
 import { cx } from "../../../ui/classes";
-import { filesLevel, type Level, upkeep } from "./maintenance";
+import { filesLevel, type Level, maintenanceStatus } from "./maintenance";
 import type { Process } from "./metrics";
-import { bytes } from "./scale";
+import { formatBytes } from "./scale";
 
 /** Disk, version, certificate and backup, each with what to do when it is not well. */
-export function UpkeepCards({
+export function MaintenanceCards({
   processes,
   nowMs,
   files = null,
@@ -21,16 +21,16 @@ export function UpkeepCards({
 }) {
   const t = useT();
   const dates = useDates();
-  const size = useSize();
+  const size = useFormatSize();
   const now = new Date(nowMs);
-  const { disk, versions, certificate, backup } = upkeep(processes, nowMs);
+  const { disk, versions, certificate, backup } = maintenanceStatus(processes, nowMs);
   return (
     <dl className="grid gap-2 sm:grid-cols-2 md:gap-3 wide:grid-cols-5">
       {disk && (
         <Card
           label={t("ops.disk")}
-          value={t("ops.disk.free", { free: bytes(disk.free) })}
-          detail={t("ops.disk.total", { total: bytes(disk.total) })}
+          value={t("ops.disk.free", { free: formatBytes(disk.free) })}
+          detail={t("ops.disk.total", { total: formatBytes(disk.total) })}
           level={disk.level}
           advice={t(disk.level === "now" ? "ops.disk.full" : "ops.disk.low")}
         />

@@ -1,13 +1,13 @@
 import { useChat } from "../../../chat/context";
-import { UpkeepCards } from "./MaintenanceCards";
+import { MaintenanceCards } from "./MaintenanceCards";
 import { useMetrics } from "./useMetrics";
 
 /** Disk, backup, certificate and version, for a page about something else. */
-export default function Glance() {
+export default function MaintenanceSummary() {
   const { processes, skewMs, status, files } = useMetrics(useChat().client);
   return (
     status === "watching" && (
-      <UpkeepCards processes={processes} nowMs={Date.now() + skewMs} files={files} />
+      <MaintenanceCards processes={processes} nowMs={Date.now() + skewMs} files={files} />
     )
   );
 }

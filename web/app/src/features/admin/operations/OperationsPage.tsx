@@ -5,15 +5,15 @@ import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
 import { Link } from "../../../ui/Link";
 import { Empty } from "../../../ui/Notice";
-import { Choice } from "../../../ui/SegmentedControl";
+import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { Spinner } from "../../../ui/Spinner";
 import { LineChart, type Series } from "./LineChart";
-import { UpkeepCards } from "./MaintenanceCards";
-import { HOPS, lately, type Sample } from "./metrics";
+import { MaintenanceCards } from "./MaintenanceCards";
+import { currentSample, HOPS, type Sample } from "./metrics";
 import { Pipeline } from "./Pipeline";
 import { ProcessTable } from "./ProcessTable";
-import { milliseconds, short } from "./scale";
-import { useMetrics, useNow, type Watched } from "./useMetrics";
+import { formatMilliseconds, formatNumber } from "./scale";
+import { type MetricsState, useMetrics, useNow } from "./useMetrics";
 
 /** Without an answer for longer, the page says how old its numbers are. */
 const STALE_MS = 7_000;
@@ -22,10 +22,10 @@ const STALE_MS = 7_000;
 const MINUTES = { "3": 3, "15": 15 } as const;
 type Minutes = keyof typeof MINUTES;
 /** A line comes in from the left edge, and does not begin somewhere behind it. */
-const BEYOND_MS = 5_000;
+const LEFT_MARGIN_MS = 5_000;
 
 /** For administrators: the server's pipeline as it runs, and its last 15 minutes. */
-export default function OpsPage({ session }: { readonly session: Session }) {
+export default function OperationsPage({ session }: { readonly session: Session }) {
   const t = useT();
   const watched = useMetrics(session);
   const now = useNow();
@@ -58,12 +58,12 @@ export default function OpsPage({ session }: { readonly session: Session }) {
   );
 }
 
-function Freshness({ watched, now }: { readonly watched: Watched; readonly now: number }) {
+function Freshness({ watched, now }: { readonly watched: MetricsState; readonly now: number }) {
   const t = useT();
-  if (watched.status !== "watching" || watched.heardAtMs === null) {
+  if (watched.status !== "watching" || watched.receivedAtMs === null) {
     return null;
   }
-  const age = now - watched.heardAtMs;
+  const age = now - watched.receivedAtMs;
   const stale = age > STALE_MS;
   return (
     <p
@@ -80,7 +80,7 @@ function Freshness({ watched, now }: { readonly watched: Watched; readonly now: 
   );
 }
 
-function Content({ watched, nowMs }: { readonly watched: Watched; readonly nowMs: number }) {
+function Content({ watched, nowMs }: { readonly watched: MetricsState; readonly nowMs: number }) {
   const t = useT();
   switch (watched.status) {
     case "forbidden":
@@ -103,12 +103,12 @@ function Content({ watched, nowMs }: { readonly watched: Watched; readonly nowMs
   }
 }
 
-function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs: number }) {
+function Numbers({ watched, nowMs }: { readonly watched: MetricsState; readonly nowMs: number }) {
   const t = useT();
   const { processes } = watched;
   const [chosen, choose] = useState<Minutes>("15");
   const minutes = MINUTES[chosen];
-  const from = nowMs - minutes * 60_000 - BEYOND_MS;
+  const from = nowMs - minutes * 60_000 - LEFT_MARGIN_MS;
   const samples = watched.samples.filter((sample) => sample.atMs > from);
   const reasons = topReasons(samples);
   const flow: readonly Series[] = [
@@ -124,15 +124,15 @@ function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs
   return (
     <div className="space-y-7">
       <Section title={t("ops.upkeep")}>
-        <UpkeepCards processes={processes} nowMs={nowMs} files={watched.files} />
+        <MaintenanceCards processes={processes} nowMs={nowMs} files={watched.files} />
       </Section>
       <Section title={t("ops.subtitle")}>
-        <Pipeline sample={lately(watched.samples)} processes={processes} />
+        <Pipeline sample={currentSample(watched.samples)} processes={processes} />
       </Section>
       <Section
         title={t("ops.window", { count: minutes })}
         aside={
-          <Choice<Minutes>
+          <SegmentedControl<Minutes>
             compact
             label={t("ops.window.choose")}
             value={chosen}
@@ -145,7 +145,7 @@ function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs
         }
       >
         <div className="grid gap-3 md:grid-cols-2 md:gap-4 2xl:grid-cols-3">
-          <LineChart {...chart} title={t("ops.chart.flow")} series={flow} format={short} />
+          <LineChart {...chart} title={t("ops.chart.flow")} series={flow} format={formatNumber} />
           {HOPS.map((hop) => (
             <LineChart
               key={hop}
@@ -155,15 +155,15 @@ function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs
                 label: name,
                 value: (sample) => sample.hops[hop]?.[name] ?? null,
               }))}
-              format={milliseconds}
+              format={formatMilliseconds}
             />
           ))}
-          <LineChart {...chart} title={t("ops.chart.queue")} series={queue} format={short} />
+          <LineChart {...chart} title={t("ops.chart.queue")} series={queue} format={formatNumber} />
           <LineChart
             {...chart}
             title={t("ops.queueAge")}
             series={[{ label: t("ops.queueAge"), value: (sample) => sample.queueOldestMs }]}
-            format={milliseconds}
+            format={formatMilliseconds}
           />
           <LineChart
             {...chart}
@@ -172,13 +172,13 @@ function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs
               { label: t("ops.frame"), value: (sample) => sample.frameMean },
               { label: t("ops.batch"), value: (sample) => sample.batchMean },
             ]}
-            format={short}
+            format={formatNumber}
           />
           <LineChart
             {...chart}
             title={t("ops.chart.connections")}
             series={[{ label: t("ops.connections"), value: (sample) => sample.connections }]}
-            format={short}
+            format={formatNumber}
           />
           <LineChart
             {...chart}
@@ -191,7 +191,7 @@ function Numbers({ watched, nowMs }: { readonly watched: Watched; readonly nowMs
                     value: (sample) => (sample.refused[reason] ?? 0) / sample.seconds,
                   }))
             }
-            format={short}
+            format={formatNumber}
           />
         </div>
         <Totals samples={samples} />
@@ -222,7 +222,7 @@ function Totals({ samples }: { readonly samples: readonly Sample[] }) {
       {totals.map(([label, count]) => (
         <div key={label} className="rounded-xl bg-surface px-4 py-3">
           <dt className="text-xs text-ink-faint">{label}</dt>
-          <dd className="tabular text-lg font-bold">{short(count)}</dd>
+          <dd className="tabular text-lg font-bold">{formatNumber(count)}</dd>
         </div>
       ))}
     </dl>

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
 import type { Hop, Process, Sample } from "./metrics";
-import { bytes, milliseconds, short } from "./scale";
+import { formatBytes, formatMilliseconds, formatNumber } from "./scale";
 
 /** The way of a message, stage by stage, with what flows and how long each hop takes. */
 export function Pipeline({
@@ -17,12 +17,14 @@ export function Pipeline({
   const rate = (count: number | undefined) =>
     count === undefined || sample === undefined
       ? "–"
-      : `${short(count / sample.seconds)}${t("ops.perSecond")}`;
+      : `${formatNumber(count / sample.seconds)}${t("ops.perSecond")}`;
   const perSecond = (count: number | undefined) =>
     count === undefined || sample === undefined ? 0 : count / sample.seconds;
   const withRole = (role: string) => {
     const all = processes.filter((process) => process.roles.includes(role));
-    return all.length === 0 ? undefined : `${all.filter((one) => one.ready).length}/${all.length}`;
+    return all.length === 0
+      ? undefined
+      : `${all.filter((process) => process.ready).length}/${all.length}`;
   };
   return (
     <ol className="grid gap-0 lg:grid-cols-[1fr_6.5rem_1fr_2rem_1fr_6.5rem_1fr_6.5rem_1fr] lg:items-stretch">
@@ -31,45 +33,48 @@ export function Pipeline({
         name={t("ops.stage.gateways")}
         ready={withRole("gateway")}
       >
-        <Figure label={t("ops.accepted")} value={rate(sample?.accepted)} strong />
-        <Figure label={t("ops.connections")} value={sample ? short(sample.connections) : "–"} />
+        <Statistic label={t("ops.accepted")} value={rate(sample?.accepted)} strong />
+        <Statistic
+          label={t("ops.connections")}
+          value={sample ? formatNumber(sample.connections) : "–"}
+        />
       </Stage>
       <Flow perSecond={perSecond(sample?.accepted)} hop="ingest_to_ack" sample={sample} />
       <Stage icon={<Inbox size={18} />} name={t("ops.stage.queue")}>
-        <Figure
+        <Statistic
           label={t("ops.queueDepth")}
-          value={sample ? short(sample.queueDepth) : "–"}
+          value={sample ? formatNumber(sample.queueDepth) : "–"}
           strong
         />
-        <Figure
+        <Statistic
           label={t("ops.queueAge")}
-          value={sample ? milliseconds(sample.queueOldestMs) : "–"}
+          value={sample ? formatMilliseconds(sample.queueOldestMs) : "–"}
         />
       </Stage>
       <Flow perSecond={perSecond(sample?.stored)} sample={sample} />
       <Stage icon={<Cog size={18} />} name={t("ops.stage.workers")} ready={withRole("worker")}>
-        <Figure label={t("ops.stored")} value={rate(sample?.stored)} strong />
-        <Figure
+        <Statistic label={t("ops.stored")} value={rate(sample?.stored)} strong />
+        <Statistic
           label={t("ops.batch")}
-          value={sample?.batchMean == null ? "–" : short(sample.batchMean)}
+          value={sample?.batchMean == null ? "–" : formatNumber(sample.batchMean)}
         />
       </Stage>
       <Flow perSecond={perSecond(sample?.stored)} hop="ack_to_commit" sample={sample} />
       <Stage icon={<Database size={18} />} name={t("ops.stage.database")}>
-        <Figure
+        <Statistic
           label={`${t("ops.hop.commit")} p50`}
-          value={sample?.hops.commit ? milliseconds(sample.hops.commit.p50) : "–"}
+          value={sample?.hops.commit ? formatMilliseconds(sample.hops.commit.p50) : "–"}
           strong
         />
-        <Figure
+        <Statistic
           label="p99"
-          value={sample?.hops.commit ? milliseconds(sample.hops.commit.p99) : "–"}
+          value={sample?.hops.commit ? formatMilliseconds(sample.hops.commit.p99) : "–"}
         />
       </Stage>
       <Flow perSecond={perSecond(sample?.delivered)} hop="commit_to_delivery" sample={sample} />
       <Stage icon={<Send size={18} />} name={t("ops.stage.delivery")}>
-        <Figure label={t("ops.delivered")} value={rate(sample?.delivered)} strong />
-        <Figure label={t("ops.outbox")} value={sample ? bytes(sample.outboxBytes) : "–"} />
+        <Statistic label={t("ops.delivered")} value={rate(sample?.delivered)} strong />
+        <Statistic label={t("ops.outbox")} value={sample ? formatBytes(sample.outboxBytes) : "–"} />
       </Stage>
     </ol>
   );
@@ -103,7 +108,7 @@ function Stage({
   );
 }
 
-function Figure({
+function Statistic({
   label,
   value,
   strong = false,
@@ -169,7 +174,7 @@ function Flow({
               <span key={name} className="mr-2 inline-block lg:mr-0 lg:block">
                 <span>{`${name} `}</span>
                 <span className="font-semibold text-ink">
-                  {times ? milliseconds(times[name]) : "–"}
+                  {times ? formatMilliseconds(times[name]) : "–"}
                 </span>
               </span>
             ))}

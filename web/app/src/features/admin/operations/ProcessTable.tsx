@@ -3,7 +3,7 @@ import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
 import type { Process } from "./metrics";
-import { bytes, short } from "./scale";
+import { formatBytes, formatNumber } from "./scale";
 
 /** A process that has said nothing for longer is not heard of. */
 const SILENT_MS = 10_000;
@@ -88,17 +88,17 @@ export function ProcessTable({
                   ))}
                 </span>
               </td>
-              <td className={figure}>{short(process.connections)}</td>
-              <td className={figure}>{short(process.rooms)}</td>
-              <td className={figure}>{short(process.partitions)}</td>
-              <td className={figure}>{bytes(process.outboxBytes)}</td>
+              <td className={figure}>{formatNumber(process.connections)}</td>
+              <td className={figure}>{formatNumber(process.rooms)}</td>
+              <td className={figure}>{formatNumber(process.partitions)}</td>
+              <td className={figure}>{formatBytes(process.outboxBytes)}</td>
               <td className={figure}>
                 {process.cpu === null ? "–" : `${Math.round(process.cpu * 100)} %`}
               </td>
               <td className={figure}>
-                <span>{process.heapUsed === null ? "–" : bytes(process.heapUsed)}</span>
+                <span>{process.heapUsed === null ? "–" : formatBytes(process.heapUsed)}</span>
                 {process.heapMax !== null && process.heapUsed !== null && (
-                  <span className="text-ink-faint">{` / ${bytes(process.heapMax)}`}</span>
+                  <span className="text-ink-faint">{` / ${formatBytes(process.heapMax)}`}</span>
                 )}
               </td>
               <td className={figure}>

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { upkeep } from "./maintenance";
+import { maintenanceStatus } from "./maintenance";
 import { parseMetrics } from "./metrics";
 
 const NOW = Date.parse("2026-05-01T12:00:00Z");
 
 function looked(...processes: readonly Record<string, unknown>[]) {
-  return upkeep(parseMetrics({ processes }).processes, NOW);
+  return maintenanceStatus(parseMetrics({ processes }).processes, NOW);
 }
 
 describe("upkeep", () => {

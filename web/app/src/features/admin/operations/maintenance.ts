@@ -5,7 +5,7 @@ import type { Process } from "./metrics";
 export type Level = "good" | "soon" | "now";
 
 /** What fails one day unless somebody looks after it. */
-export interface Upkeep {
+export interface MaintenanceStatus {
   /** The fullest disk; null in a cluster, whose database has disks of its own. */
   readonly disk: { readonly free: number; readonly total: number; readonly level: Level } | null;
   /** More than one while an upgrade is under way. */
@@ -21,12 +21,12 @@ const DAY_MS = 86_400_000;
 const LOW_DISK = 0.1;
 const FULL_DISK = 16 * 1024 * 1024;
 /** Of the quota of files; as the alert has it. */
-const MUCH = 0.9;
+const QUOTA_WARNING_RATIO = 0.9;
 /** For servers of an earlier release, which do not report when renewal is overdue. */
 const CERTIFICATE_DAYS = 30;
 const BACKUP_DAYS = 2;
 
-export function upkeep(processes: readonly Process[], nowMs: number): Upkeep {
+export function maintenanceStatus(processes: readonly Process[], nowMs: number): MaintenanceStatus {
   const disks = processes.flatMap(({ diskFree, diskTotal }) =>
     diskFree === null || !diskTotal ? [] : [{ free: diskFree, total: diskTotal }],
   );
@@ -47,7 +47,7 @@ function diskLevel(free: number, total: number): Level {
 /** Of all files together, held against their quota. */
 export function filesLevel({ filesBytes, quota }: StoredFiles): Level {
   const share = quota === undefined ? 0 : filesBytes / quota;
-  return share >= 1 ? "now" : share > MUCH ? "soon" : "good";
+  return share >= 1 ? "now" : share > QUOTA_WARNING_RATIO ? "soon" : "good";
 }
 
 function certificate(processes: readonly Process[], nowMs: number) {

@@ -87,8 +87,8 @@ export async function readMetrics(
   after: string | null,
   signal: AbortSignal,
 ): Promise<Metrics> {
-  const patience = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
-  return parseMetrics(await api.admin.metrics(after ?? undefined, { signal: patience }));
+  const timeout = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
+  return parseMetrics(await api.admin.metrics(after ?? undefined, { signal: timeout }));
 }
 
 type Json = { readonly [name: string]: unknown };
@@ -179,23 +179,23 @@ export function withSamples(
 }
 
 /** Counts are added up over that many samples, so that a quiet server does not flicker. */
-const LATELY = 5;
+const RECENT_SAMPLES = 5;
 /** A hop's times stay to be seen for that many samples after the last message. */
-const REMEMBERED = 30;
+const HOP_RETENTION_SAMPLES = 30;
 
 /**
  * What happens at the moment, as one sample: counts over the last ten seconds, levels as they are,
  * and the newest times there are of each hop.
  */
-export function lately(samples: readonly Sample[]): Sample | undefined {
+export function currentSample(samples: readonly Sample[]): Sample | undefined {
   const newest = samples.at(-1);
   if (newest === undefined) {
     return undefined;
   }
-  const recent = samples.slice(-LATELY);
+  const recent = samples.slice(-RECENT_SAMPLES);
   const sum = (value: (sample: Sample) => number) =>
     recent.reduce((total, sample) => total + value(sample), 0);
-  const remembered = samples.slice(-REMEMBERED);
+  const remembered = samples.slice(-HOP_RETENTION_SAMPLES);
   const last = <T>(value: (sample: Sample) => T | null) =>
     remembered.reduce<T | null>((found, sample) => value(sample) ?? found, null);
   const hops = Object.fromEntries(HOPS.map((hop) => [hop, last((sample) => sample.hops[hop])]));

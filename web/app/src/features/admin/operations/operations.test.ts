@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { runs } from "./LineChart";
-import { lately, parseMetrics, type Sample, WINDOW_MS, withSamples } from "./metrics";
-import { bytes, milliseconds, niceCeiling, short } from "./scale";
+import { currentSample, parseMetrics, type Sample, WINDOW_MS, withSamples } from "./metrics";
+import { formatBytes, formatMilliseconds, formatNumber, niceCeiling } from "./scale";
 
 function sample(atMs: number): Sample {
-  const [one] = parseMetrics({ samples: [{ timestamp: new Date(atMs).toISOString() }] }).samples;
-  if (one === undefined) {
+  const [sample] = parseMetrics({ samples: [{ timestamp: new Date(atMs).toISOString() }] }).samples;
+  if (sample === undefined) {
     throw new Error("no sample");
   }
-  return one;
+  return sample;
 }
 
 describe("parseMetrics", () => {
@@ -44,7 +44,7 @@ describe("withSamples", () => {
     const now = 10 * WINDOW_MS;
     const known = [sample(now - WINDOW_MS - 1), sample(now - 4000)];
     const next = withSamples(known, [sample(now - 4000), sample(now - 2000)], now);
-    expect(next.map((one) => one.atMs - now)).toEqual([-4000, -2000]);
+    expect(next.map((sample) => sample.atMs - now)).toEqual([-4000, -2000]);
   });
 });
 
@@ -61,15 +61,15 @@ describe("lately", () => {
       at(2, { accepted: 10, connections: 5 }),
       at(4, { accepted: 20, connections: 6 }),
     ];
-    const now = lately(samples.slice(0, 1));
+    const now = currentSample(samples.slice(0, 1));
     expect(now?.accepted).toBe(100);
-    expect(lately(samples)).toMatchObject({
+    expect(currentSample(samples)).toMatchObject({
       seconds: 6,
       accepted: 130,
       connections: 6,
       hops: { ingest_to_ack: times, commit: null },
     });
-    expect(lately([])).toBeUndefined();
+    expect(currentSample([])).toBeUndefined();
   });
 });
 
@@ -89,7 +89,7 @@ describe("the line of a chart", () => {
 
 describe("numbers", () => {
   it("shouldBeShort", () => {
-    expect([0, 0.256, 12.34, 999, 12_345, 1_234_567].map(short)).toEqual([
+    expect([0, 0.256, 12.34, 999, 12_345, 1_234_567].map(formatNumber)).toEqual([
       "0",
       "0.26",
       "12.3",
@@ -97,8 +97,8 @@ describe("numbers", () => {
       "12.3k",
       "1.23M",
     ]);
-    expect(milliseconds(1500)).toBe("1.5 s");
-    expect(bytes(1536)).toBe("1.5 KiB");
+    expect(formatMilliseconds(1500)).toBe("1.5 s");
+    expect(formatBytes(1536)).toBe("1.5 KiB");
   });
 
   it("shouldRoundAxesUp", () => {

@@ -13,7 +13,7 @@ export function niceCeiling(value: number): number {
 }
 
 /** A number as short as it can be told without misleading. */
-export function short(value: number): string {
+export function formatNumber(value: number): string {
   const size = Math.abs(value);
   if (size >= 1e9) {
     return `${trim(value / 1e9)}G`;
@@ -27,11 +27,11 @@ export function short(value: number): string {
   return trim(value);
 }
 
-export function milliseconds(value: number): string {
+export function formatMilliseconds(value: number): string {
   return value >= 1000 ? `${trim(value / 1000)} s` : `${trim(value)} ms`;
 }
 
-export function bytes(value: number): string {
+export function formatBytes(value: number): string {
   const units = ["B", "KiB", "MiB", "GiB", "TiB"];
   let unit = 0;
   let rest = value;

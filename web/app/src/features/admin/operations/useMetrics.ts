@@ -2,32 +2,32 @@ import { ProblemError, type Session, type StoredFiles } from "@kodama/client";
 import { useEffect, useState } from "react";
 import { type Process, readMetrics, type Sample, withSamples } from "./metrics";
 
-export interface Watched {
+export interface MetricsState {
   readonly status: "waiting" | "watching" | "forbidden" | "absent";
   readonly samples: readonly Sample[];
   readonly processes: readonly Process[];
   /** The server's clock minus this machine's. */
   readonly skewMs: number;
   /** When an answer last came, by this machine's clock. */
-  readonly heardAtMs: number | null;
+  readonly receivedAtMs: number | null;
   /** How much room files take; null as long as it is not known. */
   readonly files: StoredFiles | null;
 }
 
-const EVERY_MS = 2_000;
-const FILES_EVERY_MS = 30_000;
-const NOTHING: Watched = {
+const POLL_INTERVAL_MS = 2_000;
+const FILES_POLL_INTERVAL_MS = 30_000;
+const INITIAL_STATE: MetricsState = {
   status: "waiting",
   samples: [],
   processes: [],
   skewMs: 0,
-  heardAtMs: null,
+  receivedAtMs: null,
   files: null,
 };
 
 /** The server's numbers, asked for every two seconds while the page is visible. */
-export function useMetrics(session: Pick<Session, "api">): Watched {
-  const [watched, setWatched] = useState(NOTHING);
+export function useMetrics(session: Pick<Session, "api">): MetricsState {
+  const [watched, setWatched] = useState(INITIAL_STATE);
   useEffect(() => {
     const abort = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -44,7 +44,7 @@ export function useMetrics(session: Pick<Session, "api">): Watched {
             samples: withSamples(before.samples, answer.samples, answer.atMs),
             processes: answer.processes,
             skewMs: answer.atMs - Date.now(),
-            heardAtMs: Date.now(),
+            receivedAtMs: Date.now(),
           }));
         } catch (error) {
           if (abort.signal.aborted) {
@@ -58,7 +58,7 @@ export function useMetrics(session: Pick<Session, "api">): Watched {
         }
       }
       if (!abort.signal.aborted) {
-        timer = setTimeout(() => void poll(), EVERY_MS);
+        timer = setTimeout(() => void poll(), POLL_INTERVAL_MS);
       }
     };
     void poll();
@@ -75,7 +75,7 @@ export function useMetrics(session: Pick<Session, "api">): Watched {
         () => undefined, // The next try comes.
       );
     void read();
-    const timer = setInterval(read, FILES_EVERY_MS);
+    const timer = setInterval(read, FILES_POLL_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [session]);
   return watched;

@@ -2,25 +2,25 @@ import type { KeptRoom } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { ListEnd } from "../../../requests/LoadMore";
-import { useSettled } from "../../../requests/useDebounced";
+import { LoadMore } from "../../../requests/LoadMore";
+import { useDebounced } from "../../../requests/useDebounced";
 import { usePages } from "../../../requests/usePages";
 import { Empty } from "../../../ui/Notice";
-import { Choice } from "../../../ui/SegmentedControl";
-import { KeptRoomRow } from "./AdminRoomRow";
+import { SegmentedControl } from "../../../ui/SegmentedControl";
+import { AdminRoomRow } from "./AdminRoomRow";
 
 const STATES = ["any", "live", "archived", "ownerless"] as const;
 type State = (typeof STATES)[number];
 type Sort = "newest" | "largest";
 
 /** All channels and groups, found by any part of their names; what is said there stays there. */
-export function RoomsList() {
+export function AdminRoomList() {
   const t = useT();
   const { api } = useChat().client;
   const [typed, setTyped] = useState("");
   const [state, setState] = useState<State>("any");
   const [sort, setSort] = useState<Sort>("newest");
-  const query = useSettled(typed.trim());
+  const query = useDebounced(typed.trim());
   const load = useCallback(
     async (cursor: string | undefined, signal: AbortSignal) => {
       const range = { query, cursor, sort, state: state === "any" ? undefined : state };
@@ -31,9 +31,9 @@ export function RoomsList() {
   );
   const pages = usePages<KeptRoom>(load);
   const put = (room: KeptRoom) =>
-    pages.change((items) => items.map((one) => (one.roomId === room.roomId ? room : one)));
+    pages.change((items) => items.map((item) => (item.roomId === room.roomId ? room : item)));
   const remove = (roomId: string) =>
-    pages.change((items) => items.filter((one) => one.roomId !== roomId));
+    pages.change((items) => items.filter((room) => room.roomId !== roomId));
   return (
     <>
       <input
@@ -46,14 +46,14 @@ export function RoomsList() {
         className="mb-3 h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
       />
       <div className="flex flex-wrap gap-2">
-        <Choice<State>
+        <SegmentedControl<State>
           compact
           label={t("kept.state")}
           value={state}
           options={STATES.map((value) => ({ value, label: t(`kept.state.${value}`) }))}
           onChange={setState}
         />
-        <Choice<Sort>
+        <SegmentedControl<Sort>
           compact
           label={t("kept.sort")}
           value={sort}
@@ -67,14 +67,14 @@ export function RoomsList() {
       <ul aria-busy={pages.loading} className="mt-2 divide-y divide-line">
         {pages.items.map((room) => (
           <li key={room.roomId}>
-            <KeptRoomRow room={room} onChanged={put} onDeleted={() => remove(room.roomId)} />
+            <AdminRoomRow room={room} onChanged={put} onDeleted={() => remove(room.roomId)} />
           </li>
         ))}
       </ul>
       {pages.items.length === 0 && !pages.loading && pages.failure == null && (
         <Empty title={query === "" ? t("kept.none") : t("search.none", { query })} />
       )}
-      <ListEnd pages={pages} />
+      <LoadMore pages={pages} />
     </>
   );
 }

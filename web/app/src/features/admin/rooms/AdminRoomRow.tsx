@@ -4,20 +4,20 @@ import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
-import { named, Sentence } from "../../../i18n/Sentence";
-import { useSize } from "../../../i18n/size";
+import { isolateName, Sentence } from "../../../i18n/Sentence";
+import { useFormatSize } from "../../../i18n/size";
 import { useToday } from "../../../i18n/today";
 import { ConfirmDialog } from "../../../requests/ConfirmDialog";
 import { useAction } from "../../../requests/useAction";
 import { IconButton } from "../../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
-import { HoldDialog } from "../../compliance/LegalHoldDialog";
-import { OwnerDialog } from "./ChangeOwnerDialog";
+import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
+import { ChangeOwnerDialog } from "./ChangeOwnerDialog";
 import { DeleteRoomDialog } from "./DeleteRoomDialog";
 
 /** A channel or group, and what an administrator may do with it. */
-export function KeptRoomRow({
+export function AdminRoomRow({
   room,
   onChanged,
   onDeleted,
@@ -31,13 +31,13 @@ export function KeptRoomRow({
   const [asks, setAsks] = useState<"owner" | "archive" | "hold" | "delete">();
   const restoring = useAction();
   const name = room.name ?? t("room.unnamed");
-  const change = async (wanted: KeptRoomChange) =>
-    onChanged(await rooms.change(room.roomId, wanted));
+  const change = async (requested: KeptRoomChange) =>
+    onChanged(await rooms.change(room.roomId, requested));
   const close = () => setAsks(undefined);
   return (
     <>
       <div className="flex min-h-15 items-center gap-3 py-2">
-        <Facts room={room} name={name} />
+        <RoomDetails room={room} name={name} />
         <Menu
           trigger={
             <IconButton label={t("members.actions", { name })}>
@@ -78,14 +78,16 @@ export function KeptRoomRow({
       </div>
       {restoring.error !== null && <ErrorNotice>{restoring.error}</ErrorNotice>}
       {asks === "owner" && (
-        <OwnerDialog
+        <ChangeOwnerDialog
           roomId={room.roomId}
           name={name}
           onClose={close}
           onChoose={(ownerId) => change({ ownerId })}
         />
       )}
-      {asks === "hold" && <HoldDialog of={{ roomId: room.roomId }} name={name} onClose={close} />}
+      {asks === "hold" && (
+        <LegalHoldDialog of={{ roomId: room.roomId }} name={name} onClose={close} />
+      )}
       {asks === "archive" && (
         <ConfirmDialog
           title={t("manage.archive.title", { name })}
@@ -109,11 +111,11 @@ export function KeptRoomRow({
   );
 }
 
-function Facts({ room, name }: { readonly room: KeptRoom; readonly name: string }) {
+function RoomDetails({ room, name }: { readonly room: KeptRoom; readonly name: string }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
-  const size = useSize();
+  const size = useFormatSize();
   const { owner, lastMessageAt, archivedAt, filesCount, filesBytes } = room;
   const Icon = archivedAt ? Archive : room.roomType === "channel" ? Hash : Lock;
   const lost = owner === undefined || owner.deactivated === true;
@@ -125,8 +127,8 @@ function Facts({ room, name }: { readonly room: KeptRoom; readonly name: string 
           <bdi translate="no" className="min-w-0 truncate">
             {name}
           </bdi>
-          {archivedAt !== undefined && <Mark text={t("kept.archived")} />}
-          {lost && <Mark text={t("kept.state.ownerless")} />}
+          {archivedAt !== undefined && <Badge text={t("kept.archived")} />}
+          {lost && <Badge text={t("kept.state.ownerless")} />}
         </p>
         <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint">
           <span>{t(`room.${room.roomType}`)}</span>
@@ -135,7 +137,7 @@ function Facts({ room, name }: { readonly room: KeptRoom; readonly name: string 
             <span className="min-w-0 truncate">
               <Sentence
                 text={t(lost ? "kept.ownedBy.gone" : "kept.ownedBy", {
-                  name: named(owner.displayName),
+                  name: isolateName(owner.displayName),
                 })}
               />
             </span>
@@ -154,6 +156,6 @@ function Facts({ room, name }: { readonly room: KeptRoom; readonly name: string 
   );
 }
 
-function Mark({ text }: { readonly text: string }) {
+function Badge({ text }: { readonly text: string }) {
   return <span className="rounded-md bg-wash px-1.5 text-xs leading-5 text-ink-soft">{text}</span>;
 }

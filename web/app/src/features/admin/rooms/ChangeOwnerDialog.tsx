@@ -2,7 +2,7 @@ import type { User } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describe } from "../../../requests/errors";
+import { describeError } from "../../../requests/errors";
 import { useAction } from "../../../requests/useAction";
 import { useSearch } from "../../../requests/useSearch";
 import { Avatar } from "../../../ui/Avatar";
@@ -11,7 +11,7 @@ import { ErrorNotice } from "../../../ui/Notice";
 import { Spinner } from "../../../ui/Spinner";
 
 /** Who can own a room, by name; to choose somebody is all there is to do. */
-export function OwnerDialog({
+export function ChangeOwnerDialog({
   roomId,
   name,
   onClose,
@@ -36,7 +36,8 @@ export function OwnerDialog({
       onClose();
     }
   };
-  const failure = choosing.error ?? (found.failure == null ? null : describe(found.failure, t));
+  const failure =
+    choosing.error ?? (found.failure == null ? null : describeError(found.failure, t));
   return (
     <Dialog
       open

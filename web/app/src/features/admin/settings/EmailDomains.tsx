@@ -26,8 +26,8 @@ export function EmailDomains({
   }, [api]);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const wanted = typed.split(/[\s,、;]+/).filter((one) => one !== "");
-    void onChange(wanted);
+    const requested = typed.split(/[\s,、;]+/).filter((item) => item !== "");
+    void onChange(requested);
   };
   return (
     <form onSubmit={submit} noValidate className="flex flex-wrap items-start gap-2 py-3">

@@ -3,19 +3,19 @@ import { type FormEvent, useEffect, useState } from "react";
 import { useTeamName } from "../../../browser/teamName";
 import { useChat } from "../../../chat/context";
 import { useLanguage, useT } from "../../../i18n/i18n";
-import { useSize } from "../../../i18n/size";
-import { describe } from "../../../requests/errors";
+import { useFormatSize } from "../../../i18n/size";
+import { describeError } from "../../../requests/errors";
 import { useAction } from "../../../requests/useAction";
 import { isRoomName, MAX_ROOM_NAME } from "../../../text/validation";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
-import { Choice } from "../../../ui/SegmentedControl";
+import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { Setting } from "../../../ui/Setting";
 import { Spinner } from "../../../ui/Spinner";
-import { Keeping, span } from "../../compliance/RetentionField";
+import { formatRetention, RetentionField } from "../../compliance/RetentionField";
 import { useBackupDays } from "../../compliance/useBackupDays";
-import { EmojiSetting } from "../../emoji/CustomEmojiSetting";
+import { CustomEmojiSetting } from "../../emoji/CustomEmojiSetting";
 import { EmailDomains } from "./EmailDomains";
 import { duration, isFixed, withValue } from "./settings";
 
@@ -25,14 +25,14 @@ const GIGABYTE = 1e9;
 const WINDOWS_S = [0, 900, 3600, 86_400, 604_800];
 const SIZES = [10, 25, 100, 250, 1000].map((size) => size * MEGABYTE);
 
-const PERSON_QUOTAS = [0, 1, 5, 20, 100].map((size) => size * GIGABYTE);
+const USER_QUOTAS = [0, 1, 5, 20, 100].map((size) => size * GIGABYTE);
 const QUOTAS = [0, 50, 100, 500, 1000, 5000].map((size) => size * GIGABYTE);
 
 /** What holds for everybody; each choice holds at once, unless the server's own files decide. */
 export function TeamSettings() {
   const t = useT();
   const language = useLanguage((state) => state.language);
-  const fileSize = useSize();
+  const fileSize = useFormatSize();
   const { api } = useChat().client;
   const [settings, setSettings] = useState<ServerSettings>();
   const [failure, setFailure] = useState<unknown>(null);
@@ -47,7 +47,7 @@ export function TeamSettings() {
         <Spinner label={t("app.loading")} />
       </div>
     ) : (
-      <ErrorNotice>{describe(failure, t)}</ErrorNotice>
+      <ErrorNotice>{describeError(failure, t)}</ErrorNotice>
     );
   }
   const change = (choice: Partial<SettingsChoice>) =>
@@ -65,12 +65,13 @@ export function TeamSettings() {
     bytes === 0 ? t("team.quota.none") : t("team.quota.most", { size: fileSize(bytes) });
   const window = (seconds: number) =>
     seconds === 0 ? t("team.edit.always") : duration(seconds, language);
-  const kept = (days: number) => (days === 0 ? t("keep.forever") : span(days, language));
+  const stored = (days: number) =>
+    days === 0 ? t("keep.forever") : formatRetention(days, language);
   return (
     <div className="divide-y divide-line border-y border-line">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
       <Name settings={settings} onChange={(name) => change({ name })} />
-      <OneOf
+      <ChoiceSetting
         name="registration"
         label={t("team.registration")}
         settings={settings}
@@ -83,7 +84,7 @@ export function TeamSettings() {
       />
       {settings.registration === "open" &&
         (isFixed(settings, "emailDomains") ? (
-          <Fixed label={t("team.domains")} value={settings.emailDomains.join(", ")} />
+          <FixedSetting label={t("team.domains")} value={settings.emailDomains.join(", ")} />
         ) : (
           <EmailDomains
             key={settings.emailDomains.join()}
@@ -91,64 +92,64 @@ export function TeamSettings() {
             onChange={(emailDomains) => change({ emailDomains })}
           />
         ))}
-      <OneOf
+      <ChoiceSetting
         name="invites"
         label={t("team.invites")}
         settings={settings}
         options={circle}
         onChange={(invites) => void change({ invites })}
       />
-      <OneOf
+      <ChoiceSetting
         name="emoji"
         label={t("team.emoji")}
         settings={settings}
         options={circle}
         onChange={(emoji) => void change({ emoji })}
       />
-      <EmojiSetting />
-      <Amount
+      <CustomEmojiSetting />
+      <NumberSetting
         name="editWindowS"
         label={t("team.edit")}
         settings={settings}
-        usual={WINDOWS_S}
-        say={window}
+        presets={WINDOWS_S}
+        format={window}
         onChange={(editWindowS) => void change({ editWindowS })}
       />
-      <Amount
+      <NumberSetting
         name="maxFileSize"
         label={t("team.size")}
         settings={settings}
-        usual={SIZES}
-        say={size}
+        presets={SIZES}
+        format={size}
         onChange={(maxFileSize) => void change({ maxFileSize })}
       />
-      <Amount
+      <NumberSetting
         name="fileQuotaPerPerson"
         label={t("team.quota.person")}
         settings={settings}
-        usual={PERSON_QUOTAS}
-        say={quota}
+        presets={USER_QUOTAS}
+        format={quota}
         onChange={(fileQuotaPerPerson) => void change({ fileQuotaPerPerson })}
       />
-      <Amount
+      <NumberSetting
         name="fileQuota"
         label={t("team.quota")}
         settings={settings}
-        usual={QUOTAS}
-        say={quota}
+        presets={QUOTAS}
+        format={quota}
         onChange={(fileQuota) => void change({ fileQuota })}
       />
       {isFixed(settings, "retentionDays") ? (
-        <Fixed label={t("keep.label")} value={kept(settings.retentionDays)} />
+        <FixedSetting label={t("keep.label")} value={stored(settings.retentionDays)} />
       ) : (
-        <Keeping
+        <RetentionField
           label={t("keep.label")}
           days={settings.retentionDays}
           backupDays={backupDays}
           onChange={(retentionDays = 0) => change({ retentionDays })}
         />
       )}
-      <OneOf
+      <ChoiceSetting
         name="roomRetention"
         label={t("team.keep.rooms")}
         settings={settings}
@@ -172,7 +173,7 @@ function Name({
   const t = useT();
   const [name, setName] = useState(settings.name);
   if (isFixed(settings, "name")) {
-    return <Fixed label={t("team.name")} value={settings.name} />;
+    return <FixedSetting label={t("team.name")} value={settings.name} />;
   }
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -199,7 +200,7 @@ function Name({
   );
 }
 
-function OneOf<K extends "registration" | "invites" | "emoji" | "roomRetention">({
+function ChoiceSetting<K extends "registration" | "invites" | "emoji" | "roomRetention">({
   name,
   label,
   settings,
@@ -214,31 +215,34 @@ function OneOf<K extends "registration" | "invites" | "emoji" | "roomRetention">
 }) {
   const value = settings[name];
   return isFixed(settings, name) ? (
-    <Fixed label={label} value={options.find((one) => one.value === value)?.label ?? value} />
+    <FixedSetting
+      label={label}
+      value={options.find((item) => item.value === value)?.label ?? value}
+    />
   ) : (
-    <Choice label={label} value={value} options={options} onChange={onChange} />
+    <SegmentedControl label={label} value={value} options={options} onChange={onChange} />
   );
 }
 
 /** A number out of the usual ones; one that was set elsewhere stands among them. */
-function Amount({
+function NumberSetting({
   name,
   label,
   settings,
-  usual,
-  say,
+  presets,
+  format,
   onChange,
 }: {
   readonly name: "editWindowS" | "maxFileSize" | "fileQuota" | "fileQuotaPerPerson";
   readonly label: string;
   readonly settings: ServerSettings;
-  readonly usual: readonly number[];
-  readonly say: (value: number) => string;
+  readonly presets: readonly number[];
+  readonly format: (value: number) => string;
   readonly onChange: (value: number) => void;
 }) {
   const value = settings[name];
   if (isFixed(settings, name)) {
-    return <Fixed label={label} value={say(value)} />;
+    return <FixedSetting label={label} value={format(value)} />;
   }
   return (
     <Setting label={label}>
@@ -248,9 +252,9 @@ function Amount({
         onChange={(event) => onChange(Number(event.target.value))}
         className="h-10 rounded-lg border border-edge bg-raise px-2 md:h-9"
       >
-        {withValue(usual, value).map((one) => (
-          <option key={one} value={one}>
-            {say(one)}
+        {withValue(presets, value).map((item) => (
+          <option key={item} value={item}>
+            {format(item)}
           </option>
         ))}
       </select>
@@ -259,7 +263,7 @@ function Amount({
 }
 
 /** What was set where the server is run, and can only be changed there. */
-function Fixed({ label, value }: { readonly label: string; readonly value: string }) {
+function FixedSetting({ label, value }: { readonly label: string; readonly value: string }) {
   const t = useT();
   return (
     <Setting label={label} hint={t("team.fixed")}>

@@ -10,12 +10,12 @@ const UNITS = [
 
 /** Whether the server's files or environment decide; `fixed` has the names as the wire spells them. */
 export function isFixed({ fixed = [] }: ServerSettings, name: keyof SettingsChoice): boolean {
-  return fixed.includes(name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+  return fixed.includes(name.replace(/[A-Z]/g, (char) => `_${char.toLowerCase()}`));
 }
 
 /** The usual values, and the present one in its place among them. */
-export function withValue(usual: readonly number[], value: number): readonly number[] {
-  return [...new Set([...usual, value])].sort((a, b) => a - b);
+export function withValue(presets: readonly number[], value: number): readonly number[] {
+  return [...new Set([...presets, value])].sort((a, b) => a - b);
 }
 
 /** In the largest unit that leaves no rest. */

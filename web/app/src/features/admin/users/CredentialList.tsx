@@ -28,7 +28,7 @@ export function CredentialList({
   const dates = useDates();
   const today = useToday();
   const label = (kind: string) => {
-    const known = KINDS.find((one) => one === kind);
+    const known = KINDS.find((item) => item === kind);
     return known === undefined ? kind : t(`credentials.kind.${known}`);
   };
   return (

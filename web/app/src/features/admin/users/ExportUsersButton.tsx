@@ -1,5 +1,5 @@
 import type { Person } from "@kodama/client";
-import { saveCsv } from "../../../browser/csv";
+import { downloadCsv } from "../../../browser/csv";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { useAction } from "../../../requests/useAction";
@@ -7,22 +7,22 @@ import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 
 /** The most that the server tells at once. */
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 /** Everybody who is found, as a file for spreadsheets. */
-export function SavePeople({ query }: { readonly query: string }) {
+export function ExportUsersButton({ query }: { readonly query: string }) {
   const t = useT();
   const { api } = useChat().client;
   const saving = useAction();
   const save = async () => {
-    const people: Person[] = [];
+    const users: Person[] = [];
     let cursor: string | undefined;
     do {
-      const page = await api.admin.people({ query, cursor, limit: PAGE });
-      people.push(...page.users);
+      const page = await api.admin.people({ query, cursor, limit: PAGE_SIZE });
+      users.push(...page.users);
       cursor = page.nextCursor;
     } while (cursor !== undefined);
-    saveCsv("kodama-people.csv", [
+    downloadCsv("kodama-people.csv", [
       [
         t("auth.username"),
         t("auth.displayName"),
@@ -31,13 +31,13 @@ export function SavePeople({ query }: { readonly query: string }) {
         t("people.lastSeen"),
         t("people.since"),
       ],
-      ...people.map((one) => [
-        one.username,
-        one.displayName,
-        one.email ?? "",
-        one.deactivated ? t("manage.deactivated") : one.admin ? t("manage.admin") : "",
-        one.lastSeen ?? "",
-        one.createdAt,
+      ...users.map((person) => [
+        person.username,
+        person.displayName,
+        person.email ?? "",
+        person.deactivated ? t("manage.deactivated") : person.admin ? t("manage.admin") : "",
+        person.lastSeen ?? "",
+        person.createdAt,
       ]),
     ]);
   };

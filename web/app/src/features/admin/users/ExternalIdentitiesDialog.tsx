@@ -9,7 +9,7 @@ import { Field } from "../../../ui/Field";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
 
 /** Which accounts of the company open somebody's account here: those that do, and those that will. */
-export function CompanyDialog({
+export function ExternalIdentitiesDialog({
   person,
   providers,
   onClose,
@@ -78,9 +78,9 @@ export function CompanyDialog({
               onChange={(event) => setProviderId(event.target.value)}
               className="mt-6.5 h-11 rounded-lg border border-line-strong bg-surface px-2"
             >
-              {providers.map((one) => (
-                <option key={one.providerId} value={one.providerId}>
-                  {one.name}
+              {providers.map((provider) => (
+                <option key={provider.providerId} value={provider.providerId}>
+                  {provider.name}
                 </option>
               ))}
             </select>

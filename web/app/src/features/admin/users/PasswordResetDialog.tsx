@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
-import { named, Sentence } from "../../../i18n/Sentence";
+import { isolateName, Sentence } from "../../../i18n/Sentence";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
 import { CopyField } from "../../../ui/CopyField";
@@ -11,7 +11,7 @@ import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { ErrorNotice } from "../../../ui/Notice";
 
 /** The link by which somebody chooses a new password; nobody sees it. */
-export function ResetDialog({
+export function PasswordResetDialog({
   person,
   link,
   onClose,
@@ -40,7 +40,7 @@ export function ResetDialog({
         />
         {link.sentTo !== undefined && (
           <p className="phrases mt-3">
-            <Sentence text={t("manage.reset.sent", { address: named(link.sentTo) })} />
+            <Sentence text={t("manage.reset.sent", { address: isolateName(link.sentTo) })} />
           </p>
         )}
         <p className="phrases mt-5 text-fine text-ink-faint">{t("manage.step.hint")}</p>

@@ -7,7 +7,7 @@ import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 type Messages = "keep" | "delete";
 
 /** What becomes of somebody's messages, and then whether that is really meant. */
-export function RemoveDialog({
+export function RemoveUserDialog({
   name,
   onClose,
   onRemove,

@@ -15,7 +15,7 @@ import { CredentialList } from "./CredentialList";
 const MAX_CREDENTIALS = 500;
 
 /** Lets an administrator see and revoke a user's sessions and other credentials. */
-export function DevicesDialog({
+export function SessionsDialog({
   person,
   onClose,
 }: {
@@ -26,7 +26,7 @@ export function DevicesDialog({
   const { admin } = useChat().client.api;
   const dates = useDates();
   const today = useToday();
-  const [signIns, setSignIns] = useState<readonly SignIn[]>();
+  const [sessions, setSignIns] = useState<readonly SignIn[]>();
   const [credentials, setCredentials] = useState<readonly UserCredential[]>([]);
   const { run, busy, error } = useAction();
   const { userId } = person;
@@ -50,9 +50,9 @@ export function DevicesDialog({
     <Dialog open onClose={onClose} title={t("devices.title", { name: person.displayName })}>
       <DialogBody>
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-        {signIns?.length === 0 && <Empty title={t("devices.none")} />}
+        {sessions?.length === 0 && <Empty title={t("devices.none")} />}
         <ul aria-busy={busy} className="divide-y divide-line">
-          {signIns?.map((signIn) => (
+          {sessions?.map((signIn) => (
             <li key={signIn.signInId} className="flex items-center gap-3 py-2 text-sm">
               <div className="min-w-0 flex-1">
                 <p className="truncate">{clientName(signIn.client) || t("security.unknown")}</p>
@@ -72,7 +72,7 @@ export function DevicesDialog({
         <p className="text-fine text-ink-soft">{t("devices.endAll.hint")}</p>
       </DialogBody>
       <DialogActions>
-        {signIns !== undefined && (
+        {sessions !== undefined && (
           <Button kind="danger" busy={busy} onClick={() => end()}>
             {t("devices.endAll")}
           </Button>

@@ -2,19 +2,19 @@ import type { Person, Provider } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { ListEnd } from "../../../requests/LoadMore";
-import { useSettled } from "../../../requests/useDebounced";
+import { LoadMore } from "../../../requests/LoadMore";
+import { useDebounced } from "../../../requests/useDebounced";
 import { usePages } from "../../../requests/usePages";
 import { Empty } from "../../../ui/Notice";
-import { SavePeople } from "./ExportUsersButton";
-import { PersonRow } from "./UserRow";
+import { ExportUsersButton } from "./ExportUsersButton";
+import { UserRow } from "./UserRow";
 
 /** Everybody who has an account, found by any part of a name or address. */
-export function PeopleList() {
+export function UserList() {
   const t = useT();
   const { api } = useChat().client;
   const [typed, setTyped] = useState("");
-  const query = useSettled(typed.trim());
+  const query = useDebounced(typed.trim());
   const load = useCallback(
     async (cursor: string | undefined, signal: AbortSignal) => {
       const { users, nextCursor } = await api.admin.people({ query, cursor }, { signal });
@@ -27,10 +27,10 @@ export function PeopleList() {
   useEffect(() => {
     api.access.providers().then(setProviders, () => undefined);
   }, [api]);
-  const put = (person: Person) =>
-    pages.change((items) => items.map((one) => (one.userId === person.userId ? person : one)));
+  const put = (user: Person) =>
+    pages.change((items) => items.map((person) => (person.userId === user.userId ? user : person)));
   const remove = (userId: string) =>
-    pages.change((items) => items.filter((one) => one.userId !== userId));
+    pages.change((items) => items.filter((person) => person.userId !== userId));
   return (
     <>
       <input
@@ -42,15 +42,15 @@ export function PeopleList() {
         onChange={(event) => setTyped(event.target.value)}
         className="h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
       />
-      <SavePeople query={query} />
+      <ExportUsersButton query={query} />
       <ul aria-busy={pages.loading} className="mt-2 divide-y divide-line">
-        {pages.items.map((person) => (
-          <li key={person.userId}>
-            <PersonRow
-              person={person}
+        {pages.items.map((user) => (
+          <li key={user.userId}>
+            <UserRow
+              user={user}
               providers={providers}
               onChanged={put}
-              onRemoved={() => remove(person.userId)}
+              onRemoved={() => remove(user.userId)}
             />
           </li>
         ))}
@@ -58,7 +58,7 @@ export function PeopleList() {
       {pages.items.length === 0 && !pages.loading && pages.failure == null && (
         <Empty title={t("search.none", { query })} />
       )}
-      <ListEnd pages={pages} />
+      <LoadMore pages={pages} />
     </>
   );
 }

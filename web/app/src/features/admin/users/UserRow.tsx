@@ -13,11 +13,11 @@ import {
   UserX,
 } from "lucide-react";
 import { useState } from "react";
-import { saveFile } from "../../../browser/download";
+import { downloadFile } from "../../../browser/download";
 import { useChat, useChatState } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useLanguage, useT } from "../../../i18n/i18n";
-import { named, Sentence } from "../../../i18n/Sentence";
+import { isolateName, Sentence } from "../../../i18n/Sentence";
 import { useToday } from "../../../i18n/today";
 import { ConfirmDialog } from "../../../requests/ConfirmDialog";
 import { useAction } from "../../../requests/useAction";
@@ -26,59 +26,59 @@ import { IconButton } from "../../../ui/Button";
 import { cx } from "../../../ui/classes";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
-import { HoldDialog } from "../../compliance/LegalHoldDialog";
-import { CompanyDialog } from "./ExternalIdentitiesDialog";
-import { ResetDialog } from "./PasswordResetDialog";
-import { RemoveDialog } from "./RemoveUserDialog";
-import { DevicesDialog } from "./SessionsDialog";
+import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
+import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
+import { PasswordResetDialog } from "./PasswordResetDialog";
+import { RemoveUserDialog } from "./RemoveUserDialog";
+import { SessionsDialog } from "./SessionsDialog";
 
 /** Somebody, and what an administrator may do for them. */
-export function PersonRow({
-  person,
+export function UserRow({
+  user,
   providers,
   onChanged,
   onRemoved,
 }: {
-  readonly person: Person;
+  readonly user: Person;
   /** Companies whose accounts can open one here. */
   readonly providers: readonly Provider[];
-  readonly onChanged: (person: Person) => void;
+  readonly onChanged: (user: Person) => void;
   readonly onRemoved: () => void;
 }) {
   const t = useT();
   const { api } = useChat().client;
   const { language } = useLanguage();
-  const isSelf = useChatState((state) => state.self.userId === person.userId);
+  const isSelf = useChatState((state) => state.self.userId === user.userId);
   const [asks, setAsks] = useState<"deactivate" | "remove" | "devices" | "hold" | "company">();
   const [link, setLink] = useState<ResetLink>();
   const doing = useAction();
-  const change = async (wanted: PersonChange) =>
-    onChanged(await api.admin.changePerson(person.userId, wanted));
+  const change = async (requested: PersonChange) =>
+    onChanged(await api.admin.changePerson(user.userId, requested));
   const close = () => setAsks(undefined);
   return (
     <>
       <div className="flex min-h-15 items-center gap-3 py-2">
         <Avatar
-          id={person.userId}
-          name={person.displayName}
-          className={cx(person.deactivated && "opacity-50 grayscale")}
+          id={user.userId}
+          name={user.displayName}
+          className={cx(user.deactivated && "opacity-50 grayscale")}
         />
-        <Facts person={person} isSelf={isSelf} />
+        <UserDetails user={user} isSelf={isSelf} />
         {!isSelf && (
           <Menu
             trigger={
-              <IconButton label={t("members.actions", { name: person.displayName })}>
+              <IconButton label={t("members.actions", { name: user.displayName })}>
                 <Ellipsis size={18} aria-hidden="true" />
               </IconButton>
             }
           >
-            {!person.bot && (
+            {!user.bot && (
               <>
                 <MenuItem
                   icon={<KeyRound size={16} aria-hidden="true" />}
                   onSelect={() =>
                     void doing.run(async () =>
-                      setLink(await api.admin.resetPassword(person.userId, { language })),
+                      setLink(await api.admin.resetPassword(user.userId, { language })),
                     )
                   }
                 >
@@ -86,15 +86,15 @@ export function PersonRow({
                 </MenuItem>
                 <MenuItem
                   icon={
-                    person.admin ? (
+                    user.admin ? (
                       <ShieldOff size={16} aria-hidden="true" />
                     ) : (
                       <Shield size={16} aria-hidden="true" />
                     )
                   }
-                  onSelect={() => void doing.run(() => change({ admin: !person.admin }))}
+                  onSelect={() => void doing.run(() => change({ admin: !user.admin }))}
                 >
-                  {t(person.admin ? "manage.admin.end" : "manage.admin.name")}
+                  {t(user.admin ? "manage.admin.end" : "manage.admin.name")}
                 </MenuItem>
                 <MenuItem
                   icon={<MonitorSmartphone size={16} aria-hidden="true" />}
@@ -108,7 +108,7 @@ export function PersonRow({
               icon={<Download size={16} aria-hidden="true" />}
               onSelect={() =>
                 void doing.run(async () =>
-                  saveFile(`kodama-${person.username}.zip`, await api.admin.archive(person.userId)),
+                  downloadFile(`kodama-${user.username}.zip`, await api.admin.archive(user.userId)),
                 )
               }
             >
@@ -120,7 +120,7 @@ export function PersonRow({
             >
               {t("hold.make")}
             </MenuItem>
-            {providers.length > 0 && !person.bot && (
+            {providers.length > 0 && !user.bot && (
               <MenuItem
                 icon={<Building2 size={16} aria-hidden="true" />}
                 onSelect={() => setAsks("company")}
@@ -129,7 +129,7 @@ export function PersonRow({
               </MenuItem>
             )}
             <MenuSeparator />
-            {person.deactivated ? (
+            {user.deactivated ? (
               <MenuItem
                 icon={<UserCheck size={16} aria-hidden="true" />}
                 onSelect={() => void doing.run(() => change({ deactivated: false }))}
@@ -155,17 +155,17 @@ export function PersonRow({
         )}
       </div>
       {doing.error !== null && <ErrorNotice>{doing.error}</ErrorNotice>}
-      {link && <ResetDialog person={person} link={link} onClose={() => setLink(undefined)} />}
-      {asks === "devices" && <DevicesDialog person={person} onClose={close} />}
+      {link && <PasswordResetDialog person={user} link={link} onClose={() => setLink(undefined)} />}
+      {asks === "devices" && <SessionsDialog person={user} onClose={close} />}
       {asks === "hold" && (
-        <HoldDialog of={{ userId: person.userId }} name={person.displayName} onClose={close} />
+        <LegalHoldDialog of={{ userId: user.userId }} name={user.displayName} onClose={close} />
       )}
       {asks === "company" && (
-        <CompanyDialog person={person} providers={providers} onClose={close} />
+        <ExternalIdentitiesDialog person={user} providers={providers} onClose={close} />
       )}
       {asks === "deactivate" && (
         <ConfirmDialog
-          title={t("manage.deactivate.title", { name: person.displayName })}
+          title={t("manage.deactivate.title", { name: user.displayName })}
           hint={t("manage.deactivate.hint")}
           action={t("manage.deactivate")}
           onClose={close}
@@ -173,11 +173,11 @@ export function PersonRow({
         />
       )}
       {asks === "remove" && (
-        <RemoveDialog
-          name={person.displayName}
+        <RemoveUserDialog
+          name={user.displayName}
           onClose={close}
           onRemove={async (messages) => {
-            await api.admin.removePerson(person.userId, messages);
+            await api.admin.removePerson(user.userId, messages);
             onRemoved();
           }}
         />
@@ -186,16 +186,16 @@ export function PersonRow({
   );
 }
 
-function Facts({ person, isSelf }: { readonly person: Person; readonly isSelf: boolean }) {
+function UserDetails({ user, isSelf }: { readonly user: Person; readonly isSelf: boolean }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
-  const name = named(person.displayName);
-  const standing = person.deactivated
+  const name = isolateName(user.displayName);
+  const scrollState = user.deactivated
     ? t("manage.deactivated")
-    : person.admin
+    : user.admin
       ? t("manage.admin")
-      : person.bot
+      : user.bot
         ? t("bot")
         : undefined;
   return (
@@ -204,21 +204,21 @@ function Facts({ person, isSelf }: { readonly person: Person; readonly isSelf: b
         <span className="min-w-0 truncate">
           <Sentence text={isSelf ? t("members.you", { name }) : name} />
         </span>
-        {standing !== undefined && (
+        {scrollState !== undefined && (
           <span className="rounded-md bg-wash px-1.5 text-xs leading-5 text-ink-soft">
-            {standing}
+            {scrollState}
           </span>
         )}
       </p>
       <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint">
-        <span translate="no" className="min-w-0 truncate">{`@${person.username}`}</span>
-        {person.email !== undefined && (
+        <span translate="no" className="min-w-0 truncate">{`@${user.username}`}</span>
+        {user.email !== undefined && (
           <span translate="no" className="min-w-0 truncate">
-            {person.email}
+            {user.email}
           </span>
         )}
-        {person.lastSeen !== undefined && (
-          <span>{t("presence.seen", { when: dates.brief(new Date(person.lastSeen), today) })}</span>
+        {user.lastSeen !== undefined && (
+          <span>{t("presence.seen", { when: dates.brief(new Date(user.lastSeen), today) })}</span>
         )}
       </p>
     </div>

@@ -7,11 +7,11 @@ import type { Chat } from "../../../chat/chat";
 import { ChatProvider } from "../../../chat/context";
 import { createChatStore } from "../../../chat/store/store";
 import { useLanguage } from "../../../i18n/i18n";
-import { type Desk, Uploads } from "../../attachments/uploads";
+import { type UploadContext, Uploads } from "../../attachments/uploads";
 import { Drafts } from "../../drafts/drafts";
-import { edit, endEdit } from "../../drafts/editing";
+import { endEdit, startEdit } from "../../drafts/editing";
 import { Composer } from "../Composer";
-import { Editable, Unsent } from "./Recoverable";
+import { Editable, LazyUnsentBanner } from "./Recoverable";
 
 const own = (seq: number, change: Partial<Message> = {}) =>
   message(seq, { userId: SELF, ...change });
@@ -37,7 +37,7 @@ function load(
       findUsers: async () => [],
       changes: {
         message: async (_: string, seq: number) =>
-          messages.find((one) => one.seq === seq) ?? notFound(),
+          messages.find((message) => message.seq === seq) ?? notFound(),
       },
     },
   };
@@ -48,15 +48,15 @@ function load(
     members: new Map([["r1", { status: "ready", byId, complete: true }]]),
   });
   const drafts = new Drafts(SELF);
-  const desk = { client, store, drafts, notify: vi.fn() } as unknown as Desk;
-  const chat = { ...desk, uploads: new Uploads(desk) } as unknown as Chat;
+  const context = { client, store, drafts, notify: vi.fn() } as unknown as UploadContext;
+  const chat = { ...context, uploads: new Uploads(context) } as unknown as Chat;
   const page = (shown: readonly Message[]) => (
     <ChatProvider value={chat}>
-      <Unsent />
-      {shown.map((one) => (
-        <article key={one.seq}>
-          <Editable message={one}>
-            <p>{one.content}</p>
+      <LazyUnsentBanner />
+      {shown.map((message) => (
+        <article key={message.seq}>
+          <Editable message={message}>
+            <p>{message.content}</p>
           </Editable>
         </article>
       ))}
@@ -74,7 +74,7 @@ const click = async (name: string, where: Pick<typeof screen, "findByText"> = sc
 const fill = (box: HTMLElement, value: string) => fireEvent.change(box, { target: { value } });
 
 async function open(target: Message, text?: string) {
-  act(() => edit(target));
+  act(() => startEdit(target));
   const box = await editor();
   await waitFor(() => expect(box).toHaveFocus());
   if (text !== undefined) {
@@ -120,7 +120,7 @@ describe("the editor", () => {
     expect(client.changes.edit).not.toHaveBeenCalled();
     await userEvent.keyboard("{Enter}");
     expect(client.changes.edit).toHaveBeenCalledExactlyOnceWith(own(1), "@haru 🎉\nok");
-    expect(drafts.places()).toEqual([]);
+    expect(drafts.keys()).toEqual([]);
   });
 
   test("suggests nothing before the user types", async () => {
@@ -160,7 +160,7 @@ describe("an unfinished edit", () => {
     await click("Cancel");
     await click("Continue editing");
     expect(await editor()).toHaveValue("second");
-    expect(drafts.places()).toEqual(["r1/2/edit"]);
+    expect(drafts.keys()).toEqual(["r1/2/edit"]);
     act(() => drafts.clear());
     expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain("second");
   });
@@ -192,7 +192,7 @@ describe("an unfinished edit", () => {
     fill(composer(), "a draft");
     await click("Move to the message box", await openBanner());
     expect(composer()).toHaveValue("a draft\nmine");
-    expect(drafts.places()).toEqual(["r1"]);
+    expect(drafts.keys()).toEqual(["r1"]);
   });
 });
 
@@ -214,9 +214,11 @@ describe("rejected text", () => {
 
   test("is listed when its room is gone", async () => {
     new Drafts(SELF).put("gone/3", "a reply");
-    const refusal = { code: "not_member", message: "" };
+    const rejection = { code: "not_member", message: "" };
     load([], {
-      outbox: [entry({ roomId: "gone", state: "refused", refusal, content: "a message" })],
+      outbox: [
+        entry({ roomId: "gone", state: "refused", refusal: rejection, content: "a message" }),
+      ],
       changes: [{ ...rejectedEdit("not_found"), roomId: "gone" }],
     });
     const banner = await openBanner();

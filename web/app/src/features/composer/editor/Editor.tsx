@@ -2,15 +2,15 @@ import { type Message, RefusedError, type Room } from "@kodama/client";
 import { useEffect, useId, useRef, useState } from "react";
 import { useChat, useChatState } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describe } from "../../../requests/errors";
+import { describeError } from "../../../requests/errors";
 import { Button } from "../../../ui/Button";
-import { focusTalk } from "../../../ui/focus";
+import { focusComposer } from "../../../ui/focus";
 import { type Editing, endEdit } from "../../drafts/editing";
-import { repair } from "../../drafts/sanitize";
+import { sanitizeText } from "../../drafts/sanitize";
 import { ComposerNote } from "../ComposerNote";
 import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "../content";
 import { MessageInput } from "../MessageInput";
-import { trimmed } from "../paste";
+import { trimContent } from "../paste";
 import { baseOf, useEditDraft } from "./editDraft";
 
 /** Edits a message in place. Escape closes the editor and keeps the draft; Cancel discards it. */
@@ -31,15 +31,15 @@ export function Editor({
   const maxContent = useChatState((state) => state.maxContent);
   const area = useRef<HTMLTextAreaElement>(null);
   const noteId = useId();
-  const [trouble, setTrouble] = useState<string | null>(null);
+  const [failure, setFailure] = useState<string | null>(null);
   const stored = useEditDraft(message);
   // The content of a message without text is the names of its files.
-  const original = message.messageType === "file" ? "" : repair(message.content);
+  const original = message.messageType === "file" ? "" : sanitizeText(message.content);
   const initial = rejectedText ?? original;
   const content = stored.draft?.text ?? initial;
   // The stored text does not keep pasted tables and long texts apart.
   const [typed, setTyped] = useState<Draft>();
-  const draft = typed && contentOf(typed) === content ? typed : { text: content, tiles: [] };
+  const draft = typed && contentOf(typed) === content ? typed : { text: content, blocks: [] };
 
   useEffect(() => {
     const { current } = area;
@@ -55,7 +55,7 @@ export function Editor({
 
   const write = (next: Draft) => {
     setTyped(next);
-    setTrouble(null);
+    setFailure(null);
     if (contentOf(next) === initial) {
       stored.discard();
     } else {
@@ -63,7 +63,7 @@ export function Editor({
     }
   };
   const close = () => {
-    focusTalk(area.current);
+    focusComposer(area.current);
     endEdit();
   };
   const discard = () => {
@@ -73,18 +73,18 @@ export function Editor({
   const left = maxContent - codePoints(content);
   const isEmpty = content.trim() === "" && message.files === undefined;
   const save = () => {
-    if (content === original || trimmed(content) === original) {
+    if (content === original || trimContent(content) === original) {
       discard();
     } else if (left < 0) {
       return; // The counter says why.
     } else if (isEmpty || hasEmptyCodeBlock(content)) {
-      setTrouble(t(isEmpty ? "edit.empty" : "composer.emptyCode"));
+      setFailure(t(isEmpty ? "edit.empty" : "composer.emptyCode"));
     } else {
       try {
-        client.changes.edit(baseOf(message, stored.draft), trimmed(content));
+        client.changes.edit(baseOf(message, stored.draft), trimContent(content));
         discard();
       } catch (error) {
-        setTrouble(error instanceof RefusedError ? t("error.invalid") : describe(error, t));
+        setFailure(error instanceof RefusedError ? t("error.invalid") : describeError(error, t));
       }
     }
   };
@@ -100,7 +100,7 @@ export function Editor({
         aria-invalid={left < 0}
         onChange={write}
         onSubmit={save}
-        onPasteFiles={() => setTrouble(t("edit.noFiles"))}
+        onPasteFiles={() => setFailure(t("edit.noFiles"))}
         onKeyDown={(event) => {
           if (event.key === "Escape") {
             event.preventDefault();
@@ -108,7 +108,7 @@ export function Editor({
           }
         }}
       />
-      <ComposerNote id={noteId} trouble={trouble} left={left} />
+      <ComposerNote id={noteId} error={failure} remaining={left} />
       <div className="mt-1 flex justify-end gap-2">
         <Button kind="quiet" size="small" onClick={discard}>
           {t("app.cancel")}

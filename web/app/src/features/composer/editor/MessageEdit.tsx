@@ -2,9 +2,9 @@ import type { Message, PendingChange } from "@kodama/client";
 import { type ReactNode, useEffect } from "react";
 import { useChat, useChatState } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describeRefusal } from "../../../requests/errors";
+import { describeRejection } from "../../../requests/errors";
 import { Button } from "../../../ui/Button";
-import { type Editing, edit, endEdit } from "../../drafts/editing";
+import { type Editing, endEdit, startEdit } from "../../drafts/editing";
 import { Editor } from "./Editor";
 import { useEditDraft } from "./editDraft";
 import { UnsentText } from "./UnsentText";
@@ -38,7 +38,7 @@ export function MessageEdit({
   }
   const resume = (label: string) =>
     isEditable && (
-      <Button kind="quiet" size="small" onClick={() => edit(message)}>
+      <Button kind="quiet" size="small" onClick={() => startEdit(message)}>
         {label}
       </Button>
     );
@@ -47,7 +47,7 @@ export function MessageEdit({
       {children}
       {refused && rejectedText !== undefined && (
         <UnsentText
-          reason={describeRefusal(refused, t)}
+          reason={describeRejection(refused, t)}
           text={rejectedText}
           onDiscard={() => changes.discard(refused.clientId)}
           actionSlot={!draft && resume(t("message.change.again"))}

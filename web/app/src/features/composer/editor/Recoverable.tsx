@@ -1,19 +1,19 @@
 import type { Message } from "@kodama/client";
 import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
-import { later, withTexts } from "../../../ui/lazy";
-import { editPlaceOf, useEditing } from "../../drafts/editing";
+import { lazyComponent, withTexts } from "../../../ui/lazy";
+import { editDraftKey, useEditing } from "../../drafts/editing";
 
 /** Loads the editor and the components that recover unsent text. They are one script. */
 export const loadRecovery = withTexts(() => import("./recovery"));
 
-const MessageEdit = later(async () => ({ default: (await loadRecovery()).MessageEdit }));
+const MessageEdit = lazyComponent(async () => ({ default: (await loadRecovery()).MessageEdit }));
 // The user did not ask for the banner, so a failure to load it must not reload the page.
 const UnsentBanner = lazy(async () => ({
   default: (await loadRecovery().catch(() => undefined))?.UnsentBanner ?? (() => null),
 }));
 
-const isRefused = ({ state }: { readonly state: string }) => state === "refused";
+const isRejected = ({ state }: { readonly state: string }) => state === "refused";
 
 /** Wraps the text of a message. Adds the editor, or an unsaved or rejected edit, if there is one. */
 export function Editable({
@@ -29,13 +29,14 @@ export function Editable({
   const editing = useEditing(message.messageId);
   const hasDraft = useSyncExternalStore(
     drafts.subscribe,
-    () => isOwn && drafts.peek(editPlaceOf(message)) !== "",
+    () => isOwn && drafts.peek(editDraftKey(message)) !== "",
   );
   const refused = useSyncExternalStore(pending.subscribe, () =>
     pending
       .get()
       .findLast(
-        (one) => isRefused(one) && one.seq === message.seq && one.roomId === message.roomId,
+        (change) =>
+          isRejected(change) && change.seq === message.seq && change.roomId === message.roomId,
       ),
   );
   return isOwn && (editing || hasDraft || refused) ? (
@@ -50,13 +51,13 @@ export function Editable({
 }
 
 /** Loads the banner for unsent text as soon as there is a draft or a rejection. */
-export function Unsent() {
+export function LazyUnsentBanner() {
   const { client, drafts } = useChat();
   const { outbox, changes } = client;
   const sources = [
-    useSyncExternalStore(drafts.subscribe, () => drafts.places().length > 0),
-    useSyncExternalStore(outbox.subscribe, () => outbox.get().some(isRefused)),
-    useSyncExternalStore(changes.pending.subscribe, () => changes.pending.get().some(isRefused)),
+    useSyncExternalStore(drafts.subscribe, () => drafts.keys().length > 0),
+    useSyncExternalStore(outbox.subscribe, () => outbox.get().some(isRejected)),
+    useSyncExternalStore(changes.pending.subscribe, () => changes.pending.get().some(isRejected)),
   ];
   return <Suspense>{sources.includes(true) && <UnsentBanner />}</Suspense>;
 }

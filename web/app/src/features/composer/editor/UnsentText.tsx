@@ -2,7 +2,7 @@ import type { MouseEvent, ReactNode } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
-import { copy } from "../../../ui/clipboard";
+import { copyToClipboard } from "../../../ui/clipboard";
 import { focusPage } from "../../../ui/focus";
 
 /** Text that was not sent or saved, with the reason and the actions that recover it. */
@@ -20,7 +20,7 @@ export function UnsentText({
   const t = useT();
   const chat = useChat();
   const copyText = async () =>
-    chat.notify(t((await copy(text)) ? "message.copied" : "message.copyFailed"));
+    chat.notify(t((await copyToClipboard(text)) ? "message.copied" : "message.copyFailed"));
   const discard = ({ currentTarget }: MouseEvent) => {
     // The button is about to be removed.
     const row = currentTarget.closest("article");

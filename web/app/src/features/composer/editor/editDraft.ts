@@ -1,7 +1,7 @@
 import type { Message } from "@kodama/client";
 import { useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
-import { editPlaceOf } from "../../drafts/editing";
+import { editDraftKey } from "../../drafts/editing";
 
 /** An unsaved edit, with the version of the message on which it is based. Stored as JSON in `Drafts`. */
 export interface EditDraft {
@@ -22,7 +22,7 @@ export function parseEditDraft(stored: string): EditDraft | undefined {
 /** The unsaved edit of a message. */
 export function useEditDraft(message: Message) {
   const { drafts } = useChat();
-  const place = editPlaceOf(message);
+  const place = editDraftKey(message);
   const stored = useSyncExternalStore(drafts.subscribe, () => drafts.peek(place));
   const draft = stored === "" ? undefined : parseEditDraft(stored);
   const { content, rev, editedAt } = message;

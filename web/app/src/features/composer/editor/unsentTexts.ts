@@ -4,10 +4,10 @@ import { navigate, parseRoute } from "../../../browser/router";
 import type { Chat } from "../../../chat/chat";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describeRefusal, refusalKey } from "../../../requests/errors";
-import { placeOf } from "../../drafts/quoting";
+import { describeRejection, rejectionKey } from "../../../requests/errors";
+import { draftKeyOf } from "../../drafts/quoting";
 import { parseEditDraft } from "./editDraft";
-import { useStrandedDrafts } from "./useOrphanedDrafts";
+import { useOrphanedDrafts } from "./useOrphanedDrafts";
 
 /** Text that the server has rejected, or that the user can no longer send from where it was written. */
 export interface Unsent {
@@ -29,7 +29,7 @@ export function useUnsentTexts(): readonly Unsent[] {
   const { outbox, changes } = chat.client;
   const messages = useSyncExternalStore(outbox.subscribe, outbox.get)
     .filter(({ state }) => state === "refused")
-    .map((entry) => ({ ...unsentOf(chat, entry), reason: t(refusalKey(entry.refusal)) }));
+    .map((entry) => ({ ...unsentOf(chat, entry), reason: t(rejectionKey(entry.refusal)) }));
   const edits = useSyncExternalStore(changes.pending.subscribe, changes.pending.get).flatMap(
     (change) =>
       change.state === "refused" && change.deed.kind === "edit"
@@ -37,17 +37,17 @@ export function useUnsentTexts(): readonly Unsent[] {
             key: change.clientId,
             roomId: change.roomId,
             text: change.deed.content,
-            reason: describeRefusal(change, t),
+            reason: describeRejection(change, t),
             discard: () => changes.discard(change.clientId),
           }
         : [],
   );
-  const drafts = useStrandedDrafts().map(({ place, roomId, isEdit, stored, reason }) => ({
-    key: place,
+  const drafts = useOrphanedDrafts().map(({ place: draftKey, roomId, isEdit, stored, reason }) => ({
+    key: draftKey,
     roomId,
     text: isEdit ? (parseEditDraft(stored)?.text ?? stored) : stored,
     reason: t(reason),
-    discard: () => chat.drafts.gone(place, stored),
+    discard: () => chat.drafts.discard(draftKey, stored),
   }));
   return [...messages, ...edits, ...drafts];
 }
@@ -74,10 +74,10 @@ export function recoverEntry(chat: Chat, entry: OutboxEntry): void {
 /** Appends the text to the draft of its room or thread, and opens that. A message with files is kept. */
 export function moveToComposer(chat: Chat, unsent: Omit<Unsent, "reason">): void {
   const { roomId, rootSeq, text } = unsent;
-  const place = placeOf(roomId, rootSeq);
+  const draftKey = draftKeyOf(roomId, rootSeq);
   // A message that waits for its uploads would clear the draft when it is sent.
-  chat.uploads.post(place, undefined);
-  chat.drafts.append(place, text);
+  chat.uploads.post(draftKey, undefined);
+  chat.drafts.append(draftKey, text);
   if (!unsent.hasFiles) {
     unsent.discard();
   }

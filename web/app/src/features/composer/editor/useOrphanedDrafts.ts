@@ -6,19 +6,19 @@ import { useChat, useChatState } from "../../../chat/context";
 type Reason = "room.archived.hint" | "room.gone" | "error.deleted";
 
 /** The drafts whose room is archived or gone, or whose thread or edited message is deleted. */
-export function useStrandedDrafts() {
+export function useOrphanedDrafts() {
   const chat = useChat();
   const { drafts } = chat;
   const snapshot = useSyncExternalStore(drafts.subscribe, () =>
-    JSON.stringify(drafts.places().map((place) => [place, drafts.peek(place)])),
+    JSON.stringify(drafts.keys().map((draftKey) => [draftKey, drafts.peek(draftKey)])),
   );
-  const all = (JSON.parse(snapshot) as [string, string][]).map(([place, stored]) => ({
-    ...parsePlace(place),
-    place,
+  const all = (JSON.parse(snapshot) as [string, string][]).map(([draftKey, stored]) => ({
+    ...parseDraftKey(draftKey),
+    place: draftKey,
     stored,
   }));
   const [reasons, setReasons] = useState<Readonly<Record<string, Reason | undefined>>>({});
-  const places = all.map(({ place }) => place).join();
+  const draftKeys = all.map(({ place: draftKey }) => draftKey).join();
   const roomStates = useChatState(({ rooms, connection }) =>
     [
       connection.status === "online",
@@ -28,21 +28,21 @@ export function useStrandedDrafts() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: checks again when a room or the connection changes
   useEffect(() => {
     let isCurrent = true;
-    const check = (place: string) =>
-      reasonOf(chat, place).then(
-        (reason) => isCurrent && setReasons((before) => ({ ...before, [place]: reason })),
+    const check = (draftKey: string) =>
+      reasonOf(chat, draftKey).then(
+        (reason) => isCurrent && setReasons((before) => ({ ...before, [draftKey]: reason })),
         () => undefined, // Checked again after the next connect.
       );
-    const checked = places.split(",").filter(Boolean);
+    const checked = draftKeys.split(",").filter(Boolean);
     checked.forEach(check);
     const stop = chat.client.on("changed", ({ roomId, seq }) => {
-      checked.filter((place) => `${place}/`.startsWith(`${roomId}/${seq}/`)).forEach(check);
+      checked.filter((draftKey) => `${draftKey}/`.startsWith(`${roomId}/${seq}/`)).forEach(check);
     });
     return () => {
       isCurrent = false;
       stop();
     };
-  }, [chat, places, roomStates]);
+  }, [chat, draftKeys, roomStates]);
   return all.flatMap((draft) => {
     const reason = reasons[draft.place];
     return reason ? { ...draft, reason } : [];
@@ -50,14 +50,14 @@ export function useStrandedDrafts() {
 }
 
 /** The inverse of `placeOf` and `editPlaceOf`. */
-function parsePlace(place: string) {
-  const [roomId = "", seq, kind] = place.split("/");
+function parseDraftKey(draftKey: string) {
+  const [roomId = "", seq, kind] = draftKey.split("/");
   return { roomId, seq: seq === undefined ? undefined : Number(seq), isEdit: kind === "edit" };
 }
 
 /** Returns why a draft cannot be sent, or undefined if it can. Rejects if the server does not answer. */
-async function reasonOf({ client, store }: Chat, place: string): Promise<Reason | undefined> {
-  const { roomId, seq, isEdit } = parsePlace(place);
+async function reasonOf({ client, store }: Chat, draftKey: string): Promise<Reason | undefined> {
+  const { roomId, seq, isEdit } = parseDraftKey(draftKey);
   const room = store.getState().rooms.get(roomId) ?? (await found(client.api.room(roomId)));
   if (!room || room.role === null) {
     return "room.gone";

@@ -6,11 +6,11 @@ import { useT } from "../../../i18n/i18n";
 import { Button, IconButton } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import {
-  AddressField,
-  isProgramName,
+  IntegrationDialog,
+  isIntegrationName,
   NameField,
-  ProgramDialog,
-  type ToldOnce,
+  type OneTimeSecret,
+  UrlField,
 } from "../IntegrationDialog";
 
 const RIGHTS: readonly BotRight[] = ["read", "write"];
@@ -28,31 +28,31 @@ export function BotDialog({
 }) {
   const t = useT();
   const { bots: api } = useChat().client.api.admin;
-  const told = useTold();
+  const secretsOf = useBotSecrets();
   const [username, setUsername] = useState("");
   const [displayName, setDisplayName] = useState(bot?.displayName ?? "");
   const [url, setUrl] = useState(bot?.url ?? "");
   const [rights, setRights] = useState(bot?.rights ?? RIGHTS);
   const [commands, setCommands] = useState(bot?.commands ?? []);
   const save = async () => {
-    const wanted = {
+    const requested = {
       displayName: displayName.trim(),
       rights,
       commands: commands.filter(({ name }) => name !== "").map(withoutBlanks),
     };
     const keys = await (bot
-      ? api.change(bot.userId, { ...wanted, url: url.trim() })
-      : api.add({ ...wanted, username: username.trim(), url: url.trim() || undefined }));
+      ? api.change(bot.userId, { ...requested, url: url.trim() })
+      : api.add({ ...requested, username: username.trim(), url: url.trim() || undefined }));
     onChanged();
-    return told(keys);
+    return secretsOf(keys);
   };
   return (
-    <ProgramDialog
+    <IntegrationDialog
       title={bot?.displayName ?? t("bots.add")}
       hint={t("bots.hint")}
       add={t(bot ? "app.save" : "bots.add")}
       isValid={
-        isProgramName(displayName) &&
+        isIntegrationName(displayName) &&
         rights.length > 0 &&
         (bot !== undefined || username.trim() !== "")
       }
@@ -71,7 +71,7 @@ export function BotDialog({
           onChange={(event) => setUsername(event.target.value)}
         />
       )}
-      <AddressField label={t("bots.url")} hint={t("bots.url.hint")} value={url} onChange={setUrl} />
+      <UrlField label={t("bots.url")} hint={t("bots.url.hint")} value={url} onChange={setUrl} />
       <fieldset>
         <legend className="mb-1.5 text-sm font-semibold">{t("bots.rights")}</legend>
         {RIGHTS.map((right) => (
@@ -81,7 +81,9 @@ export function BotDialog({
               checked={rights.includes(right)}
               onChange={({ target }) =>
                 setRights(
-                  RIGHTS.filter((one) => (one === right ? target.checked : rights.includes(one))),
+                  RIGHTS.filter((item) =>
+                    item === right ? target.checked : rights.includes(item),
+                  ),
                 )
               }
               className="size-4 accent-(--ink)"
@@ -91,14 +93,14 @@ export function BotDialog({
         ))}
       </fieldset>
       <Commands commands={commands} onChange={setCommands} />
-    </ProgramDialog>
+    </IntegrationDialog>
   );
 }
 
 /** What a bot is told once, as it is shown. */
-export function useTold() {
+export function useBotSecrets() {
   const t = useT();
-  return ({ token, secret }: Partial<BotKeys>): readonly ToldOnce[] => [
+  return ({ token, secret }: Partial<BotKeys>): readonly OneTimeSecret[] => [
     ...(token === undefined
       ? []
       : [{ label: t("assistants.token"), hint: t("bots.token.hint"), value: token }]),
@@ -122,7 +124,7 @@ function Commands({
 }) {
   const t = useT();
   const put = (index: number, change: Partial<BotCommand>) =>
-    onChange(commands.map((one, at) => (at === index ? { ...one, ...change } : one)));
+    onChange(commands.map((command, at) => (at === index ? { ...command, ...change } : command)));
   return (
     <fieldset>
       <legend className="mb-1.5 text-sm font-semibold">{t("commands.title")}</legend>

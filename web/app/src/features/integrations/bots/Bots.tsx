@@ -8,16 +8,16 @@ import { Button, IconButton } from "../../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
 import { SettingGroup } from "../../../ui/Setting";
-import { ProgramDialog } from "../IntegrationDialog";
-import { LastUse, Program, usePrograms } from "../IntegrationList";
-import { BotDialog, useTold } from "./BotDialog";
+import { IntegrationDialog } from "../IntegrationDialog";
+import { IntegrationItem, LastUsed, useIntegrations } from "../IntegrationList";
+import { BotDialog, useBotSecrets } from "./BotDialog";
 
 /** The accounts of programs. */
 export function Bots() {
   const t = useT();
   const { bots: api } = useChat().client.api.admin;
-  const bots = usePrograms<Bot>(useCallback(() => api.list(), [api]));
-  const [asks, setAsks] = useState<{ readonly bot?: Bot; readonly to: Deed }>();
+  const bots = useIntegrations<Bot>(useCallback(() => api.list(), [api]));
+  const [asks, setAsks] = useState<{ readonly bot?: Bot; readonly to: BotAction }>();
   const close = () => setAsks(undefined);
   // A server of the version before has none.
   return (
@@ -27,7 +27,7 @@ export function Bots() {
           {bots.error !== null && <ErrorNotice>{bots.error}</ErrorNotice>}
           <ul>
             {bots.items.map((bot) => (
-              <Program
+              <IntegrationItem
                 key={bot.userId}
                 name={bot.displayName}
                 actionsSlot={<Actions bot={bot} onChoose={(to) => setAsks({ bot, to })} />}
@@ -35,8 +35,8 @@ export function Bots() {
                 <p translate="no" className="text-fine wrap-anywhere text-ink-faint">
                   {[`@${bot.username}`, ...bot.commands.map(({ name }) => `/${name}`)].join(" ")}
                 </p>
-                <LastUse at={bot.usedAt} />
-              </Program>
+                <LastUsed at={bot.usedAt} />
+              </IntegrationItem>
             ))}
           </ul>
           <Button onClick={() => setAsks({ to: "change" })} className="mt-1">
@@ -55,14 +55,14 @@ export function Bots() {
   );
 }
 
-type Deed = "change" | "renew" | "remove";
+type BotAction = "change" | "renew" | "remove";
 
 function Actions({
   bot,
   onChoose,
 }: {
   readonly bot: Bot;
-  readonly onChoose: (deed: Deed) => void;
+  readonly onChoose: (action: BotAction) => void;
 }) {
   const t = useT();
   return (
@@ -91,22 +91,22 @@ function Actions({
   );
 }
 
-interface AboutProps {
+interface BotDialogProps {
   readonly bot: Bot;
   readonly onClose: () => void;
 }
 
-function RenewDialog({ bot, onClose }: AboutProps) {
+function RenewDialog({ bot, onClose }: BotDialogProps) {
   const t = useT();
   const { api } = useChat().client;
-  const told = useTold();
+  const secrets = useBotSecrets();
   return (
-    <ProgramDialog
+    <IntegrationDialog
       title={bot.displayName}
       hint={t("bots.renew.hint")}
       add={t("bots.renew")}
       isValid
-      onAdd={async () => told(await api.admin.bots.renew(bot.userId))}
+      onAdd={async () => secrets(await api.admin.bots.renew(bot.userId))}
       onClose={onClose}
     />
   );
@@ -116,7 +116,7 @@ function RemoveDialog({
   bot,
   onRemoved,
   onClose,
-}: AboutProps & { readonly onRemoved: () => void }) {
+}: BotDialogProps & { readonly onRemoved: () => void }) {
   const t = useT();
   const { api } = useChat().client;
   return (

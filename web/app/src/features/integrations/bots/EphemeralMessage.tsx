@@ -4,7 +4,7 @@ import { Markdown } from "../../../markdown/Markdown";
 import { IconButton } from "../../../ui/Button";
 
 /** What a program told this person alone, until they put it away or leave the page. */
-export function OnlyYou({
+export function EphemeralMessage({
   text,
   onClose,
 }: {

@@ -6,9 +6,9 @@ import { message } from "../../../../test/values";
 import type { Chat } from "../../../chat/chat";
 import { ChatProvider } from "../../../chat/context";
 import { useLanguage } from "../../../i18n/i18n";
-import Buttons from "./MessageButtons";
+import MessageButtons from "./MessageButtons";
 
-const asked = message(1, {
+const question = message(1, {
   buttons: [
     { id: "yes", label: "Deploy", style: "primary" },
     { id: "no", label: "Wait" },
@@ -19,15 +19,15 @@ const press = vi.fn<(roomId: string, seq: number, id: string) => Promise<BotAnsw
 /** The message as it is, and what shows it otherwise. */
 function show() {
   const chat = { client: { api: { bots: { press } } } } as unknown as Chat;
-  const page = (shown = asked) => (
+  const page = (shown = question) => (
     <ChatProvider value={chat}>
       <article tabIndex={-1}>
-        <Buttons message={shown} />
+        <MessageButtons message={shown} />
       </article>
     </ChatProvider>
   );
   const { rerender } = render(page());
-  return (shown: typeof asked) => rerender(page(shown));
+  return (shown: typeof question) => rerender(page(shown));
 }
 
 const button = (name: string) => screen.getByRole("button", { name });

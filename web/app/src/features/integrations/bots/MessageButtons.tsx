@@ -5,19 +5,19 @@ import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
 import { cx } from "../../../ui/classes";
-import { type Press, press, pressesOf, putAway } from "./buttonPresses";
-import { OnlyYou } from "./EphemeralMessage";
+import { dismissResponse, type Press, pressButton, pressesOf } from "./buttonPresses";
+import { EphemeralMessage } from "./EphemeralMessage";
 
-const NOTHING: Press = {};
+const EMPTY: Press = {};
 
 /** What people can have the program do that wrote a message, and what it answered to this person. */
-export default function Buttons({ message }: { readonly message: Message }) {
+export default function MessageButtons({ message }: { readonly message: Message }) {
   const t = useT();
   const chat = useChat();
   const { buttons = [], messageId } = message;
-  const { underway, text, failure } = useStore(
+  const { pending, text, failure } = useStore(
     pressesOf(chat),
-    (presses) => presses.get(messageId) ?? NOTHING,
+    (presses) => presses.get(messageId) ?? EMPTY,
   );
   const part = useRef<HTMLDivElement>(null);
   const focused = useRef<HTMLElement>(null);
@@ -50,14 +50,14 @@ export default function Buttons({ message }: { readonly message: Message }) {
               size="small"
               kind={style === "danger" ? "quietDanger" : (style ?? "plain")}
               // Disabled it would lose the focus.
-              aria-disabled={underway !== undefined}
-              aria-busy={underway === id}
-              onClick={() => void press(chat, message, id)}
+              aria-disabled={pending !== undefined}
+              aria-busy={pending === id}
+              onClick={() => void pressButton(chat, message, id)}
               className={cx(
                 "max-w-full whitespace-normal max-md:min-h-10 max-md:px-4",
                 style === "danger" && "border border-current bg-surface",
-                underway !== undefined && "cursor-default opacity-50",
-                underway === id && "animate-pulse",
+                pending !== undefined && "cursor-default opacity-50",
+                pending === id && "animate-pulse",
               )}
             >
               <bdi className="wrap-anywhere">{label}</bdi>
@@ -66,14 +66,14 @@ export default function Buttons({ message }: { readonly message: Message }) {
         </div>
       )}
       <div role="status">
-        {underway !== undefined && <span className="sr-only">{t("bots.asking")}</span>}
+        {pending !== undefined && <span className="sr-only">{t("bots.asking")}</span>}
         {failure !== undefined && <p className="py-1 text-fine text-danger">{failure}</p>}
         {text !== undefined && text !== "" && (
-          <OnlyYou
+          <EphemeralMessage
             text={text}
             onClose={() => {
               focusMessage();
-              putAway(chat, message);
+              dismissResponse(chat, message);
             }}
           />
         )}

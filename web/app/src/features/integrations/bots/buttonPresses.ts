@@ -1,14 +1,14 @@
 import { type Message, ProblemError } from "@kodama/client";
 import { createStore, type StoreApi } from "zustand";
 import type { Chat } from "../../../chat/chat";
-import { translatorNow } from "../../../i18n/i18n";
-import { describe } from "../../../requests/errors";
-import { pressed } from "./pressedMessages";
+import { currentTranslator } from "../../../i18n/i18n";
+import { describeError } from "../../../requests/errors";
+import { pressedMessages } from "./pressedMessages";
 
 /** What becomes of pressing a button of a message. */
 export interface Press {
   /** The button that is being pressed. */
-  readonly underway?: string;
+  readonly pending?: string;
   /** What the program told this person alone. */
   readonly text?: string | undefined;
   readonly failure?: string;
@@ -17,37 +17,37 @@ export interface Press {
 type Presses = ReadonlyMap<string, Press>;
 
 /** By message; whoever signs in next does not see them. */
-const known = new WeakMap<Chat, StoreApi<Presses>>();
+const stores = new WeakMap<Chat, StoreApi<Presses>>();
 
 export function pressesOf(chat: Chat): StoreApi<Presses> {
-  const store = known.get(chat) ?? createStore<Presses>(() => new Map());
-  known.set(chat, store);
+  const store = stores.get(chat) ?? createStore<Presses>(() => new Map());
+  stores.set(chat, store);
   return store;
 }
 
 /** Presses a button, unless one of the same message is being pressed. */
-export async function press(
+export async function pressButton(
   chat: Chat,
   { roomId, seq, messageId }: Message,
   id: string,
 ): Promise<void> {
-  if (pressesOf(chat).getState().get(messageId)?.underway !== undefined) {
+  if (pressesOf(chat).getState().get(messageId)?.pending !== undefined) {
     return;
   }
-  pressed.add(messageId);
-  put(chat, messageId, { underway: id });
+  pressedMessages.add(messageId);
+  put(chat, messageId, { pending: id });
   try {
     const { text } = await chat.client.api.bots.press(roomId, seq, id);
     put(chat, messageId, { text });
   } catch (cause) {
-    const t = translatorNow();
+    const t = currentTranslator();
     const isGone = cause instanceof ProblemError && cause.code === "not_found";
-    put(chat, messageId, { failure: isGone ? t("bots.buttonGone") : describe(cause, t) });
+    put(chat, messageId, { failure: isGone ? t("bots.buttonGone") : describeError(cause, t) });
   }
 }
 
 /** Puts the answer away. */
-export function putAway(chat: Chat, { messageId }: Message): void {
+export function dismissResponse(chat: Chat, { messageId }: Message): void {
   put(chat, messageId, {});
 }
 

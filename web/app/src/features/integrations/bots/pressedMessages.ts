@@ -1,2 +1,2 @@
 /** Messages of which this person has pressed a button: there is an answer to show, also where the buttons are gone by then. */
-export const pressed = new Set<string>();
+export const pressedMessages = new Set<string>();

@@ -1,8 +1,8 @@
 import type { RoomCommand } from "@kodama/client";
 import type { Chat } from "../../../chat/chat";
-import { translatorNow } from "../../../i18n/i18n";
-import { describe } from "../../../requests/errors";
-import { toggleTold } from "./commandResponses";
+import { currentTranslator } from "../../../i18n/i18n";
+import { describeError } from "../../../requests/errors";
+import { toggleCommandResponse } from "./commandResponses";
 
 /** What became of what somebody wrote: it was a command, or is none and can be sent. */
 export type Outcome = "done" | "message" | { readonly failure: string };
@@ -10,7 +10,7 @@ export type Outcome = "done" | "message" | { readonly failure: string };
 let count = 0;
 
 /** What the programs in a room can be told to do. */
-export class RoomCommands {
+export class SlashCommands {
   readonly #chat: Chat;
   readonly #roomId: string;
   readonly #all: readonly RoomCommand[];
@@ -22,13 +22,13 @@ export class RoomCommands {
   }
 
   /** Those whose names begin so. */
-  beginning(wanted: string): readonly RoomCommand[] {
-    return this.#all.filter(({ name }) => name.toLowerCase().startsWith(wanted.toLowerCase()));
+  startingWith(requested: string): readonly RoomCommand[] {
+    return this.#all.filter(({ name }) => name.toLowerCase().startsWith(requested.toLowerCase()));
   }
 
   /** What becomes of what is written, where that is a command. */
-  told(content: string, isRunning: boolean): string | undefined {
-    const t = translatorNow();
+  response(content: string, isRunning: boolean): string | undefined {
+    const t = currentTranslator();
     const { name, hint = "" } = this.#read(content).command ?? {};
     return (
       name &&
@@ -46,8 +46,8 @@ export class RoomCommands {
     try {
       const answer = await client.api.bots.run(this.#roomId, command.name, text);
       if (answer.text) {
-        toggleTold(store, this.#roomId, {
-          kind: "told",
+        toggleCommandResponse(store, this.#roomId, {
+          kind: "commandResponse",
           number: --count,
           afterSeq: store.getState().rooms.get(this.#roomId)?.lastSeq ?? 0,
           userId: command.userId,
@@ -58,21 +58,21 @@ export class RoomCommands {
       }
       return "done";
     } catch (cause) {
-      return { failure: describe(cause, translatorNow()) };
+      return { failure: describeError(cause, currentTranslator()) };
     }
   }
 
   /** `/etc/hosts` is a text like any other. */
   #read(content: string): { readonly command: RoomCommand | undefined; readonly text: string } {
-    const [, wanted = "", text = ""] = /^[/／](\S+)([\s\S]*)$/.exec(content) ?? [];
-    const command = this.#all.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
+    const [, requested = "", text = ""] = /^[/／](\S+)([\s\S]*)$/.exec(content) ?? [];
+    const command = this.#all.find(({ name }) => name.toLowerCase() === requested.toLowerCase());
     return { command, text: text.trim() };
   }
 }
 
-export async function readCommands(chat: Chat, roomId: string): Promise<RoomCommands> {
+export async function loadSlashCommands(chat: Chat, roomId: string): Promise<SlashCommands> {
   const commands = await chat.client.api.bots.commands(roomId);
   // Of two programs that know the same one, the server asks the first.
   const byName = new Map(commands.toReversed().map((command) => [command.name, command]));
-  return new RoomCommands(chat, roomId, [...byName.values()].reverse());
+  return new SlashCommands(chat, roomId, [...byName.values()].reverse());
 }

@@ -1,33 +1,34 @@
 import { useEffect, useRef, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { withTexts } from "../../../ui/lazy";
-import type { Outcome, RoomCommands } from "./slashCommands";
+import type { Outcome, SlashCommands } from "./slashCommands";
 
 const load = withTexts(() => import("./slashCommands"));
 
 /** What programs can be told to do in a room, read when somebody begins a command there. */
-export function useCommands(roomId: string, isWanted: boolean) {
+export function useSlashCommands(roomId: string, isWanted: boolean) {
   const chat = useChat();
-  const [known, setKnown] = useState<RoomCommands>();
+  const [known, setKnown] = useState<SlashCommands>();
   const [isRunning, setRunning] = useState(false);
-  const asked = useRef<Promise<RoomCommands | undefined>>(undefined);
+  const requested = useRef<Promise<SlashCommands | undefined>>(undefined);
   useEffect(() => {
     if (isWanted) {
       // Where they cannot be read, they are those of before; without any, all that is written is a message.
-      const before = asked.current;
-      asked.current = load()
-        .then(({ readCommands }) => readCommands(chat, roomId))
+      const before = requested.current;
+      requested.current = load()
+        .then(({ loadSlashCommands }) => loadSlashCommands(chat, roomId))
         .catch(() => before);
-      void asked.current.then(setKnown);
+      void requested.current.then(setKnown);
     }
   }, [chat, roomId, isWanted]);
   const run = async (content: string): Promise<Outcome> => {
     setRunning(true);
-    const outcome = await (await asked.current)?.run(content);
+    const outcome = await (await requested.current)?.run(content);
     setRunning(false);
     return outcome ?? "message";
   };
   /** What becomes of what is written, where that is no message. */
-  const told = (content: string) => (isWanted ? known?.told(content, isRunning) : undefined);
-  return { known, isRunning, run, told };
+  const statusOf = (content: string) =>
+    isWanted ? known?.response(content, isRunning) : undefined;
+  return { known, isRunning, run, statusOf };
 }

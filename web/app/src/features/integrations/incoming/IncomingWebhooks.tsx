@@ -2,48 +2,52 @@ import type { Room, Webhook } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { AddressField, isProgramName, NameField, ProgramDialog } from "../IntegrationDialog";
-import { LastUse, Program, ProgramSection, usePrograms } from "../IntegrationList";
+import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
+import { IntegrationItem, IntegrationSection, LastUsed, useIntegrations } from "../IntegrationList";
 
 /** The addresses at which programs write into the room, for who looks after it. */
-export function Webhooks({ room: { roomId } }: { readonly room: Room }) {
+export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const webhooks = usePrograms<Webhook>(useCallback(() => api.webhooks(roomId), [api, roomId]));
+  const webhooks = useIntegrations<Webhook>(useCallback(() => api.webhooks(roomId), [api, roomId]));
   const [adding, setAdding] = useState(false);
   return (
     <>
-      <ProgramSection
+      <IntegrationSection
         title={t("webhooks.title")}
         add={t("webhooks.make")}
-        programs={webhooks}
+        integrations={webhooks}
         onAdd={() => setAdding(true)}
       >
         {({ webhookId, name, calls, usedAt }) => (
-          <Program
+          <IntegrationItem
             key={webhookId}
             name={name}
-            end={t("webhooks.end")}
-            onEnd={() => webhooks.change(() => api.endWebhook(roomId, webhookId))}
+            removeLabel={t("webhooks.end")}
+            onRemove={() => webhooks.change(() => api.endWebhook(roomId, webhookId))}
           >
             {calls !== undefined && (
               <p translate="no" className="text-fine wrap-anywhere text-ink-faint">
                 {new URL(calls).host}
               </p>
             )}
-            <LastUse at={usedAt} />
-          </Program>
+            <LastUsed at={usedAt} />
+          </IntegrationItem>
         )}
-      </ProgramSection>
+      </IntegrationSection>
       {adding && (
-        <Adding roomId={roomId} onAdded={webhooks.added} onClose={() => setAdding(false)} />
+        <AddWebhookDialog
+          roomId={roomId}
+          onAdded={webhooks.added}
+          onClose={() => setAdding(false)}
+        />
       )}
     </>
   );
 }
 
 /** Asks who will write, and shows the address once. */
-function Adding({
+function AddWebhookDialog({
   roomId,
   onAdded,
   onClose,
@@ -67,20 +71,20 @@ function Adding({
     ];
   };
   return (
-    <ProgramDialog
+    <IntegrationDialog
       title={t("webhooks.make")}
       hint={t("webhooks.hint")}
-      isValid={isProgramName(name)}
+      isValid={isIntegrationName(name)}
       onAdd={add}
       onClose={onClose}
     >
       <NameField label={t("webhooks.name")} value={name} onChange={setName} />
-      <AddressField
+      <UrlField
         label={t("webhooks.buttons")}
         hint={t("webhooks.buttons.hint")}
         value={url}
         onChange={setUrl}
       />
-    </ProgramDialog>
+    </IntegrationDialog>
   );
 }

@@ -3,57 +3,63 @@ import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
-import { AddressField, ProgramDialog } from "../IntegrationDialog";
-import { Program, ProgramSection, usePrograms } from "../IntegrationList";
+import { IntegrationDialog, UrlField } from "../IntegrationDialog";
+import { IntegrationItem, IntegrationSection, useIntegrations } from "../IntegrationList";
 
 /** The programs that hear what is said in the room, for who looks after it. */
-export function Listeners({ room: { roomId } }: { readonly room: Room }) {
+export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const listeners = usePrograms<Listener>(useCallback(() => api.listeners(roomId), [api, roomId]));
+  const webhooks = useIntegrations<Listener>(
+    useCallback(() => api.listeners(roomId), [api, roomId]),
+  );
   const [adding, setAdding] = useState(false);
   return (
     <>
-      <ProgramSection
+      <IntegrationSection
         title={t("listeners.title")}
         add={t("listeners.add")}
-        programs={listeners}
+        integrations={webhooks}
         onAdd={() => setAdding(true)}
       >
-        {(listener) => (
-          <Program
-            key={listener.listenerId}
-            name={new URL(listener.url).host}
-            end={t("webhooks.end")}
-            onEnd={() => listeners.change(() => api.removeListener(roomId, listener.listenerId))}
+        {(webhook) => (
+          <IntegrationItem
+            key={webhook.listenerId}
+            name={new URL(webhook.url).host}
+            removeLabel={t("webhooks.end")}
+            onRemove={() => webhooks.change(() => api.removeListener(roomId, webhook.listenerId))}
           >
-            <Troubles
-              listener={listener}
-              onAgain={() => listeners.change(() => api.tellAgain(roomId, listener.listenerId))}
+            <DeliveryFailures
+              webhook={webhook}
+              onRetry={() => webhooks.change(() => api.tellAgain(roomId, webhook.listenerId))}
             />
-            {listener.paused !== undefined && (
+            {webhook.paused !== undefined && (
               <Paused
-                listener={listener}
+                webhook={webhook}
                 onConfirm={() =>
-                  listeners.change(() => api.confirmListener(roomId, listener.listenerId))
+                  webhooks.change(() => api.confirmListener(roomId, webhook.listenerId))
                 }
               />
             )}
-          </Program>
+          </IntegrationItem>
         )}
-      </ProgramSection>
+      </IntegrationSection>
       {adding && (
-        <Adding roomId={roomId} onAdded={listeners.added} onClose={() => setAdding(false)} />
+        <AddWebhookDialog
+          roomId={roomId}
+          onAdded={webhooks.added}
+          onClose={() => setAdding(false)}
+        />
       )}
     </>
   );
 }
 
 /** Shows a plain member that the room has outgoing webhooks; renders nothing when it has none. */
-export function ListenersNotice({ room: { roomId } }: { readonly room: Room }) {
+export function OutgoingWebhooksNotice({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const { items = [] } = usePrograms(
+  const { items = [] } = useIntegrations(
     useCallback(async () => (await api.integrations(roomId)).outgoingWebhooks, [api, roomId]),
   );
   const paused = items.filter((item) => item.paused !== undefined).length;
@@ -69,10 +75,10 @@ export function ListenersNotice({ room: { roomId } }: { readonly room: Room }) {
 
 /** Shows the whole URL, because the admin has to decide whether to trust it. */
 function Paused({
-  listener: { paused, url },
+  webhook: { paused, url },
   onConfirm,
 }: {
-  readonly listener: Listener;
+  readonly webhook: Listener;
   readonly onConfirm: () => void;
 }) {
   const t = useT();
@@ -93,12 +99,12 @@ function Paused({
 }
 
 /** What it did not take, if anything. */
-function Troubles({
-  listener: { error, untold },
-  onAgain,
+function DeliveryFailures({
+  webhook: { error, untold },
+  onRetry,
 }: {
-  readonly listener: Listener;
-  readonly onAgain: () => void;
+  readonly webhook: Listener;
+  readonly onRetry: () => void;
 }) {
   const t = useT();
   return (
@@ -111,7 +117,7 @@ function Troubles({
       {untold > 0 && (
         <div className="flex flex-wrap gap-x-2 text-fine text-ink-faint">
           <span>{t("listeners.untold", { count: untold })}</span>
-          <button type="button" onClick={onAgain} className="underline">
+          <button type="button" onClick={onRetry} className="underline">
             {t("listeners.again")}
           </button>
         </div>
@@ -121,34 +127,34 @@ function Troubles({
 }
 
 /** Asks for an address, and shows the secret once. */
-function Adding({
+function AddWebhookDialog({
   roomId,
   onAdded,
   onClose,
 }: {
   readonly roomId: string;
-  readonly onAdded: (listener: Listener) => void;
+  readonly onAdded: (webhook: Listener) => void;
   readonly onClose: () => void;
 }) {
   const t = useT();
   const { api } = useChat().client;
   const [url, setUrl] = useState("");
   const add = async () => {
-    const listener = await api.addListener(roomId, url.trim());
-    onAdded(listener);
+    const webhook = await api.addListener(roomId, url.trim());
+    onAdded(webhook);
     return [
-      { label: t("listeners.secret"), hint: t("listeners.secret.hint"), value: listener.secret },
+      { label: t("listeners.secret"), hint: t("listeners.secret.hint"), value: webhook.secret },
     ];
   };
   return (
-    <ProgramDialog
+    <IntegrationDialog
       title={t("listeners.add")}
       hint={t("listeners.hint")}
       isValid={url.trim() !== ""}
       onAdd={add}
       onClose={onClose}
     >
-      <AddressField data-autofocus label={t("webhooks.url")} value={url} onChange={setUrl} />
-    </ProgramDialog>
+      <UrlField data-autofocus label={t("webhooks.url")} value={url} onChange={setUrl} />
+    </IntegrationDialog>
   );
 }

@@ -2,14 +2,14 @@ import type { Identity, Provider } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { named, Sentence } from "../../../i18n/Sentence";
+import { isolateName, Sentence } from "../../../i18n/Sentence";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
-import { leaveFor } from "../singleSignOn";
+import { redirectToProvider } from "../singleSignOn";
 
 /** Accounts at companies that open this one; nothing where the server knows no company. */
-export function LinkedCompanies() {
+export function ExternalIdentities() {
   const t = useT();
   const { api } = useChat().client;
   const [providers, setProviders] = useState<readonly Provider[]>([]);
@@ -23,7 +23,7 @@ export function LinkedCompanies() {
     });
   }, [api, run, read]);
   const missing = providers.filter(
-    (provider) => !identities.some((one) => one.providerId === provider.providerId),
+    (provider) => !identities.some((identity) => identity.providerId === provider.providerId),
   );
   if (providers.length === 0 && identities.length === 0) {
     return null;
@@ -55,11 +55,11 @@ export function LinkedCompanies() {
           className="mt-2 mr-2"
           onClick={() =>
             void run(() =>
-              leaveFor(api, provider.providerId, { purpose: "link", path: "/settings" }),
+              redirectToProvider(api, provider.providerId, { purpose: "link", path: "/settings" }),
             )
           }
         >
-          <Sentence text={t("company.link", { name: named(provider.name) })} />
+          <Sentence text={t("company.link", { name: isolateName(provider.name) })} />
         </Button>
       ))}
       {error !== null && <ErrorNotice>{error}</ErrorNotice>}

@@ -6,18 +6,18 @@ import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 
 /** One question, below what it is about. */
-export function Ask({
+export function InlinePrompt({
   label,
   type = "text",
   action,
-  onAnswer,
+  onSubmit,
   onCancel,
   children,
 }: {
   readonly label: string;
   readonly type?: "text" | "password";
   readonly action: string;
-  readonly onAnswer: (answer: string) => Promise<unknown>;
+  readonly onSubmit: (answer: string) => Promise<unknown>;
   readonly onCancel: () => void;
   readonly children?: ReactNode;
 }) {
@@ -26,7 +26,7 @@ export function Ask({
   const sending = useAction();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    void sending.run(() => onAnswer(answer));
+    void sending.run(() => onSubmit(answer));
   };
   return (
     <form onSubmit={submit} className="mt-2 space-y-3">

@@ -8,8 +8,8 @@ import { useToday } from "../../../i18n/today";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
-import { canUsePasskeys, makePasskey, proofWithoutPassword } from "../passkeys";
-import { Ask } from "./InlinePrompt";
+import { canUsePasskeys, createPasskey, proofWithoutPassword } from "../passkeys";
+import { InlinePrompt } from "./InlinePrompt";
 
 /** The person's passkeys; one more from this device. */
 export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean }) {
@@ -25,7 +25,7 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
   const make = async (password?: string) => {
     const proof = password ?? (await proofWithoutPassword(access));
     const answer =
-      proof === undefined ? undefined : await makePasskey(await access.preparePasskey(proof));
+      proof === undefined ? undefined : await createPasskey(await access.preparePasskey(proof));
     if (answer !== undefined) {
       await access.addPasskey(answer);
     }
@@ -59,12 +59,12 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
         ))}
       </ul>
       {asks ? (
-        <Ask
+        <InlinePrompt
           label={t("security.password.current")}
           type="password"
           action={t("step.next")}
           onCancel={() => setAsks(false)}
-          onAnswer={make}
+          onSubmit={make}
         />
       ) : (
         canUsePasskeys() && (

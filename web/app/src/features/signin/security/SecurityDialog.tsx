@@ -12,9 +12,9 @@ import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 import { proofWithoutPassword } from "../passkeys";
-import { LinkedCompanies } from "./ExternalIdentities";
+import { ExternalIdentities } from "./ExternalIdentities";
 import { PasskeySettings } from "./PasskeySettings";
-import { SecondStepSettings } from "./TwoFactorSettings";
+import { TwoFactorSettings } from "./TwoFactorSettings";
 
 /** Where the person is signed in, with a way to end that; and a new password. */
 export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
@@ -30,10 +30,10 @@ export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog open onClose={onClose} title={t("security.title")}>
       <DialogBody>
-        <SignIns />
-        {step?.password && <SecondStepSettings state={step} onChange={read} />}
+        <Sessions />
+        {step?.password && <TwoFactorSettings state={step} onChange={read} />}
         {step && <PasskeySettings hasPassword={step.password} />}
-        <LinkedCompanies />
+        <ExternalIdentities />
         <PasswordForm first={step?.password === false} onDone={onClose} />
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
       </DialogBody>
@@ -41,26 +41,26 @@ export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function SignIns() {
+function Sessions() {
   const t = useT();
   const { api } = useChat().client;
   const dates = useDates();
   const today = useToday();
-  const [signIns, setSignIns] = useState<readonly SignIn[]>([]);
+  const [sessions, setSessions] = useState<readonly SignIn[]>([]);
   const { run, busy, error } = useAction();
   useEffect(() => {
-    void run(async () => setSignIns(await api.signIns()));
+    void run(async () => setSessions(await api.signIns()));
   }, [api, run]);
   const end = (task: () => Promise<void>) =>
     run(async () => {
       await task();
-      setSignIns(await api.signIns());
+      setSessions(await api.signIns());
     });
   return (
     <section aria-busy={busy}>
       <h3 className="mb-1 text-sm font-semibold">{t("security.signIns")}</h3>
       <ul className="divide-y divide-line">
-        {signIns.map((signIn) => (
+        {sessions.map((signIn) => (
           <li key={signIn.signInId} className="flex items-center gap-3 py-2">
             <div className="min-w-0 flex-1 text-sm">
               <p className="truncate">{clientName(signIn.client) || t("security.unknown")}</p>
@@ -82,7 +82,7 @@ function SignIns() {
           </li>
         ))}
       </ul>
-      {signIns.length > 2 && (
+      {sessions.length > 2 && (
         <Button className="mt-2" busy={busy} onClick={() => void end(() => api.endOtherSignIns())}>
           {t("security.endOthers")}
         </Button>

@@ -5,7 +5,7 @@ import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
 import { CopyField } from "../../../ui/CopyField";
 import { QrCode } from "../../../ui/QrCode";
-import { Ask } from "./InlinePrompt";
+import { InlinePrompt } from "./InlinePrompt";
 
 type Stage =
   | { readonly at: "rest" | "password" | "end" }
@@ -13,7 +13,7 @@ type Stage =
   | { readonly at: "codes"; readonly codes: readonly string[] };
 
 /** A code after the password: to set up an app for it, and to do without it again. */
-export function SecondStepSettings({
+export function TwoFactorSettings({
   state,
   onChange,
 }: {
@@ -41,13 +41,13 @@ export function SecondStepSettings({
         </>
       )}
       {(stage.at === "password" || stage.at === "end") && (
-        <Ask
+        <InlinePrompt
           key={stage.at}
           label={t("security.password.current")}
           type="password"
           action={t(stage.at === "end" ? "step.end" : "step.next")}
           onCancel={rest}
-          onAnswer={async (password) => {
+          onSubmit={async (password) => {
             if (stage.at === "end") {
               await access.turnSecondStepOff(password);
               rest();
@@ -58,12 +58,12 @@ export function SecondStepSettings({
         />
       )}
       {stage.at === "app" && (
-        <Ask
+        <InlinePrompt
           key={stage.at}
           label={t("step.code.new")}
           action={t("step.begin")}
           onCancel={rest}
-          onAnswer={async (code) =>
+          onSubmit={async (code) =>
             setStage({
               at: "codes",
               codes: await access.turnSecondStepOn(stage.setup.ticket, code),
@@ -75,7 +75,7 @@ export function SecondStepSettings({
             <QrCode text={stage.setup.url} label={t("step.scan")} />
           </div>
           <CopyField label={t("step.secret")} value={stage.setup.secret} />
-        </Ask>
+        </InlinePrompt>
       )}
       {stage.at === "codes" && (
         <div className="space-y-3">

@@ -20,14 +20,14 @@ export function isAtEnd(position: ScrollPosition): boolean {
 }
 
 /** How much is taken at the top of the list by the day that floats there. */
-export const FREE = 36;
+export const TOP_INSET = 36;
 
 /**
  * How far below the top of the list the first unread message belongs: a third of the height, so that
  * one sees what it follows on; on a phone, where little fits, at the top, just below the day that floats there.
  */
 export function leadOf(viewport: number, isPhone: boolean): number {
-  return isPhone ? FREE : Math.round(viewport / 3);
+  return isPhone ? TOP_INSET : Math.round(viewport / 3);
 }
 
 export function shouldLoadBefore({ offset, viewport }: ScrollPosition): boolean {
@@ -39,7 +39,7 @@ export function shouldLoadAfter(position: ScrollPosition): boolean {
 }
 
 /** A row as it lies in the list. */
-export interface PlacedRow {
+export interface PositionedRow {
   readonly key: string;
   /** Of all; it may lose its name or its day when older ones come in above it. */
   readonly isFirst: boolean;
@@ -53,7 +53,10 @@ export interface PlacedRow {
  * The newest message that the reader has in view: its end is on the screen, or it is taller than
  * the screen and fills it. Null when none is. Rows ascend.
  */
-export function newestInView(rows: readonly PlacedRow[], position: ScrollPosition): number | null {
+export function newestInView(
+  rows: readonly PositionedRow[],
+  position: ScrollPosition,
+): number | null {
   const top = position.offset;
   const bottom = position.offset + position.viewport;
   for (let i = rows.length - 1; i >= 0; i--) {

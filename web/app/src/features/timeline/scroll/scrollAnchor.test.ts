@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { NEW } from "../rows";
-import { Keeper, type ListOnScreen } from "./scrollAnchor";
+import { UNREAD_KEY } from "../rows";
+import { ScrollAnchor, type ScrollView } from "./scrollAnchor";
 
 /** A list whose rows have these heights, under a bar of 60 pixels, in a window of 500. */
-class FakeList implements ListOnScreen {
+class FakeList implements ScrollView {
   offset = 0;
   top = 60;
   viewport = 500;
@@ -51,67 +51,67 @@ const many = (count: number, from = 0) =>
 
 describe("the place that is kept", () => {
   it("shouldBeTheEndUntilTheReaderMovesUp", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
-    keeper.toEnd(list);
+    anchor.toEnd(list);
     expect(list.offset).toBe(1_500);
     list.heights.push(["more", 300]);
-    keeper.rowsChanged(list);
+    anchor.rowsChanged(list);
     expect(list.offset).toBe(1_800);
 
     list.offset = 900;
-    keeper.scrolled(list);
+    anchor.scrolled(list);
     list.heights.push(["yet more", 300]);
-    keeper.keep(list);
-    expect(keeper.atEnd).toBe(false);
+    anchor.restore(list);
+    expect(anchor.atEnd).toBe(false);
     expect(list.offset).toBe(900);
   });
 
   it("returns to the end after the virtualizer scrolls to a stale offset", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
-    keeper.toEnd(list);
+    anchor.toEnd(list);
     list.heights.push(["more", 71]);
-    keeper.rowsChanged(list);
+    anchor.rowsChanged(list);
 
     list.scrollTo(1_538);
-    keeper.adjusted();
-    keeper.rowsChanged(list);
-    keeper.scrolled(list);
+    anchor.adjusted();
+    anchor.rowsChanged(list);
+    anchor.scrolled(list);
 
     expect(list.offset).toBe(1_571);
   });
 
   it("shouldNotGoUnderABarThatComesAboveTheListLater", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.lead = 36;
-    keeper.toRow("r9", list);
+    anchor.toRow("r9", list);
     expect(list.seen("r9")).toBe(96);
     list.top += 44;
     list.viewport -= 44;
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.seen("r9")).toBe(list.top + 36);
   });
 
   it("shouldStayALittleAboveTheEndTillSomethingComesIn", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.offset = 1_460;
-    keeper.scrolled(list);
+    anchor.scrolled(list);
     list.viewport = 300;
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.offset).toBe(1_660);
     list.heights.push(["more", 100]);
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.offset).toBe(1_800);
   });
 
   it("shouldBeTheFirstRowThatBeginsOnTheScreen", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.offset = 450;
-    keeper.scrolled(list);
+    anchor.scrolled(list);
     const before = list.seen("r5");
 
     // Older ones, a higher row above, a bar above the list, a keyboard below it.
@@ -119,25 +119,25 @@ describe("the place that is kept", () => {
     list.heights[12] = ["r2", 700];
     list.top += 40;
     list.viewport -= 240;
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.seen("r5")).toBe(before);
   });
 
   it("shouldNotTakeAnEdgeThatMovesForAReaderWhoDoes", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
-    keeper.toEnd(list);
+    anchor.toEnd(list);
     const bar = (height: number) => {
       list.top += height;
       list.viewport -= height;
       // The browser tells of the last time that the list was put right, before it tells of the bar.
-      keeper.scrolled(list);
-      keeper.keep(list);
+      anchor.scrolled(list);
+      anchor.restore(list);
     };
     bar(40);
     expect(list.offset).toBe(list.total - list.viewport);
     list.offset = 450;
-    keeper.scrolled(list);
+    anchor.scrolled(list);
     const before = list.seen("r5");
     bar(-40);
     bar(40);
@@ -145,60 +145,60 @@ describe("the place that is kept", () => {
   });
 
   it("shouldNotBeTheVeryFirstWhichChangesWhenOlderOnesCome", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
-    keeper.scrolled(list);
+    anchor.scrolled(list);
     list.heights[0] = ["r0", 60];
     list.heights.unshift(...many(10, 100));
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.seen("r1")).toBe(160);
   });
 
   it("shouldNotFollowTheEndOfWhatIsNotTheEndOfTheRoom", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.isWhole = false;
     list.offset = 1_500;
-    keeper.scrolled(list);
+    anchor.scrolled(list);
     list.heights.push(...many(20, 100));
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.offset).toBe(1_500);
   });
 });
 
 describe("the line of new messages", () => {
   it("shouldStandInItsPlaceOrAllBelowItFit", () => {
-    const keeper = new Keeper();
-    const list = new FakeList([...many(20), [NEW, 40], ...many(20, 100)]);
-    keeper.toNew(list);
-    expect(list.seen(NEW)).toBe(60 + 150);
+    const anchor = new ScrollAnchor();
+    const list = new FakeList([...many(20), [UNREAD_KEY, 40], ...many(20, 100)]);
+    anchor.toUnread(list);
+    expect(list.seen(UNREAD_KEY)).toBe(60 + 150);
     list.heights.splice(22);
-    keeper.toNew(list);
+    anchor.toUnread(list);
     expect(list.offset).toBe(list.total - list.viewport);
-    keeper.arrived(list);
-    expect(keeper.atEnd).toBe(true);
+    anchor.arrived(list);
+    expect(anchor.atEnd).toBe(true);
   });
 
   it("shouldStayOnTheScreenWhileNobodyLooks", () => {
-    const keeper = new Keeper();
+    const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
-    keeper.toEnd(list);
+    anchor.toEnd(list);
     list.attended = false;
-    list.heights.push([NEW, 40], ...many(2, 100));
-    keeper.keep(list);
+    list.heights.push([UNREAD_KEY, 40], ...many(2, 100));
+    anchor.restore(list);
     expect(list.offset).toBe(list.total - list.viewport);
     list.heights.push(...many(30, 200));
-    keeper.keep(list);
-    expect(list.seen(NEW)).toBe(60 + 150);
+    anchor.restore(list);
+    expect(list.seen(UNREAD_KEY)).toBe(60 + 150);
   });
 
   it("shouldNotBeGoneBackToWhenItIsFarAbove", () => {
-    const keeper = new Keeper();
-    const list = new FakeList([[NEW, 40], ...many(20)]);
-    keeper.toEnd(list);
+    const anchor = new ScrollAnchor();
+    const list = new FakeList([[UNREAD_KEY, 40], ...many(20)]);
+    anchor.toEnd(list);
     list.attended = false;
     list.heights.push(...many(1, 100));
-    keeper.keep(list);
+    anchor.restore(list);
     expect(list.offset).toBe(list.total - list.viewport);
   });
 });

@@ -1,38 +1,41 @@
 import type { TimelineView } from "@kodama/client";
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef } from "react";
-import type { Standing } from "./useVirtualRows";
+import type { ScrollState } from "./useVirtualRows";
 
 /** Puts the list right when a keyboard that opens or a composer that grows takes height away. */
-export function useStay(scroller: RefObject<HTMLDivElement | null>, standing: Standing): void {
+export function useAnchorOnResize(
+  scroller: RefObject<HTMLDivElement | null>,
+  scrollState: ScrollState,
+): void {
   useEffect(() => {
     const element = scroller.current;
     if (!element) {
       return;
     }
     const observer = new ResizeObserver(() => {
-      const list = standing.list();
+      const list = scrollState.list();
       if (list) {
-        standing.keeper.keep(list);
+        scrollState.anchor.restore(list);
       }
     });
     observer.observe(element);
     return () => observer.disconnect();
-  }, [scroller, standing]);
+  }, [scroller, scrollState]);
 }
 
 /** Goes to the end of the room, even if that has to be loaded first. */
-export function useToLatest(
+export function useScrollToLatest(
   { hasAfter }: TimelineView,
-  standing: Standing,
+  scrollState: ScrollState,
   onLoadNewest: () => void,
 ): () => void {
   const going = useRef(false);
   const go = useCallback(() => {
-    const list = standing.list();
+    const list = scrollState.list();
     if (list) {
-      standing.keeper.toEnd(list);
+      scrollState.anchor.toEnd(list);
     }
-  }, [standing]);
+  }, [scrollState]);
   useLayoutEffect(() => {
     if (going.current && !hasAfter) {
       going.current = false;
@@ -50,7 +53,7 @@ export function useToLatest(
 }
 
 /** Who sends something, or has a program answer, wants to see that, wherever they were reading. */
-export function useFollow(newest: string | number | undefined, toLatest: () => void): void {
+export function useScrollOnSend(newest: string | number | undefined, toLatest: () => void): void {
   const followed = useRef(newest);
   useLayoutEffect(() => {
     if (newest !== undefined && newest !== followed.current) {

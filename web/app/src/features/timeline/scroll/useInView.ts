@@ -2,10 +2,10 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { newestInView, shouldLoadAfter, shouldLoadBefore } from "./scroll";
-import type { Standing } from "./useVirtualRows";
+import type { ScrollState } from "./useVirtualRows";
 
 /** Nobody reads in a frame what passes by. */
-const SOON_MS = 80;
+const CHECK_DELAY_MS = 80;
 
 /** What is on the screen. It changes as somebody scrolls, so only who shows it hears of it. */
 export interface InView {
@@ -17,7 +17,7 @@ export interface InView {
 interface InViewOptions {
   readonly room: Room;
   readonly view: TimelineView;
-  readonly standing: Standing;
+  readonly scrollState: ScrollState;
   /** Whether the list stands where it opens. */
   readonly opened: boolean;
   /** Whether the window is the one in use. */
@@ -35,18 +35,18 @@ interface InViewOptions {
 export function useInView(options: InViewOptions): {
   readonly inView: StoreApi<InView>;
   /** To be called when the list was scrolled. */
-  readonly lookSoon: () => void;
+  readonly scheduleCheck: () => void;
 } {
-  const { room, view, standing, opened, attended } = options;
+  const { room, view, scrollState, opened, attended } = options;
   const { onLoadBefore, onLoadAfter, onView, onRead } = options;
   const [inView] = useState(() => createStore<InView>(() => ({ atEnd: true, newest: 0 })));
   const { readSeq } = room;
-  const look = useCallback(() => {
+  const check = useCallback(() => {
     if (!opened) {
       return;
     }
-    const list = standing.lastSeen();
-    const { atEnd } = standing.keeper;
+    const list = scrollState.lastSeen();
+    const { atEnd } = scrollState.anchor;
     const seq = newestInView(list.rows, list);
     const before = inView.getState();
     const newest = seq ?? before.newest;
@@ -72,26 +72,26 @@ export function useInView(options: InViewOptions): {
     attended,
     view,
     readSeq,
-    standing,
+    scrollState,
     inView,
     onLoadBefore,
     onLoadAfter,
     onView,
     onRead,
   ]);
-  const latest = useRef(look);
+  const latest = useRef(check);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const lookSoon = useCallback(() => {
+  const scheduleCheck = useCallback(() => {
     timer.current ??= setTimeout(() => {
       timer.current = undefined;
       latest.current();
-    }, SOON_MS);
+    }, CHECK_DELAY_MS);
   }, []);
   useEffect(() => {
-    latest.current = look;
-    const frame = requestAnimationFrame(look);
+    latest.current = check;
+    const frame = requestAnimationFrame(check);
     return () => cancelAnimationFrame(frame);
-  }, [look]);
+  }, [check]);
   useEffect(
     () => () => {
       clearTimeout(timer.current);
@@ -99,5 +99,5 @@ export function useInView(options: InViewOptions): {
     },
     [],
   );
-  return { inView, lookSoon };
+  return { inView, scheduleCheck };
 }

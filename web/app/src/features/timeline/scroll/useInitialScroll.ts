@@ -2,22 +2,22 @@ import type { TimelineView } from "@kodama/client";
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import type { Row } from "../rows";
-import type { NewLine } from "../unreadDivider";
+import type { UnreadDividerState } from "../unreadDivider";
 import { isFilled } from "./scrollAnchor";
-import { keyOf, type Wanted } from "./useScrollToMessage";
-import type { Standing } from "./useVirtualRows";
+import { keyOf, type ScrollTarget } from "./useScrollToMessage";
+import type { ScrollState } from "./useVirtualRows";
 
 /** Frames after which the list is shown wherever it stands. */
-const PATIENCE = 20;
+const MAX_WAIT_FRAMES = 20;
 
 /**
  * Opens the list at a message that is wanted, else at the first unread one, or at its end where all that
  * is unread fits on the screen or nothing is. False until it stands there: rows get their heights only when they are on the page.
  */
-export function useOpening(
+export function useInitialScroll(
   rows: readonly Row[] | null,
-  wanted: Wanted | null,
-  { keeper, list, seen }: Standing,
+  requested: ScrollTarget | null,
+  { anchor, list, seen }: ScrollState,
 ): boolean {
   const [opened, setOpened] = useState(false);
   const began = useRef(false);
@@ -28,11 +28,11 @@ export function useOpening(
       return;
     }
     began.current = true;
-    const key = keyOf(wanted, rows);
+    const key = keyOf(requested, rows);
     const go = (here: typeof now) =>
-      key === undefined ? keeper.toNew(here) : keeper.toRow(key, here);
+      key === undefined ? anchor.toUnread(here) : anchor.toRow(key, here);
     const open = (here: typeof now) => {
-      keeper.arrived(here);
+      anchor.arrived(here);
       setOpened(true);
       // The next frame is the first to show it.
       frame.current = requestAnimationFrame(() => {
@@ -44,7 +44,7 @@ export function useOpening(
       open(now);
       return;
     }
-    let left = PATIENCE;
+    let left = MAX_WAIT_FRAMES;
     const settle = () => {
       const here = list();
       if (here && left > 0 && !(go(here) && isFilled(here))) {
@@ -56,7 +56,7 @@ export function useOpening(
       flushSync(() => (here ? open(here) : setOpened(true)));
     };
     frame.current = requestAnimationFrame(settle);
-  }, [rows, wanted, keeper, list, seen]);
+  }, [rows, requested, anchor, list, seen]);
   useEffect(() => () => cancelAnimationFrame(frame.current), []);
   return opened;
 }
@@ -75,9 +75,9 @@ export function useSkipReplies(
 }
 
 /** Goes to the first unread message, which may have to be loaded first. */
-export function useSeek(
-  line: NewLine,
-  { keeper, list }: Standing,
+export function useScrollToUnread(
+  line: UnreadDividerState,
+  { anchor, list }: ScrollState,
   onLoadAround: (seq: number) => Promise<void>,
 ): { readonly seeking: boolean; readonly seek: () => void } {
   const [state, setState] = useState<"idle" | "loading" | "loaded">("idle");
@@ -85,9 +85,9 @@ export function useSeek(
     const now = list();
     if (state === "loaded" && now) {
       setState("idle");
-      keeper.toNew(now);
+      anchor.toUnread(now);
     }
-  }, [state, keeper, list]);
+  }, [state, anchor, list]);
   const since = line?.since;
   const seek = useCallback(() => {
     if (since !== undefined) {

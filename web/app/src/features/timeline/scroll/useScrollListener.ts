@@ -1,22 +1,22 @@
 import { type RefObject, useEffect } from "react";
 
 /** How long the wheel has to rest until the mouse points at something again. */
-const REST_MS = 100;
+const SCROLL_IDLE_MS = 100;
 
 /**
  * Hears of each scroll of an element, before anybody else does. (React's own events take several times as
  * long.) While the wheel turns a `pane` before what is in it takes the mouse's events, so that nothing lights up under the
  * mouse that is gone with the next frame.
  */
-export function useScrolling(
+export function useScrollListener(
   scroller: RefObject<HTMLElement | null>,
   pane: RefObject<HTMLElement | null>,
   onScroll: () => void,
 ): void {
   useEffect(() => {
     const element = scroller.current;
-    element?.addEventListener("scroll", onScroll, LISTENS);
-    return () => element?.removeEventListener("scroll", onScroll, LISTENS);
+    element?.addEventListener("scroll", onScroll, LISTENER_OPTIONS);
+    return () => element?.removeEventListener("scroll", onScroll, LISTENER_OPTIONS);
   }, [scroller, onScroll]);
   useEffect(() => {
     const element = scroller.current;
@@ -31,15 +31,15 @@ export function useScrolling(
       if (Math.abs(deltaY) > Math.abs(deltaX)) {
         take("auto");
         clearTimeout(timer);
-        timer = setTimeout(take, REST_MS, "none");
+        timer = setTimeout(take, SCROLL_IDLE_MS, "none");
       }
     };
-    element?.addEventListener("wheel", turned, LISTENS);
+    element?.addEventListener("wheel", turned, LISTENER_OPTIONS);
     return () => {
       clearTimeout(timer);
-      element?.removeEventListener("wheel", turned, LISTENS);
+      element?.removeEventListener("wheel", turned, LISTENER_OPTIONS);
     };
   }, [scroller, pane]);
 }
 
-const LISTENS = { capture: true, passive: true };
+const LISTENER_OPTIONS = { capture: true, passive: true };

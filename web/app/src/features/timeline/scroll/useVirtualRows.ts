@@ -8,34 +8,34 @@ import {
   useRef,
   useState,
 } from "react";
-import { useMedia } from "../../../browser/page";
-import { heightOf, type Look } from "../rowLayout";
+import { useMediaQuery } from "../../../browser/page";
+import { estimateRowHeight, type RowLayout } from "../rowLayout";
 import type { Row } from "../rows";
-import { measureTogether } from "./batchMeasure";
-import { END_THRESHOLD, leadOf, type PlacedRow, type ScrollPosition } from "./scroll";
-import { Keeper, type ListOnScreen } from "./scrollAnchor";
+import { batchMeasurements } from "./batchMeasure";
+import { END_THRESHOLD, leadOf, type PositionedRow, type ScrollPosition } from "./scroll";
+import { ScrollAnchor, type ScrollView } from "./scrollAnchor";
 
 /** Room above the first row for the sign that older ones are coming. */
-const TOP = 72;
-const BOTTOM = 12;
+const TOP_PADDING = 72;
+const BOTTOM_PADDING = 12;
 /** Further down than any list goes, and counts as its end. */
-const END = 1e9;
+const END_OFFSET = 1e9;
 /** How many rows beyond the screen are on the page, at either end. */
-const SPARE = 8;
+const OVERSCAN = 8;
 /** The same until the list is seen, which need not wait for more. */
-const SPARE_AT_FIRST = 1;
+const INITIAL_OVERSCAN = 1;
 
-export type RowsOnPage = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
+export type VirtualRows = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
 /** Where the list stands on the screen: read it, and have the keeper move it. */
-export interface Standing {
-  readonly keeper: Keeper;
+export interface ScrollState {
+  readonly anchor: ScrollAnchor;
   /** To be called once the list can be seen. */
   readonly seen: () => void;
   /** The list as it is now; null while it is not on the page. */
-  readonly list: () => ListOnScreen | null;
+  readonly list: () => ScrollView | null;
   /** Where it stood when it was last scrolled, which costs nothing to ask. */
-  readonly lastSeen: () => ScrollPosition & Pick<ListOnScreen, "rows">;
+  readonly lastSeen: () => ScrollPosition & Pick<ScrollView, "rows">;
 }
 
 /**
@@ -43,18 +43,18 @@ export interface Standing {
  * its place. `isWhole` says whether the last row is the end of the room, `attended` whether anybody looks,
  * `opensAtEnd` whether that is where the list will first be seen.
  */
-export function useRowsOnPage(
+export function useVirtualRows(
   rows: readonly Row[],
-  look: Look,
+  layout: RowLayout,
   scroller: RefObject<HTMLDivElement | null>,
   isWhole: boolean,
   attended: boolean,
   opensAtEnd: boolean,
-): { readonly virtualizer: RowsOnPage; readonly standing: Standing } {
-  const [keeper] = useState(() => new Keeper());
-  const isPhone = useMedia("(width < 44rem)");
-  const isPrinting = useMedia("print");
-  const shown = useRef<Shown>({ rows, isWhole, attended, isPhone });
+): { readonly virtualizer: VirtualRows; readonly scrollState: ScrollState } {
+  const [anchor] = useState(() => new ScrollAnchor());
+  const isPhone = useMediaQuery("(width < 44rem)");
+  const isPrinting = useMediaQuery("print");
+  const shown = useRef<ListContent>({ rows, isWhole, attended, isPhone });
   const listOf = useCallback(
     (virtualizer: Layout) => {
       const element = scroller.current;
@@ -62,35 +62,35 @@ export function useRowsOnPage(
     },
     [scroller],
   );
-  const [measuring] = useState(() => measureTogether());
-  const [spare, setSpare] = useState(SPARE_AT_FIRST);
+  const [measuring] = useState(() => batchMeasurements());
+  const [overscan, setOverscan] = useState(INITIAL_OVERSCAN);
   const virtualizer = useVirtualizer<HTMLDivElement, HTMLDivElement>({
     count: rows.length,
     getScrollElement: () => scroller.current,
     getItemKey: useCallback((index: number) => rows[index]?.key ?? index, [rows]),
     estimateSize: useCallback(
-      (index: number) => heightOf(rows[index], look, scroller.current?.clientWidth ?? 0),
-      [rows, look, scroller],
+      (index: number) => estimateRowHeight(rows[index], layout, scroller.current?.clientWidth ?? 0),
+      [rows, layout, scroller],
     ),
     measureElement: measuring,
     // Paper has all that is loaded.
-    overscan: isPrinting ? rows.length : spare,
-    paddingStart: TOP,
-    paddingEnd: BOTTOM,
+    overscan: isPrinting ? rows.length : overscan,
+    paddingStart: TOP_PADDING,
+    paddingEnd: BOTTOM_PADDING,
     anchorTo: "end",
-    initialOffset: opensAtEnd ? END : 0,
+    initialOffset: opensAtEnd ? END_OFFSET : 0,
     scrollEndThreshold: END_THRESHOLD,
     directDomUpdates: true,
     // A transformed row would be a layer of its own, which costs more than it saves.
     directDomUpdatesMode: "position",
     scrollToFn: (offset, options, instance) => {
       elementScroll(offset, options, instance);
-      keeper.adjusted();
+      anchor.adjusted();
     },
     onChange: (instance) => {
       const list = listOf(instance);
       if (list) {
-        keeper.rowsChanged(list);
+        anchor.rowsChanged(list);
       }
     },
   });
@@ -99,20 +99,20 @@ export function useRowsOnPage(
   if (wasEmpty !== isEmpty) {
     setWasEmpty(isEmpty);
     if (opensAtEnd && wasEmpty) {
-      virtualizer.scrollOffset = END; // The list was there before its rows, and stands at its beginning.
+      virtualizer.scrollOffset = END_OFFSET; // The list was there before its rows, and stands at its beginning.
     }
   }
   useLayoutEffect(() => {
     shown.current = { rows, isWhole, attended, isPhone };
     const list = listOf(virtualizer);
     if (list) {
-      keeper.rowsChanged(list);
+      anchor.rowsChanged(list);
     }
   });
-  const standing = useMemo(
+  const scrollState = useMemo(
     () => ({
-      seen: () => startTransition(() => setSpare(SPARE)),
-      keeper,
+      seen: () => startTransition(() => setOverscan(OVERSCAN)),
+      anchor,
       list: () => listOf(virtualizer),
       lastSeen: () => {
         const viewport = virtualizer.scrollRect?.height ?? 0;
@@ -121,27 +121,27 @@ export function useRowsOnPage(
           offset: Math.min(virtualizer.scrollOffset ?? 0, total - viewport),
           viewport,
           total,
-          rows: placed(virtualizer, shown.current.rows),
+          rows: positionedRows(virtualizer, shown.current.rows),
         };
       },
     }),
-    [keeper, listOf, virtualizer],
+    [anchor, listOf, virtualizer],
   );
-  return { virtualizer, standing };
+  return { virtualizer, scrollState };
 }
 
 /** What the list shows, as of its last change. */
-interface Shown {
+interface ListContent {
   readonly rows: readonly Row[];
   readonly isWhole: boolean;
   readonly attended: boolean;
   readonly isPhone: boolean;
 }
 
-type Layout = Pick<RowsOnPage, "getVirtualItems" | "getTotalSize" | "measurementsCache">;
+type Layout = Pick<VirtualRows, "getVirtualItems" | "getTotalSize" | "measurementsCache">;
 
 /** The rows that are on the page, where they lie. */
-function placed(layout: Layout, rows: readonly Row[]): readonly PlacedRow[] {
+function positionedRows(layout: Layout, rows: readonly Row[]): readonly PositionedRow[] {
   return layout.getVirtualItems().map(({ index, start, end }) => {
     const row = rows[index];
     return {
@@ -154,12 +154,12 @@ function placed(layout: Layout, rows: readonly Row[]): readonly PlacedRow[] {
   });
 }
 
-class List implements ListOnScreen {
+class List implements ScrollView {
   readonly #element: HTMLElement;
   readonly #layout: Layout;
-  readonly #shown: Shown;
+  readonly #shown: ListContent;
 
-  constructor(element: HTMLElement, layout: Layout, shown: Shown) {
+  constructor(element: HTMLElement, layout: Layout, shown: ListContent) {
     this.#element = element;
     this.#layout = layout;
     this.#shown = shown;
@@ -203,8 +203,8 @@ class List implements ListOnScreen {
     return this.#shown.rows.at(-1)?.key;
   }
 
-  get rows(): readonly PlacedRow[] {
-    return placed(this.#layout, this.#shown.rows);
+  get rows(): readonly PositionedRow[] {
+    return positionedRows(this.#layout, this.#shown.rows);
   }
 
   startOf(key: string): number | null {
