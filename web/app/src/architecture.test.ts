@@ -1,41 +1,124 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join, normalize, relative } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 
-const SOURCE = import.meta.dirname;
+type Dependencies = Readonly<Record<string, readonly string[]>>;
 
-/** Which folder may use which. Features never use each other: the page brings them together. */
-const MAY_USE: Readonly<Record<string, readonly string[]>> = {
+const SOURCE = import.meta.dirname;
+const MAX_FILES_PER_FOLDER = 40;
+
+/** The shared folders, each with the shared folders that it may import. None may import a feature. */
+const SHARED: Dependencies = {
   browser: [],
+  text: [],
   i18n: ["browser"],
   theme: ["browser"],
   ui: ["browser", "i18n"],
   markdown: ["i18n", "ui"],
-  chat: ["browser", "i18n", "ui", "markdown"],
-  features: ["browser", "i18n", "theme", "ui", "markdown", "chat"],
+  requests: ["i18n", "ui"],
+  chat: ["browser", "i18n", "requests", "ui"],
 };
 
-/** `chat` for what is in that folder, `features/rooms` for a feature, nothing for the page itself. */
-function part(file: string): string {
-  const [folder, feature] = dirname(file).split("/");
-  return folder === "features" ? `${folder}/${feature}` : (folder ?? ".");
+/** The features, each with the features that it may import. A feature may import every shared folder. */
+const FEATURES: Dependencies = {
+  admin: ["compliance", "emoji", "importexport", "integrations"],
+  attachments: ["drafts"],
+  compliance: [],
+  composer: ["attachments", "drafts", "emoji", "integrations", "messages", "users"],
+  drafts: [],
+  emoji: [],
+  importexport: [],
+  integrations: [],
+  invitations: [],
+  mcp: ["integrations"],
+  mentions: ["messages"],
+  messages: ["drafts", "emoji"],
+  notifications: ["users"],
+  rooms: ["attachments", "compliance", "drafts", "integrations", "messages", "users"],
+  saved: ["messages"],
+  search: ["messages", "users"],
+  settings: ["attachments", "compliance", "emoji", "mcp", "signin", "users"],
+  signin: [],
+  threads: ["composer", "messages", "timeline"],
+  timeline: ["attachments", "composer", "integrations", "messages", "search", "users"],
+  users: [],
+};
+
+/** The four catalogs merge the texts of all features, so that a language loads in one request. */
+const CATALOG = /^i18n\/(en|ja)(Lazy)?\.ts$/;
+
+const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter(
+  (file) => /\.tsx?$/.test(file) && !/\.test\./.test(file),
+);
+
+const imports = files.flatMap((file) =>
+  [...readFileSync(join(SOURCE, file), "utf8").matchAll(/(?:from |import ?\(?)"(\.[^"]+)"/g)].map(
+    ([, path = ""]) => ({ file, target: join(dirname(file), path) }),
+  ),
+);
+
+/** Returns the feature or shared folder of a file. The entry scripts at the root count as `app`. */
+function moduleOf(file: string): string {
+  const [folder = ".", feature = ""] = dirname(file).split("/");
+  if (folder === "features") {
+    return feature;
+  }
+  return folder === "." ? "app" : folder;
 }
 
-function mayUse(from: string, to: string): boolean {
-  return from === to || from === "." || (MAY_USE[from.split("/")[0] ?? ""] ?? []).includes(to);
+function mayImport(file: string, target: string): boolean {
+  const [from, to] = [moduleOf(file), moduleOf(target)];
+  return (
+    from === to ||
+    from === "app" ||
+    (from in FEATURES && to in SHARED) ||
+    (FEATURES[from] ?? SHARED[from] ?? []).includes(to) ||
+    (CATALOG.test(file) && target.includes("/texts/"))
+  );
+}
+
+/** Returns the modules that are on a dependency cycle or depend on one. */
+function cyclic(dependencies: Dependencies): string[] {
+  const entries = Object.entries(dependencies);
+  const rest = entries.filter(([, uses]) => uses.some((name) => name in dependencies));
+  return rest.length < entries.length
+    ? cyclic(Object.fromEntries(rest))
+    : Object.keys(dependencies);
 }
 
 test("every folder keeps to its arrows", () => {
-  const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter(
-    (file) => /\.tsx?$/.test(file) && !/\.test\./.test(file),
-  );
-  const wrong = files.flatMap((file) =>
-    [...readFileSync(join(SOURCE, file), "utf8").matchAll(/(?:from |import\(?)"(\.[^"]+)"/g)]
-      .map(([, path = ""]) => relative(".", normalize(join(dirname(file), path))))
-      .filter((used) => !mayUse(part(file), part(used)))
-      .map((used) => `${file} uses ${used}`),
-  );
+  const wrong = imports
+    .filter(({ file, target }) => !mayImport(file, target))
+    .map(({ file, target }) => `${file} uses ${target}`);
 
   expect(files.length).toBeGreaterThan(50);
   expect(wrong).toEqual([]);
+});
+
+test("every feature is declared", () => {
+  const folders = new Set(files.filter((file) => file.startsWith("features/")).map(moduleOf));
+  expect([...folders].sort()).toEqual(Object.keys(FEATURES).sort());
+});
+
+test("the declared dependencies have no cycle", () => {
+  expect(cyclic({ a: ["b"], b: ["a"], c: [] })).toEqual(["a", "b"]);
+  expect(cyclic({ ...SHARED, ...FEATURES })).toEqual([]);
+});
+
+test("every declared dependency between features is used", () => {
+  const used = new Set(
+    imports.map(({ file, target }) => `${moduleOf(file)} -> ${moduleOf(target)}`),
+  );
+  const declared = Object.entries(FEATURES).flatMap(([from, uses]) =>
+    uses.map((to) => `${from} -> ${to}`),
+  );
+  expect(declared.filter((dependency) => !used.has(dependency))).toEqual([]);
+});
+
+test("no folder has more than 40 source files", () => {
+  const folders = files.map((file) => dirname(file));
+  const sizeOf = (folder: string) => folders.filter((other) => other === folder).length;
+  expect([...new Set(folders)].filter((folder) => sizeOf(folder) > MAX_FILES_PER_FOLDER)).toEqual(
+    [],
+  );
 });

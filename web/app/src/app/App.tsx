@@ -9,6 +9,7 @@ import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
 import { AvatarContext } from "../ui/avatars";
 import { lazyPage, withTexts } from "../ui/lazy";
+import { PLUGINS } from "./plugins";
 
 const goHome = () => navigate({ page: "home" }, "up");
 
@@ -144,16 +145,21 @@ function SignedIn({
     if (user?.userId !== userId) {
       return;
     }
-    const opened = new Chat(session, user, async () => {
-      leave.current();
-      await unsubscribePush().catch(() => undefined); // The server ends them too.
-    });
+    const opened = new Chat(
+      session,
+      user,
+      async () => {
+        leave.current();
+        await unsubscribePush().catch(() => undefined); // The server ends them too.
+      },
+      PLUGINS,
+    );
     opened.client.on("welcome", clearPrefetched);
     opened.start();
     const requested = parseRoute(location.pathname);
     if (requested.page === "room" && !opened.store.getState().rooms.has(requested.roomId)) {
       // While the page that shows it is on its way.
-      void opened.lookFor(
+      void opened.timelines.preload(
         requested.roomId,
         requested.panel === undefined ? requested.seq : undefined,
       );

@@ -3,6 +3,7 @@ import { KodamaError, ProblemError, RefusedError } from "@kodama/client";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
+import { draftsOf } from "../features/drafts/plugin";
 import { clearSnapshot, saveSnapshot } from "./store/snapshot";
 
 /** What stands for the SDK: events are given by hand, calls answer what a test says. */
@@ -51,6 +52,7 @@ vi.mock("@kodama/client", async (original) => ({
 }));
 
 const { Chat } = await import("./chat");
+const { PLUGINS } = await import("../app/plugins");
 
 function emit<K extends keyof KodamaEvents>(event: K, value: KodamaEvents[K]): void {
   for (const listener of fake.listeners.get(event) ?? []) {
@@ -64,7 +66,9 @@ async function open(rooms: readonly Room[]) {
   fake.api.me.mockResolvedValue({ ...self, admin: true });
   const session = { logout: vi.fn(async () => undefined) };
   const timers: (() => void)[] = [];
-  const chat = new Chat(session as never, self, undefined, { schedule: (run) => timers.push(run) });
+  const chat = new Chat(session as never, self, undefined, PLUGINS, {
+    schedule: (run) => timers.push(run),
+  });
   fake.listeners.clear();
   chat.start();
   await until(() => expect(chat.store.getState().roomsStatus).toBe("ready"));
@@ -160,21 +164,21 @@ describe("Chat", () => {
   it("shouldAskForARoomAndItsNewestMessagesAtTheSameTime", async () => {
     const { chat } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9" }));
-    await chat.lookFor("r9");
+    await chat.timelines.preload("r9");
     const early = fake.timeline.mock.results.at(-1)?.value;
     expect(early).toMatchObject({ roomId: "r9" });
-    expect(chat.timeline("r9")).toBe(early);
-    expect(chat.timeline("r9")).not.toBe(early);
+    expect(chat.timelines.open("r9")).toBe(early);
+    expect(chat.timelines.open("r9")).not.toBe(early);
   });
 
   it("shouldOpenARoomAtWhatIsUnreadAlsoWhereItsEndWasAskedFor", async () => {
     const { chat } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9", lastSeq: 9, readSeq: 3, unread: 6 }));
-    await chat.lookFor("r9");
+    await chat.timelines.preload("r9");
     const [end, unread] = fake.timeline.mock.results.slice(-2).map(({ value }) => value);
     expect(end?.close).toHaveBeenCalledOnce();
     expect(unread).toMatchObject({ from: 4 });
-    expect(chat.timeline("r9")).toBe(unread);
+    expect(chat.timelines.open("r9")).toBe(unread);
   });
 
   it("shouldAskOnceForARoomThatTwoLookForAtTheSameTime", async () => {
@@ -182,7 +186,7 @@ describe("Chat", () => {
     fake.timeline.mockClear();
     fake.api.room.mockClear();
     fake.api.room.mockResolvedValue(room({ roomId: "r9" }));
-    await Promise.all([chat.lookFor("r9"), chat.lookFor("r9")]);
+    await Promise.all([chat.timelines.preload("r9"), chat.timelines.preload("r9")]);
     expect(fake.timeline).toHaveBeenCalledOnce();
     expect(fake.api.room).toHaveBeenCalledOnce();
   });
@@ -190,14 +194,14 @@ describe("Chat", () => {
   it("shouldLookAgainWhereTheServerDidNotAnswerWhoLookedBefore", async () => {
     const { chat, state } = await open([]);
     fake.api.room.mockRejectedValueOnce(new TypeError()).mockResolvedValue(room({ roomId: "r9" }));
-    await Promise.all([chat.lookFor("r9"), chat.lookFor("r9")]);
+    await Promise.all([chat.timelines.preload("r9"), chat.timelines.preload("r9")]);
     expect(state().rooms.has("r9")).toBe(true);
   });
 
   it("shouldNotWaitForMessagesThatSomebodyMayNotRead", async () => {
     const { chat } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9", role: null }));
-    await chat.lookFor("r9");
+    await chat.timelines.preload("r9");
     expect(fake.timeline.mock.results.at(-1)?.value.close).toHaveBeenCalledOnce();
   });
 
@@ -292,9 +296,9 @@ describe("Chat", () => {
 
   it("shouldForgetDraftsOnSigningOut", async () => {
     const { chat, session } = await open([room()]);
-    chat.drafts.put("r1", "secret");
+    draftsOf(chat).put("r1", "secret");
     await chat.signOut();
-    expect(chat.drafts.get("r1")).toBe("");
+    expect(draftsOf(chat).get("r1")).toBe("");
     expect(fake.forget).toHaveBeenCalled();
     expect(session.logout).toHaveBeenCalled();
   });

@@ -36,12 +36,18 @@ export class Device {
     };
     const { userId, username, displayName } = user;
     const self = { userId, username, displayName };
-    this.chat = new Chat({ api, user: self, accessToken } as unknown as Session, self, undefined, {
-      deviceId: randomUUID(),
-      webSocket: webSocket as never,
-      schedule: (run) => this.#timers.push(run),
-      timing: { backoffBaseMs: 20, backoffCapMs: 50, signalIntervalMs: 10 },
-    });
+    this.chat = new Chat(
+      { api, user: self, accessToken } as unknown as Session,
+      self,
+      undefined,
+      [],
+      {
+        deviceId: randomUUID(),
+        webSocket: webSocket as never,
+        schedule: (run) => this.#timers.push(run),
+        timing: { backoffBaseMs: 20, backoffCapMs: 50, signalIntervalMs: 10 },
+      },
+    );
     this.chat.start();
   }
 

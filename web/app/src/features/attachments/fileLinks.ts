@@ -2,6 +2,7 @@ import { ProblemError } from "@kodama/client";
 import { useCallback, useSyncExternalStore } from "react";
 import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
+import { perChat } from "../../chat/perChat";
 
 /**
  * The server guarantees an hour. The age of a URL is used instead of its `expiresAt`, which would
@@ -166,13 +167,12 @@ export class FileLinks {
   }
 }
 
-const instances = new WeakMap<Chat, FileLinks>();
+const fileLinksOf = perChat((chat) => new FileLinks(chat));
 
 /** Returns a file's current link, and a function that requests it again. */
 export function useFileLink(fileId: string): readonly [FileLink, () => Promise<FileLink>] {
   const chat = useChat();
-  const links = instances.get(chat) ?? new FileLinks(chat);
-  instances.set(chat, links);
+  const links = fileLinksOf(chat);
   const link = useSyncExternalStore(
     useCallback((listener) => links.subscribe(fileId, listener), [links, fileId]),
     () => links.get(fileId),

@@ -1,12 +1,13 @@
 import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
+import { uploadsOf } from "./plugin";
 import type { Upload } from "./uploadBatch";
 
 const EMPTY: readonly Upload[] = [];
 
 /** The files beside what is written in a place, and whether that waits for them. */
 export function useUploads(draftKey: string) {
-  const { uploads: all } = useChat();
+  const all = uploadsOf(useChat());
   const batch = useStore(all.batches, (batches) => batches.get(draftKey));
   return {
     all,

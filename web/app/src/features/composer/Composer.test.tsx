@@ -9,7 +9,6 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import { type UploadContext, Uploads } from "../attachments/uploads";
 import { Drafts } from "../drafts/drafts";
 import { Composer } from "./Composer";
 import { codePoints } from "./content";
@@ -29,13 +28,7 @@ function setUp(roomId = "r1") {
     api: { files },
   };
   const store = createChatStore(self);
-  const context = {
-    client,
-    store,
-    drafts: new Drafts(SELF),
-    notify: vi.fn(),
-  } as unknown as UploadContext;
-  const chat = { ...context, uploads: new Uploads(context) } as unknown as Chat;
+  const chat = { client, store, notify: vi.fn() } as unknown as Chat;
   const view = render(
     <ChatProvider value={chat}>
       <Composer room={room({ roomId })} />

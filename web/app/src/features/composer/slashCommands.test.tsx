@@ -7,8 +7,6 @@ import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
-import { type UploadContext, Uploads } from "../attachments/uploads";
-import { Drafts } from "../drafts/drafts";
 import { Composer } from "./Composer";
 
 const DEPLOY: RoomCommand = {
@@ -24,13 +22,7 @@ function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DE
   const client = { send, typing: vi.fn(), api: { bots: { commands, run }, files: {} } };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   store.setState({ rooms: new Map([["r1", room({ lastSeq: 7 })]]) });
-  const context = {
-    client,
-    store,
-    drafts: new Drafts(SELF),
-    notify: vi.fn(),
-  } as unknown as UploadContext;
-  const chat = { ...context, uploads: new Uploads(context) } as unknown as Chat;
+  const chat = { client, store, notify: vi.fn() } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
       <Composer room={room()} />

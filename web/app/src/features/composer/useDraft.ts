@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
 import type { Drafts } from "../drafts/drafts";
+import { draftsOf } from "../drafts/plugin";
 import { sanitizeText } from "../drafts/sanitize";
 import { contentOf, type Draft } from "./content";
 
@@ -11,7 +12,7 @@ const draftCache = new WeakMap<Drafts, Map<string, Draft>>();
 
 /** The draft of a room, and what changes it here and for other tabs. */
 export function useDraft(roomId: string) {
-  const { drafts } = useChat();
+  const drafts = draftsOf(useChat());
   const [draft, setDraft] = useState(() => loadDraft(drafts, roomId));
   useEffect(() => drafts.watch(roomId, (text) => setDraft({ ...EMPTY, text })), [drafts, roomId]);
   const write = useCallback(

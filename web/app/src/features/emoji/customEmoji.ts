@@ -1,8 +1,9 @@
 import { type CustomEmoji, NetworkError, ProblemError } from "@kodama/client";
 import { useEffect } from "react";
-import { createStore, type StoreApi, useStore } from "zustand";
+import { createStore, useStore } from "zustand";
 import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
+import { perChat } from "../../chat/perChat";
 import { shortcodesIn } from "../../markdown/shortcodes";
 import { fold } from "../../text/fold";
 import type { Emoji } from "./emoji";
@@ -19,15 +20,9 @@ const UNKNOWN_NAME_MAX_AGE_MS = 15_000;
 export const RETRY_MS = 5_000;
 const EMPTY: CustomEmojiState = { byName: new Map(), mayAdd: false };
 
-const stores = new WeakMap<Chat, StoreApi<CustomEmojiState>>();
+const storeOf = perChat(() => createStore(() => EMPTY));
 /** When the server was asked last. */
 const requestedAt = new WeakMap<Chat, number>();
-
-function storeOf(chat: Chat): StoreApi<CustomEmojiState> {
-  const store = stores.get(chat) ?? createStore(() => EMPTY);
-  stores.set(chat, store);
-  return store;
-}
 
 /** Asks the server, unless it was asked a moment ago. Retries after a temporary failure. */
 export async function loadCustomEmoji(chat: Chat, maxAgeMs: number): Promise<void> {

@@ -3,7 +3,6 @@ import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 
 /** Other programs that have to do with this server, as it lists them. */
 export interface Integrations<T> {
@@ -29,33 +28,6 @@ export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrati
   const added = (item: T) => setItems((before = []) => [...before, item]);
   const refresh = () => void run(reload);
   return { items, error, change, refresh, added };
-}
-
-/** Those of one kind that a room has, with a button to add another. */
-export function IntegrationSection<T>({
-  title,
-  add,
-  integrations: { items, error },
-  onAdd,
-  children,
-}: {
-  readonly title: string;
-  readonly add: string;
-  readonly integrations: Integrations<T>;
-  readonly onAdd: () => void;
-  /** Shows one of them. */
-  readonly children: (item: T) => ReactNode;
-}) {
-  return items === undefined ? null : (
-    <section aria-label={title} className="px-5 pt-3">
-      <h3 className="pb-1 text-sm font-bold">{title}</h3>
-      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-      <ul>{items.map(children)}</ul>
-      <Button size="small" onClick={onAdd} className="mt-1">
-        {add}
-      </Button>
-    </section>
-  );
 }
 
 /** One of a list: its name, what is known of it, and what can be done about it. */

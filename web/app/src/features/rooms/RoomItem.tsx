@@ -11,6 +11,7 @@ import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
 import { LIST_ITEM } from "../../ui/listNavigation";
 import { userColor } from "../../ui/userColor";
+import { draftsOf } from "../drafts/plugin";
 import { usePreview } from "../messages/preview";
 import { StatusBadge } from "../users/UserBadges";
 
@@ -122,7 +123,7 @@ function useLoadGroupMembers(room: Room) {
 /** A draft changes only while its room is open; to open or to leave one draws this anew. */
 function useHasDraft(room: Room, open: boolean): boolean {
   const chat = useChat();
-  return !open && chat.drafts.get(room.roomId).trim() !== "";
+  return !open && draftsOf(chat).get(room.roomId).trim() !== "";
 }
 
 function RoomIcon({

@@ -7,6 +7,7 @@ import { byActivity } from "../../chat/store/rooms";
 import { useT } from "../../i18n/i18n";
 import { matchRank } from "../../text/fold";
 import { Page } from "../../ui/Page";
+import { draftsOf } from "../drafts/plugin";
 import { RoomItem } from "./RoomItem";
 
 /** What another app has shared: the person says where to, and goes on writing there. */
@@ -20,8 +21,8 @@ export default function SharePage() {
     (room) => matchRank(roomName(room, t), query) !== undefined,
   );
   const choose = (roomId: string) => {
-    const draft = chat.drafts.get(roomId);
-    chat.drafts.put(roomId, draft.trim() === "" ? text : `${draft}\n${text}`);
+    const draft = draftsOf(chat).get(roomId);
+    draftsOf(chat).put(roomId, draft.trim() === "" ? text : `${draft}\n${text}`);
     clearSharedText();
     navigate({ page: "room", roomId }, "replace");
   };

@@ -9,6 +9,7 @@ import { Button } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
 import { Spinner } from "../../ui/Spinner";
+import { searchOf } from "./plugin";
 import { SearchHit } from "./SearchHit";
 
 /** How far below what is in sight the next page is asked for. */
@@ -17,7 +18,7 @@ const PRELOAD_MARGIN = "600px";
 /** The messages that say what is looked for, and more of them as somebody scrolls. */
 export function MessageResults({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
   const t = useT();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const state = useStore(search.store);
   const { messages, searching, failure, cursor, found, sort, incomplete } = state;
   useRooms(messages);
@@ -84,7 +85,7 @@ export function MessageResults({ scroller }: { readonly scroller: RefObject<HTML
 
 function Failure({ failure }: { readonly failure: unknown }) {
   const t = useT();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const hasNetwork = useHasNetwork();
   const isConnected = useChatState((state) => state.connection.status === "online");
   const isAway = failure instanceof NetworkError && !(hasNetwork && isConnected);
@@ -107,7 +108,7 @@ function Failure({ failure }: { readonly failure: unknown }) {
 /** Asks for the next page before somebody gets there, and when they ask for it. */
 function NextPage({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
   const t = useT();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const end = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (end.current === null || typeof IntersectionObserver === "undefined") {

@@ -4,11 +4,12 @@ import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button, IconButton } from "../../ui/Button";
 import { LIST_ITEM } from "../../ui/listNavigation";
+import { searchOf } from "./plugin";
 
 /** What this person looked for last, while they have written nothing yet. */
 export function RecentSearches({ onChoose }: { readonly onChoose: (text: string) => void }) {
   const t = useT();
-  const { recent } = useChat().search;
+  const { recent } = searchOf(useChat());
   const texts = useStore(recent.store);
   return (
     <>

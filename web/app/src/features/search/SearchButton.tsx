@@ -5,13 +5,14 @@ import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { onShortcuts } from "../../ui/shortcuts";
+import { searchOf } from "./plugin";
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 
 /** The way to the search, above the conversations; folded, the sign of that. */
 export function SearchButton({ folded }: { readonly folded: boolean }) {
   const t = useT();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const here = useRoute().page === "search";
   useEffect(
     () =>

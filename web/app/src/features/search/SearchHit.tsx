@@ -15,13 +15,14 @@ import { userColor } from "../../ui/userColor";
 import { routeOf } from "../messages/navigation";
 import { useDisplayNames } from "./displayNames";
 import { type Fragment, highlightedName, highlightedSnippet } from "./highlight";
+import { searchOf } from "./plugin";
 
 /** A found message: who wrote it, where and when, and what was looked for in what is around it. */
 export const SearchHit = memo(function Hit({ message }: { readonly message: FoundMessage }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const { roomId, userId, messageId, timestamp, messageType, threadSeq, files } = message;
   const name = useName(userId);
   const room = useChatState((state) => state.rooms.get(roomId));

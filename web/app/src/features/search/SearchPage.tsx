@@ -10,6 +10,7 @@ import { Loading } from "../../ui/Loading";
 import { lazyComponent } from "../../ui/lazy";
 import { useListNavigation } from "../../ui/listNavigation";
 import { onShortcuts } from "../../ui/shortcuts";
+import { searchOf } from "./plugin";
 import type { RoomSlot } from "./RoomResults";
 
 const SearchResults = lazyComponent(() => import("./SearchResults"));
@@ -20,7 +21,7 @@ const SearchResults = lazyComponent(() => import("./SearchResults"));
  */
 export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
   const t = useT();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const text = useStore(search.store, (state) => state.text);
   const field = useRef<HTMLInputElement>(null);
   const choices = useListNavigation<HTMLElement>();

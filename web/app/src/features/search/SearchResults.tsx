@@ -7,6 +7,7 @@ import { FilterChips } from "./FilterChips";
 import { FilterValues } from "./FilterValues";
 import { filterAt } from "./filters";
 import { MessageResults } from "./MessageResults";
+import { searchOf } from "./plugin";
 import { isTooLong, MAX_QUERY_LENGTH, parseQuery, toServerQuery } from "./queryParser";
 import { RecentSearches } from "./RecentSearches";
 import { RoomResults, type RoomSlot } from "./RoomResults";
@@ -23,7 +24,7 @@ export default function SearchResults({
   readonly Room: RoomSlot;
 }) {
   const t = useT();
-  const { search } = useChat();
+  const search = searchOf(useChat());
   const text = useStore(search.store, (state) => state.text);
   const parts = useMemo(() => parseQuery(text), [text]);
   const writing = filterAt(parts, caret);

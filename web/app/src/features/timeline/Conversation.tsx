@@ -56,7 +56,7 @@ export function RoomPage({
   // biome-ignore lint/correctness/useExhaustiveDependencies: being online again is a reason to ask
   useEffect(() => {
     if (!known && !isMissing) {
-      void chat.lookFor(roomId);
+      void chat.timelines.preload(roomId);
     }
   }, [chat, roomId, known, isMissing, online]);
 

@@ -12,6 +12,7 @@ import { AvatarStack } from "../../ui/AvatarStack";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
+import { searchOf } from "../search/plugin";
 import { formatFilter } from "../search/query";
 
 /** Which room this is; on a phone with the way back to the list. */
@@ -90,7 +91,7 @@ function SearchInRoomButton({ room }: { readonly room: Room }) {
     <IconButton
       label={t("room.search")}
       onClick={async () => {
-        chat.search.begin(`${formatFilter("in", await roomSearchTerm(chat, room))} `);
+        searchOf(chat).begin(`${formatFilter("in", await roomSearchTerm(chat, room))} `);
         navigate({ page: "search" });
       }}
       className="max-md:size-11"

@@ -22,7 +22,7 @@ function open(...answers: readonly Partial<TimelineView>[]) {
     const view = { messages: [], pending: [], ...answer };
     return { subscribe: () => () => undefined, get: () => view, close: () => undefined };
   });
-  const chat = { store, timeline: () => timelines.shift() } as unknown as Chat;
+  const chat = { store, timelines: { open: () => timelines.shift() } } as unknown as Chat;
   const wrapper = ({ children }: { readonly children: ReactNode }) => (
     <ChatProvider value={chat}>{children}</ChatProvider>
   );

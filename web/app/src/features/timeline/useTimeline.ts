@@ -82,7 +82,7 @@ export function useTimeline(
   const [started, setStarted] = useState<{ timeline: Timeline; opening: string } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it begins where the room is opened
   useLayoutEffect(() => {
-    const timeline = chat.timeline(roomId, targetSeq);
+    const timeline = chat.timelines.open(roomId, targetSeq);
     setStarted({ timeline, opening });
     return () => {
       setStarted(null);

@@ -7,9 +7,9 @@ import type { Chat } from "../../../chat/chat";
 import { ChatProvider } from "../../../chat/context";
 import { createChatStore } from "../../../chat/store/store";
 import { useLanguage } from "../../../i18n/i18n";
-import { type UploadContext, Uploads } from "../../attachments/uploads";
 import { Drafts } from "../../drafts/drafts";
 import { endEdit, startEdit } from "../../drafts/editing";
+import { draftsOf } from "../../drafts/plugin";
 import { Composer } from "../Composer";
 import { Editable, LazyUnsentBanner } from "./Recoverable";
 
@@ -47,9 +47,8 @@ function load(
     rooms: new Map([["r1", room()]]),
     members: new Map([["r1", { status: "ready", byId, complete: true }]]),
   });
-  const drafts = new Drafts(SELF);
-  const context = { client, store, drafts, notify: vi.fn() } as unknown as UploadContext;
-  const chat = { ...context, uploads: new Uploads(context) } as unknown as Chat;
+  const chat = { client, store, notify: vi.fn() } as unknown as Chat;
+  const drafts = draftsOf(chat);
   const page = (shown: readonly Message[]) => (
     <ChatProvider value={chat}>
       <LazyUnsentBanner />

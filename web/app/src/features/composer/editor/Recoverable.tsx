@@ -3,6 +3,7 @@ import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
 import { lazyComponent, withTexts } from "../../../ui/lazy";
 import { editDraftKey, useEditing } from "../../drafts/editing";
+import { draftsOf } from "../../drafts/plugin";
 
 /** Loads the editor and the components that recover unsent text. They are one script. */
 export const loadRecovery = withTexts(() => import("./recovery"));
@@ -23,7 +24,9 @@ export function Editable({
   readonly message: Message;
   readonly children: ReactNode;
 }) {
-  const { client, drafts } = useChat();
+  const chat = useChat();
+  const { client } = chat;
+  const drafts = draftsOf(chat);
   const { pending } = client.changes;
   const isOwn = message.userId === client.userId;
   const editing = useEditing(message.messageId);
@@ -52,7 +55,9 @@ export function Editable({
 
 /** Loads the banner for unsent text as soon as there is a draft or a rejection. */
 export function LazyUnsentBanner() {
-  const { client, drafts } = useChat();
+  const chat = useChat();
+  const { client } = chat;
+  const drafts = draftsOf(chat);
   const { outbox, changes } = client;
   const sources = [
     useSyncExternalStore(drafts.subscribe, () => drafts.keys().length > 0),

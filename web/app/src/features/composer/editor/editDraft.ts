@@ -2,6 +2,7 @@ import type { Message } from "@kodama/client";
 import { useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
 import { editDraftKey } from "../../drafts/editing";
+import { draftsOf } from "../../drafts/plugin";
 
 /** An unsaved edit, with the version of the message on which it is based. Stored as JSON in `Drafts`. */
 export interface EditDraft {
@@ -21,7 +22,7 @@ export function parseEditDraft(stored: string): EditDraft | undefined {
 
 /** The unsaved edit of a message. */
 export function useEditDraft(message: Message) {
-  const { drafts } = useChat();
+  const drafts = draftsOf(useChat());
   const place = editDraftKey(message);
   const stored = useSyncExternalStore(drafts.subscribe, () => drafts.peek(place));
   const draft = stored === "" ? undefined : parseEditDraft(stored);

@@ -5,6 +5,8 @@ import type { Chat } from "../../../chat/chat";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { describeRejection, rejectionKey } from "../../../requests/errors";
+import { uploadsOf } from "../../attachments/plugin";
+import { draftsOf } from "../../drafts/plugin";
 import { draftKeyOf } from "../../drafts/quoting";
 import { parseEditDraft } from "./editDraft";
 import { useOrphanedDrafts } from "./useOrphanedDrafts";
@@ -47,7 +49,7 @@ export function useUnsentTexts(): readonly Unsent[] {
     roomId,
     text: isEdit ? (parseEditDraft(stored)?.text ?? stored) : stored,
     reason: t(reason),
-    discard: () => chat.drafts.discard(draftKey, stored),
+    discard: () => draftsOf(chat).discard(draftKey, stored),
   }));
   return [...messages, ...edits, ...drafts];
 }
@@ -76,8 +78,8 @@ export function moveToComposer(chat: Chat, unsent: Omit<Unsent, "reason">): void
   const { roomId, rootSeq, text } = unsent;
   const draftKey = draftKeyOf(roomId, rootSeq);
   // A message that waits for its uploads would clear the draft when it is sent.
-  chat.uploads.post(draftKey, undefined);
-  chat.drafts.append(draftKey, text);
+  uploadsOf(chat).post(draftKey, undefined);
+  draftsOf(chat).append(draftKey, text);
   if (!unsent.hasFiles) {
     unsent.discard();
   }

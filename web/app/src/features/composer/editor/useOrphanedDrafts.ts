@@ -2,13 +2,14 @@ import { ProblemError } from "@kodama/client";
 import { useEffect, useState, useSyncExternalStore } from "react";
 import type { Chat } from "../../../chat/chat";
 import { useChat, useChatState } from "../../../chat/context";
+import { draftsOf } from "../../drafts/plugin";
 
 type Reason = "room.archived.hint" | "room.gone" | "error.deleted";
 
 /** The drafts whose room is archived or gone, or whose thread or edited message is deleted. */
 export function useOrphanedDrafts() {
   const chat = useChat();
-  const { drafts } = chat;
+  const drafts = draftsOf(chat);
   const snapshot = useSyncExternalStore(drafts.subscribe, () =>
     JSON.stringify(drafts.keys().map((draftKey) => [draftKey, drafts.peek(draftKey)])),
   );

@@ -1,6 +1,7 @@
 import { type Message, ProblemError } from "@kodama/client";
-import { createStore, type StoreApi } from "zustand";
+import { createStore } from "zustand";
 import type { Chat } from "../../../chat/chat";
+import { perChat } from "../../../chat/perChat";
 import { currentTranslator } from "../../../i18n/i18n";
 import { describeError } from "../../../requests/errors";
 import { pressedMessages } from "./pressedMessages";
@@ -17,13 +18,7 @@ export interface Press {
 type Presses = ReadonlyMap<string, Press>;
 
 /** By message; whoever signs in next does not see them. */
-const stores = new WeakMap<Chat, StoreApi<Presses>>();
-
-export function pressesOf(chat: Chat): StoreApi<Presses> {
-  const store = stores.get(chat) ?? createStore<Presses>(() => new Map());
-  stores.set(chat, store);
-  return store;
-}
+export const pressesOf = perChat(() => createStore<Presses>(() => new Map()));
 
 /** Presses a button, unless one of the same message is being pressed. */
 export async function pressButton(

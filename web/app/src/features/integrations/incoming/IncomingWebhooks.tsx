@@ -3,59 +3,41 @@ import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
-import { IntegrationItem, IntegrationSection, LastUsed, useIntegrations } from "../IntegrationList";
+import { LastUsed } from "../IntegrationList";
+import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 
 /** The addresses at which programs write into the room, for who looks after it. */
 export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const webhooks = useIntegrations<Webhook>(useCallback(() => api.webhooks(roomId), [api, roomId]));
-  const [adding, setAdding] = useState(false);
+  const load = useCallback(() => api.webhooks(roomId), [api, roomId]);
   return (
-    <>
-      <IntegrationSection
-        title={t("webhooks.title")}
-        add={t("webhooks.make")}
-        integrations={webhooks}
-        onAdd={() => setAdding(true)}
-      >
-        {({ webhookId, name, calls, usedAt }) => (
-          <IntegrationItem
-            key={webhookId}
-            name={name}
-            removeLabel={t("webhooks.end")}
-            onRemove={() => webhooks.change(() => api.endWebhook(roomId, webhookId))}
-          >
-            {calls !== undefined && (
-              <p translate="no" className="text-fine wrap-anywhere text-ink-faint">
-                {new URL(calls).host}
-              </p>
-            )}
-            <LastUsed at={usedAt} />
-          </IntegrationItem>
-        )}
-      </IntegrationSection>
-      {adding && (
-        <AddWebhookDialog
-          roomId={roomId}
-          onAdded={webhooks.added}
-          onClose={() => setAdding(false)}
-        />
+    <WebhookSection
+      roomId={roomId}
+      title={t("webhooks.title")}
+      addLabel={t("webhooks.make")}
+      load={load}
+      remove={({ webhookId }) => api.endWebhook(roomId, webhookId)}
+      idOf={({ webhookId }) => webhookId}
+      nameOf={({ name }) => name}
+      AddDialog={AddWebhookDialog}
+    >
+      {({ calls, usedAt }) => (
+        <>
+          {calls !== undefined && (
+            <p translate="no" className="text-fine wrap-anywhere text-ink-faint">
+              {new URL(calls).host}
+            </p>
+          )}
+          <LastUsed at={usedAt} />
+        </>
       )}
-    </>
+    </WebhookSection>
   );
 }
 
 /** Asks who will write, and shows the address once. */
-function AddWebhookDialog({
-  roomId,
-  onAdded,
-  onClose,
-}: {
-  readonly roomId: string;
-  readonly onAdded: (webhook: Webhook) => void;
-  readonly onClose: () => void;
-}) {
+function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<Webhook>) {
   const t = useT();
   const { api } = useChat().client;
   const [name, setName] = useState("");

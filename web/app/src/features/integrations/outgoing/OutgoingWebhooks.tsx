@@ -4,54 +4,40 @@ import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
 import { IntegrationDialog, UrlField } from "../IntegrationDialog";
-import { IntegrationItem, IntegrationSection, useIntegrations } from "../IntegrationList";
+import { useIntegrations } from "../IntegrationList";
+import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 
 /** The programs that hear what is said in the room, for who looks after it. */
 export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const webhooks = useIntegrations<Listener>(
-    useCallback(() => api.listeners(roomId), [api, roomId]),
-  );
-  const [adding, setAdding] = useState(false);
+  const load = useCallback(() => api.listeners(roomId), [api, roomId]);
   return (
-    <>
-      <IntegrationSection
-        title={t("listeners.title")}
-        add={t("listeners.add")}
-        integrations={webhooks}
-        onAdd={() => setAdding(true)}
-      >
-        {(webhook) => (
-          <IntegrationItem
-            key={webhook.listenerId}
-            name={new URL(webhook.url).host}
-            removeLabel={t("webhooks.end")}
-            onRemove={() => webhooks.change(() => api.removeListener(roomId, webhook.listenerId))}
-          >
-            <DeliveryFailures
+    <WebhookSection
+      roomId={roomId}
+      title={t("listeners.title")}
+      addLabel={t("listeners.add")}
+      load={load}
+      remove={({ listenerId }) => api.removeListener(roomId, listenerId)}
+      idOf={({ listenerId }) => listenerId}
+      nameOf={({ url }) => new URL(url).host}
+      AddDialog={AddWebhookDialog}
+    >
+      {(webhook, change) => (
+        <>
+          <DeliveryFailures
+            webhook={webhook}
+            onRetry={() => change(() => api.tellAgain(roomId, webhook.listenerId))}
+          />
+          {webhook.paused !== undefined && (
+            <Paused
               webhook={webhook}
-              onRetry={() => webhooks.change(() => api.tellAgain(roomId, webhook.listenerId))}
+              onConfirm={() => change(() => api.confirmListener(roomId, webhook.listenerId))}
             />
-            {webhook.paused !== undefined && (
-              <Paused
-                webhook={webhook}
-                onConfirm={() =>
-                  webhooks.change(() => api.confirmListener(roomId, webhook.listenerId))
-                }
-              />
-            )}
-          </IntegrationItem>
-        )}
-      </IntegrationSection>
-      {adding && (
-        <AddWebhookDialog
-          roomId={roomId}
-          onAdded={webhooks.added}
-          onClose={() => setAdding(false)}
-        />
+          )}
+        </>
       )}
-    </>
+    </WebhookSection>
   );
 }
 
@@ -127,15 +113,7 @@ function DeliveryFailures({
 }
 
 /** Asks for an address, and shows the secret once. */
-function AddWebhookDialog({
-  roomId,
-  onAdded,
-  onClose,
-}: {
-  readonly roomId: string;
-  readonly onAdded: (webhook: Listener) => void;
-  readonly onClose: () => void;
-}) {
+function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<Listener>) {
   const t = useT();
   const { api } = useChat().client;
   const [url, setUrl] = useState("");

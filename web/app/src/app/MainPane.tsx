@@ -1,0 +1,83 @@
+import { Suspense } from "react";
+import type { Width } from "../browser/page";
+import type { Route } from "../browser/router";
+import { OnboardingLink } from "../features/invitations/OnboardingLink";
+import { Pins } from "../features/messages/Pins";
+import { dismissNotifications } from "../features/notifications/push";
+import { RoomItem } from "../features/rooms/RoomItem";
+import { Welcome } from "../features/rooms/Welcome";
+import { SearchPage } from "../features/search/SearchPage";
+import { RoomPage } from "../features/timeline/Conversation";
+import { useT } from "../i18n/i18n";
+import { lazyComponent } from "../ui/lazy";
+import { MESSAGE_SLOTS, plainEmojiSlot, Tools } from "./messageSlots";
+
+// What is not needed for a talk comes when it is asked for.
+const UserDirectoryPage = lazyComponent(() => import("../features/users/UserDirectoryPage"));
+const UserListActions = lazyComponent(() => import("./UserListActions"));
+const MaintenanceSummary = lazyComponent(
+  () => import("../features/admin/operations/MaintenanceSummary"),
+);
+const AdminPage = lazyComponent(() => import("../features/admin/AdminPage"));
+const OnboardingPage = lazyComponent(() => import("../features/invitations/OnboardingPage"));
+const ForYouPage = lazyComponent(() => import("../features/mentions/ForYouPage"));
+const ThreadList = lazyComponent(() => import("../features/threads/ThreadList"));
+const SavedPage = lazyComponent(() => import("../features/saved/SavedPage"));
+const SharePage = lazyComponent(() => import("../features/rooms/SharePage"));
+const SettingsPage = lazyComponent(() => import("../features/settings/SettingsPage"));
+const NotificationSettings = lazyComponent(
+  () => import("../features/notifications/NotificationSettings"),
+);
+
+const onSeen = (roomId: string) => void dismissNotifications(roomId);
+
+export function MainPane({ route, width }: { readonly route: Route; readonly width: Width }) {
+  const t = useT();
+  switch (route.page) {
+    case "room":
+      return (
+        <RoomPage
+          roomId={route.roomId}
+          seq={route.panel === undefined ? route.seq : undefined}
+          onSeen={onSeen}
+          messageSlots={MESSAGE_SLOTS}
+          Header={Pins}
+          Tools={Tools}
+        />
+      );
+    case "search":
+      return <SearchPage Room={RoomItem} />;
+    case "people":
+      return <UserDirectoryPage actionsSlot={<UserListActions />} />;
+    case "manage":
+      return (
+        <AdminPage
+          actionsSlot={<UserListActions isManaging />}
+          maintenanceSlot={
+            <Suspense>
+              <MaintenanceSummary />
+            </Suspense>
+          }
+        />
+      );
+    case "foryou":
+      return <ForYouPage threadsSlot={<ThreadList />} />;
+    case "later":
+      return <SavedPage />;
+    case "start":
+      return <OnboardingPage />;
+    case "settings":
+      return (
+        <SettingsPage notificationsSlot={<NotificationSettings />} emojiSlot={plainEmojiSlot} />
+      );
+    case "share":
+      return <SharePage />;
+    default:
+      return (
+        <main id="main" tabIndex={-1} className="flex flex-1 overflow-y-auto outline-none">
+          <h1 className="sr-only">{t("app.name")}</h1>
+          {width !== "narrow" && <Welcome onlyUserSlot={<OnboardingLink />} />}
+        </main>
+      );
+  }
+}

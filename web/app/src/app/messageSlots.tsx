@@ -1,0 +1,104 @@
+import { type ComponentProps, Suspense } from "react";
+import { Editable, loadRecovery } from "../features/composer/editor/Recoverable";
+import { pressedMessages } from "../features/integrations/bots/pressedMessages";
+import { MessageText } from "../features/messages/MessageText";
+import { QuickReplies } from "../features/messages/QuickReplies";
+import { Reactions } from "../features/messages/Reactions";
+import type { MessageSlots, RoomSlotProps } from "../features/timeline/slots";
+import { Loading } from "../ui/Loading";
+import { lazyComponent } from "../ui/lazy";
+
+const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
+const ThreadLabel = lazyComponent(() => import("../features/threads/ThreadLabel"));
+const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"));
+const MessageButtons = lazyComponent(() => import("../features/integrations/bots/MessageButtons"));
+const MessageTools = lazyComponent(() =>
+  // Preloads the editor, so that it works after the user goes offline.
+  import("../features/messages/MessageTools").finally(() => void loadRecovery().catch(() => null)),
+);
+const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"));
+
+type FooterProps = ComponentProps<MessageSlots["Footer"]>;
+
+function ReplyFooter({ message, awaitsReply }: FooterProps) {
+  return (
+    <>
+      <Suspense fallback={BUTTONS_PLACEHOLDER}>
+        {(message.buttons || pressedMessages.has(message.messageId)) && (
+          <MessageButtons message={message} />
+        )}
+      </Suspense>
+      <Reactions message={message} />
+      {awaitsReply && !message.buttons && <QuickReplies message={message} />}
+    </>
+  );
+}
+
+function Footer(props: FooterProps) {
+  const { message } = props;
+  return (
+    <>
+      <ReplyFooter {...props} />
+      <Suspense fallback={LINE_PLACEHOLDER}>
+        {message.replies && <ThreadSummary message={message} />}
+      </Suspense>
+    </>
+  );
+}
+
+/** As high as what comes in its place. */
+const LINE_PLACEHOLDER = <span className="block h-6.5" />;
+const BUTTONS_PLACEHOLDER = <span className="block h-12 md:h-9.5" />;
+
+function Quote(props: { readonly roomId: string; readonly seq: number }) {
+  return (
+    <Suspense fallback={LINE_PLACEHOLDER}>
+      <QuoteLine {...props} />
+    </Suspense>
+  );
+}
+
+function Thread(props: { readonly roomId: string; readonly rootSeq: number }) {
+  return (
+    <Suspense fallback={LINE_PLACEHOLDER}>
+      <ThreadLabel {...props} />
+    </Suspense>
+  );
+}
+
+function Text(props: ComponentProps<MessageSlots["Text"]>) {
+  return (
+    <Editable message={props.message}>
+      <MessageText {...props} />
+    </Editable>
+  );
+}
+
+export const MESSAGE_SLOTS: MessageSlots = { Text, Footer, Quote, Thread };
+/** In a thread it goes without saying what it is. */
+export const REPLY_SLOTS: MessageSlots = {
+  ...MESSAGE_SLOTS,
+  Footer: ReplyFooter,
+  Thread: () => null,
+};
+
+const emojiSlot = (onChoose: (emoji: string) => void) => (
+  <Suspense fallback={<Loading />}>
+    <EmojiPicker wordless onChoose={onChoose} />
+  </Suspense>
+);
+
+/** For where other programs read the emoji too, which know none of the server's own. */
+export const plainEmojiSlot = (onChoose: (emoji: string) => void) => (
+  <Suspense fallback={<Loading />}>
+    <EmojiPicker wordless plain onChoose={onChoose} />
+  </Suspense>
+);
+
+export function Tools(props: RoomSlotProps) {
+  return (
+    <Suspense>
+      <MessageTools {...props} emojiSlot={emojiSlot} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,52 @@
+import { useEffect } from "react";
+import { navigate, type Route } from "../browser/router";
+import { focusPage } from "../ui/focus";
+import { onShortcuts } from "../ui/shortcuts";
+
+/** The list, the messages, where one writes, the panel: where F6 stops, or else where that is not. */
+const REGIONS = [
+  ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
+  ["#main [role=log]", "#main:not(:has([role=log]))"],
+  ["#main textarea"],
+  ["[data-part=panel] textarea", "[data-part=panel] button"],
+];
+
+/** Those that are on the page, from left to right. */
+function visibleRegions(): readonly HTMLElement[] {
+  return REGIONS.flatMap((selectors) => {
+    const found = selectors.flatMap((selector) => [
+      ...document.querySelectorAll<HTMLElement>(selector),
+    ]);
+    return found.find((item) => item.checkVisibility()) ?? [];
+  });
+}
+
+/** Puts the focus on the next part of the page, or the one before. */
+function focusRegion(step: 1 | -1): void {
+  const parts = visibleRegions();
+  const active = document.activeElement;
+  const at = parts.findLastIndex(
+    (part) => part === active || part.closest("[data-part]")?.contains(active),
+  );
+  const next = at < 0 && step < 0 ? parts.length - 1 : at + step;
+  parts[(next + parts.length) % parts.length]?.focus();
+}
+
+export function usePageShortcuts(route: Route, showShortcuts: () => void): void {
+  useEffect(
+    () =>
+      onShortcuts({
+        nextPart: () => focusRegion(1),
+        previousPart: () => focusRegion(-1),
+        shortcuts: showShortcuts,
+        close: () => {
+          if (route.page === "room" && route.panel !== undefined) {
+            navigate({ page: "room", roomId: route.roomId }, "up");
+          } else {
+            focusPage();
+          }
+        },
+      }),
+    [route, showShortcuts],
+  );
+}

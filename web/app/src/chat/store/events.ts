@@ -1,0 +1,151 @@
+import type { KodamaClient, Message, RoomChange } from "@kodama/client";
+import { currentTranslator } from "../../i18n/i18n";
+import { describeRejection, reportUnhandled } from "../../requests/errors";
+import { assignDistinctHues } from "../../ui/userColor";
+import { withMemberRead } from "./members";
+import type { Membership } from "./membership";
+import type { RoomList } from "./roomList";
+import { withRoomChange } from "./rooms";
+import type { ChatStore } from "./store";
+import { withTyping } from "./typing";
+import type { UserCache } from "./users";
+
+/** The protocol's limit of `watch_presence`. */
+const MAX_WATCHED_USERS = 1_000;
+
+interface EventContext {
+  readonly client: KodamaClient;
+  readonly store: ChatStore;
+  readonly rooms: RoomList;
+  readonly members: Membership;
+  readonly users: UserCache;
+  notify(text: string): void;
+}
+
+/**
+ * Applies connection, room, member, typing and presence events to the store. Returns the functions that
+ * unsubscribe.
+ */
+export function applyEvents(chat: EventContext): (() => void)[] {
+  const { client, store } = chat;
+  const selfId = client.userId;
+  let watched = "";
+
+  /** After each connect: what may have been missed is read again. */
+  function catchUp(): void {
+    chat.members.catchUp();
+    chat.users.catchUp();
+  }
+
+  function onMessage({ roomId, userId }: Message): void {
+    chat.members.ensureMember(roomId, userId);
+    store.setState((state) => ({
+      typing: withTyping(state.typing, { roomId, userId, isTyping: false }, selfId),
+    }));
+  }
+
+  function onRoomChange(change: RoomChange): void {
+    const t = currentTranslator();
+    const before = store.getState().rooms.get(change.roomId);
+    store.setState((state) => ({ rooms: withRoomChange(state.rooms, change, selfId) }));
+    switch (change.change) {
+      case "added":
+      case "updated":
+        store.setState((state) => {
+          const missing = new Set(state.missingRooms);
+          return missing.delete(change.roomId) ? { missingRooms: missing } : {};
+        });
+        void chat.rooms.loadOne(change.roomId);
+        if (store.getState().members.has(change.roomId)) {
+          void chat.members.load(change.roomId);
+        }
+        return;
+      case "removed":
+      case "deleted":
+        if (before && !chat.rooms.isLeaving(change.roomId)) {
+          const name = before.name ?? before.peer?.displayName ?? t("room.unnamed");
+          chat.notify(t(change.change === "removed" ? "room.removed" : "room.deleted", { name }));
+        }
+        store.setState((state) => {
+          const members = new Map(state.members);
+          return members.delete(change.roomId) ? { members } : {};
+        });
+    }
+  }
+
+  /** Those whose dots are on the screen or may soon be: direct partners, then known members. */
+  function watchPresence(): void {
+    const { rooms, members } = store.getState();
+    const userIds = new Set<string>();
+    for (const room of rooms.values()) {
+      if (room.peer) {
+        userIds.add(room.peer.userId);
+      }
+    }
+    for (const list of members.values()) {
+      for (const userId of list.byId.keys()) {
+        userIds.add(userId);
+      }
+    }
+    userIds.delete(selfId);
+    const ids = [...userIds].slice(0, MAX_WATCHED_USERS);
+    const key = ids.join();
+    if (key !== watched) {
+      watched = key;
+      client.watchPresence(ids);
+    }
+  }
+
+  return [
+    client.connection.subscribe(() => {
+      const connection = client.connection.get();
+      store.setState((state) => ({
+        connection,
+        wasOnline: state.wasOnline || connection.status === "online",
+      }));
+    }),
+    client.on("welcome", (welcome) => {
+      store.setState({ maxContent: welcome.maxContent });
+      catchUp();
+    }),
+    client.on("message", (message) => onMessage(message)),
+    client.on("refused", (change) => chat.notify(describeRejection(change, currentTranslator()))),
+    client.on("read", (mark) => {
+      chat.members.ensureMember(mark.roomId, mark.userId);
+      store.setState((state) => {
+        const list = state.members.get(mark.roomId);
+        const next = list && withMemberRead(list, mark);
+        return next === undefined || next === list
+          ? {}
+          : { members: new Map(state.members).set(mark.roomId, next) };
+      });
+    }),
+    client.on("typing", (signal) => {
+      store.setState((state) => ({ typing: withTyping(state.typing, signal, selfId) }));
+      if (signal.isTyping) {
+        chat.users.request(signal.userId);
+      }
+    }),
+    client.on("presence", (presence) => {
+      store.setState((state) => ({
+        presence: new Map(state.presence).set(presence.userId, presence),
+      }));
+    }),
+    client.on("people", (users) => {
+      // An unknown user is fetched when shown, and from then on again after each reconnect.
+      chat.users.update(users.filter(({ userId }) => store.getState().users.has(userId)));
+    }),
+    client.on("room", (change) => onRoomChange(change)),
+    client.on("error", reportUnhandled),
+    store.subscribe((state, before) => {
+      if (state.rooms !== before.rooms || state.members !== before.members) {
+        watchPresence();
+      }
+      for (const [roomId, { byId }] of state.members === before.members ? [] : state.members) {
+        if (byId.size !== before.members.get(roomId)?.byId.size) {
+          assignDistinctHues(byId.keys(), state.users.keys());
+        }
+      }
+    }),
+  ];
+}

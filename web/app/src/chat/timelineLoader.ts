@@ -1,0 +1,95 @@
+import type { KodamaClient, Message, Timeline } from "@kodama/client";
+import type { RoomList } from "./store/roomList";
+import type { ChatStore } from "./store/store";
+
+/** Opens room timelines. Preloads a room's messages in parallel with the room itself. */
+export class TimelineLoader {
+  readonly #client: KodamaClient;
+  readonly #store: ChatStore;
+  readonly #rooms: RoomList;
+  /** The one that was opened last. */
+  #timeline: Timeline | null = null;
+  /** Of a room that is being looked for, and where it will be opened; undefined at its end. */
+  #preloaded: { readonly timeline: Timeline; readonly from: number | undefined } | undefined;
+  #preloading: { readonly roomId: string; readonly done: Promise<void> } | undefined;
+
+  constructor(client: KodamaClient, store: ChatStore, rooms: RoomList) {
+    this.#client = client;
+    this.#store = store;
+    this.#rooms = rooms;
+  }
+
+  /** Returns the room and the messages of the timeline that was opened last, or null. */
+  current() {
+    const open = this.#timeline;
+    return open && { roomId: open.roomId, view: open.get() };
+  }
+
+  /**
+   * Reads a room that somebody wants to see, and at the same time the messages with which it opens: its
+   * newest, unless one is wanted or something is unread.
+   */
+  async preload(roomId: string, targetSeq?: number): Promise<void> {
+    if (this.#preloading?.roomId === roomId) {
+      await this.#preloading.done;
+      const { rooms, missingRooms } = this.#store.getState();
+      if (rooms.has(roomId) || missingRooms.has(roomId)) {
+        return;
+      }
+    }
+    const preloading = { roomId, done: this.#preload(roomId, targetSeq) };
+    this.#preloading = preloading;
+    await preloading.done;
+    if (this.#preloading === preloading) {
+      this.#preloading = undefined;
+    }
+  }
+
+  async #preload(roomId: string, targetSeq: number | undefined): Promise<void> {
+    const preloaded = this.#preloadTimeline(roomId, targetSeq);
+    await this.#rooms.loadOne(roomId);
+    if (this.#preloaded !== preloaded) {
+      return;
+    }
+    const role = this.#store.getState().rooms.get(roomId)?.role ?? null;
+    const from = this.#startSeqOf(roomId, targetSeq);
+    if (role === null) {
+      this.#preloaded = undefined;
+      preloaded.timeline.close();
+    } else if (from !== preloaded.from) {
+      this.#preloadTimeline(roomId, from);
+    }
+  }
+
+  #preloadTimeline(roomId: string, from: number | undefined) {
+    this.#preloaded?.timeline.close();
+    this.#preloaded = { timeline: this.#client.timeline(roomId, from), from };
+    return this.#preloaded;
+  }
+
+  #startSeqOf(roomId: string, targetSeq: number | undefined): number | undefined {
+    const room = this.#store.getState().rooms.get(roomId);
+    return targetSeq ?? (room && room.unread > 0 ? room.readSeq + 1 : undefined);
+  }
+
+  /** A room as it is read: around a message that is wanted, from the first unread one on, or at its end. */
+  open(roomId: string, targetSeq?: number): Timeline {
+    const from = this.#startSeqOf(roomId, targetSeq);
+    const preloaded = this.#preloaded;
+    this.#preloaded = undefined;
+    if (preloaded?.timeline.roomId === roomId && preloaded.from === from) {
+      this.#timeline = preloaded.timeline;
+    } else {
+      preloaded?.timeline.close();
+      this.#timeline = this.#client.timeline(roomId, from);
+    }
+    return this.#timeline;
+  }
+
+  /** A message of the room that is open. */
+  findMessage(roomId: string, seq: number): Message | undefined {
+    const messages = this.#timeline?.roomId === roomId ? this.#timeline.get().messages : [];
+    // There are no gaps.
+    return messages[seq - (messages[0]?.seq ?? 0)];
+  }
+}

@@ -1,0 +1,66 @@
+import { type ReactNode, useState } from "react";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { ErrorNotice } from "../../ui/Notice";
+import { IntegrationItem, type Integrations, useIntegrations } from "./IntegrationList";
+
+export interface AddWebhookProps<T> {
+  readonly roomId: string;
+  readonly onAdded: (webhook: T) => void;
+  readonly onClose: () => void;
+}
+
+interface WebhookSectionProps<T> {
+  readonly roomId: string;
+  readonly title: string;
+  readonly addLabel: string;
+  /** Lists the room's webhooks. Must be stable between renders. */
+  readonly load: () => Promise<readonly T[]>;
+  readonly remove: (webhook: T) => Promise<unknown>;
+  readonly idOf: (webhook: T) => string;
+  readonly nameOf: (webhook: T) => string;
+  readonly AddDialog: (props: AddWebhookProps<T>) => ReactNode;
+  /** Renders the details of a webhook. `change` runs a request and then reloads the list. */
+  readonly children: (webhook: T, change: Integrations<T>["change"]) => ReactNode;
+}
+
+/** Those of one kind that a room has, with a button to add another. */
+export function WebhookSection<T>({
+  roomId,
+  title,
+  addLabel,
+  load,
+  remove,
+  idOf,
+  nameOf,
+  AddDialog,
+  children,
+}: WebhookSectionProps<T>) {
+  const t = useT();
+  const { items, error, change, added } = useIntegrations(load);
+  const [adding, setAdding] = useState(false);
+  return items === undefined ? null : (
+    <>
+      <section aria-label={title} className="px-5 pt-3">
+        <h3 className="pb-1 text-sm font-bold">{title}</h3>
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        <ul>
+          {items.map((webhook) => (
+            <IntegrationItem
+              key={idOf(webhook)}
+              name={nameOf(webhook)}
+              removeLabel={t("webhooks.end")}
+              onRemove={() => change(() => remove(webhook))}
+            >
+              {children(webhook, change)}
+            </IntegrationItem>
+          ))}
+        </ul>
+        <Button size="small" onClick={() => setAdding(true)} className="mt-1">
+          {addLabel}
+        </Button>
+      </section>
+      {adding && <AddDialog roomId={roomId} onAdded={added} onClose={() => setAdding(false)} />}
+    </>
+  );
+}
