@@ -18,9 +18,9 @@ export function checkInitialTexts(): Plugin {
       root = config.root;
     },
     generateBundle(_options, bundle) {
-      const folder = join(root, "src/i18n/more");
-      const source = readdirSync(folder)
-        .filter((file) => file.endsWith(".en.ts"))
+      const folder = join(root, "src");
+      const source = readdirSync(folder, { recursive: true, encoding: "utf8" })
+        .filter((file) => file.endsWith("enLazy.ts"))
         .map((file) => readFileSync(join(folder, file), "utf8"))
         .join("\n");
       const lazyKeys = [...source.matchAll(/^ {2}"([\w.]+)":/gm)].map(([, key = ""]) => key);

@@ -36,6 +36,11 @@ export function shellPrecache(): Plugin {
       root = config.root;
     },
     generateBundle(_options, bundle) {
+      const names = Object.values(bundle).map((file) => file.type === "chunk" && file.name);
+      const missing = PRECACHED_CHUNKS.filter((name) => !names.includes(name));
+      if (missing.length > 0) {
+        this.error(`No chunk is named ${missing.join(", ")}. Update PRECACHED_CHUNKS.`);
+      }
       const shell = new Set(PUBLIC_FILES);
       const digest = createHash("sha256");
       const addWithImports = (fileName: string): void => {

@@ -1,22 +1,44 @@
-import { account } from "./more/account.en";
-import { admin } from "./more/admin.en";
-import { composer } from "./more/composer.en";
-import { files } from "./more/files.en";
-import { invitations } from "./more/invitations.en";
-import { messages } from "./more/messages.en";
-import { operations } from "./more/operations.en";
-import { rooms } from "./more/rooms.en";
-import { search } from "./more/search.en";
+import { texts as admin } from "../features/admin/texts/enLazy";
+import { texts as attachments } from "../features/attachments/texts/enLazy";
+import { texts as compliance } from "../features/compliance/texts/enLazy";
+import { texts as composer } from "../features/composer/texts/enLazy";
+import { texts as emoji } from "../features/emoji/texts/enLazy";
+import { texts as importexport } from "../features/importexport/texts/enLazy";
+import { texts as integrations } from "../features/integrations/texts/enLazy";
+import { texts as invitations } from "../features/invitations/texts/enLazy";
+import { texts as mcp } from "../features/mcp/texts/enLazy";
+import { texts as mentions } from "../features/mentions/texts/enLazy";
+import { texts as messages } from "../features/messages/texts/enLazy";
+import { texts as notifications } from "../features/notifications/texts/enLazy";
+import { texts as rooms } from "../features/rooms/texts/enLazy";
+import { texts as saved } from "../features/saved/texts/enLazy";
+import { texts as search } from "../features/search/texts/enLazy";
+import { texts as settings } from "../features/settings/texts/enLazy";
+import { texts as signin } from "../features/signin/texts/enLazy";
+import { texts as threads } from "../features/threads/texts/enLazy";
+import { texts as users } from "../features/users/texts/enLazy";
+import { texts as common } from "./texts/enLazy";
 
 /** The English texts of lazily loaded components. */
 export const enLazy = {
-  ...account,
   ...admin,
+  ...attachments,
+  ...common,
+  ...compliance,
   ...composer,
-  ...files,
+  ...emoji,
+  ...importexport,
+  ...integrations,
   ...invitations,
+  ...mcp,
+  ...mentions,
   ...messages,
-  ...operations,
+  ...notifications,
   ...rooms,
+  ...saved,
   ...search,
+  ...settings,
+  ...signin,
+  ...threads,
+  ...users,
 } as const;

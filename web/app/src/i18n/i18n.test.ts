@@ -21,6 +21,15 @@ describe("the dictionaries", () => {
     expect(Object.keys(first).filter((key) => key in enLazy)).toEqual([]);
   });
 
+  it("include each feature's texts, and no key twice", () => {
+    const modules = import.meta.glob<object>("../**/texts/en*.ts", {
+      eager: true,
+      import: "texts",
+    });
+    const keys = Object.values(modules).flatMap((texts) => Object.keys(texts));
+    expect(keys.sort()).toEqual(Object.keys(en).sort());
+  });
+
   it("shouldFillInTheSameNames", () => {
     for (const [key, entry] of Object.entries(en)) {
       expect(marks(ja[key as keyof typeof ja]), key).toEqual(marks(entry));

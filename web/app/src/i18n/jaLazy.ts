@@ -1,23 +1,45 @@
+import { texts as admin } from "../features/admin/texts/jaLazy";
+import { texts as attachments } from "../features/attachments/texts/jaLazy";
+import { texts as compliance } from "../features/compliance/texts/jaLazy";
+import { texts as composer } from "../features/composer/texts/jaLazy";
+import { texts as emoji } from "../features/emoji/texts/jaLazy";
+import { texts as importexport } from "../features/importexport/texts/jaLazy";
+import { texts as integrations } from "../features/integrations/texts/jaLazy";
+import { texts as invitations } from "../features/invitations/texts/jaLazy";
+import { texts as mcp } from "../features/mcp/texts/jaLazy";
+import { texts as mentions } from "../features/mentions/texts/jaLazy";
+import { texts as messages } from "../features/messages/texts/jaLazy";
+import { texts as notifications } from "../features/notifications/texts/jaLazy";
+import { texts as rooms } from "../features/rooms/texts/jaLazy";
+import { texts as saved } from "../features/saved/texts/jaLazy";
+import { texts as search } from "../features/search/texts/jaLazy";
+import { texts as settings } from "../features/settings/texts/jaLazy";
+import { texts as signin } from "../features/signin/texts/jaLazy";
+import { texts as threads } from "../features/threads/texts/jaLazy";
+import { texts as users } from "../features/users/texts/jaLazy";
 import type { LazyTexts } from "./dictionary";
-import { account } from "./more/account.ja";
-import { admin } from "./more/admin.ja";
-import { composer } from "./more/composer.ja";
-import { files } from "./more/files.ja";
-import { invitations } from "./more/invitations.ja";
-import { messages } from "./more/messages.ja";
-import { operations } from "./more/operations.ja";
-import { rooms } from "./more/rooms.ja";
-import { search } from "./more/search.ja";
+import { texts as common } from "./texts/jaLazy";
 
 /** The Japanese texts of lazily loaded components. */
 export const jaLazy: LazyTexts = {
-  ...account,
   ...admin,
+  ...attachments,
+  ...common,
+  ...compliance,
   ...composer,
-  ...files,
+  ...emoji,
+  ...importexport,
+  ...integrations,
   ...invitations,
+  ...mcp,
+  ...mentions,
   ...messages,
-  ...operations,
+  ...notifications,
   ...rooms,
+  ...saved,
   ...search,
+  ...settings,
+  ...signin,
+  ...threads,
+  ...users,
 };

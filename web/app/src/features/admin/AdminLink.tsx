@@ -12,7 +12,7 @@ export function AdminLink() {
         to={{ page: "manage" }}
         className="inline-flex min-h-10 items-center rounded-lg px-3 font-semibold text-ink-soft hover:bg-hover hover:text-ink md:min-h-9"
       >
-        {t("manage.open")}
+        {t("admin.open")}
       </Link>
     )
   );

@@ -31,20 +31,20 @@ export default function AdminPage({
   const isNarrow = useWidth() === "narrow";
   if (!isAdmin) {
     return (
-      <Page title={t("manage.title")}>
+      <Page title={t("admin.title")}>
         <Empty title={t("ops.forbidden")} />
       </Page>
     );
   }
   return (
-    <Page title={t(isNarrow ? "manage.open" : "manage.title")} actionsSlot={actionsSlot}>
+    <Page title={t(isNarrow ? "admin.open" : "admin.title")} actionsSlot={actionsSlot}>
       <SegmentedControl<Tab>
         compact
-        label={t("manage.part")}
+        label={t("admin.part")}
         value={part}
         options={[
-          { value: "people", label: t("foot.people") },
-          { value: "rooms", label: t("kept.title") },
+          { value: "people", label: t("footer.people") },
+          { value: "rooms", label: t("adminRooms.title") },
           { value: "settings", label: t("settings.title") },
           { value: "log", label: t("audit.title") },
         ]}

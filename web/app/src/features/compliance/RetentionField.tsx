@@ -31,7 +31,7 @@ export function RetentionField({
   const id = useId();
   const [requested, setRequested] = useState<{ readonly days: number | undefined }>();
   const say = (some: number) =>
-    some === FOREVER ? t("keep.forever") : formatRetention(some, language);
+    some === FOREVER ? t("retention.forever") : formatRetention(some, language);
   const held = (some: number | undefined) => some ?? serverDays ?? FOREVER;
   const choose = (value: string) => {
     const next = value === SERVER_DEFAULT ? undefined : Number(value);
@@ -48,8 +48,8 @@ export function RetentionField({
       label={label}
       hint={
         backupDays === undefined
-          ? t("keep.hint")
-          : t("keep.hint.backups", { time: formatRetention(backupDays, language) })
+          ? t("retention.hint")
+          : t("retention.hint.backups", { time: formatRetention(backupDays, language) })
       }
     >
       <select
@@ -59,7 +59,7 @@ export function RetentionField({
         className="h-10 max-w-full rounded-lg border border-edge bg-raise px-2 md:h-9"
       >
         {serverDays !== undefined && (
-          <option value={SERVER_DEFAULT}>{t("keep.server", { time: say(serverDays) })}</option>
+          <option value={SERVER_DEFAULT}>{t("retention.server", { time: say(serverDays) })}</option>
         )}
         {choices
           .sort((a, b) => a - b)
@@ -71,9 +71,9 @@ export function RetentionField({
       </select>
       {requested !== undefined && (
         <ConfirmDialog
-          title={t("keep.sure.title")}
-          hint={t("keep.sure.hint", { time: say(held(requested.days)) })}
-          action={t("keep.sure")}
+          title={t("retention.sure.title")}
+          hint={t("retention.sure.hint", { time: say(held(requested.days)) })}
+          action={t("retention.sure")}
           onClose={() => setRequested(undefined)}
           onConfirm={() => onChange(requested.days)}
         />

@@ -23,7 +23,7 @@ export function RoomArchiveButton({ room }: { readonly room: Room }) {
           )
         }
       >
-        {t("manage.save")}
+        {t("admin.save")}
       </Button>
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
     </div>

@@ -25,7 +25,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
   if (!held.mayChange) {
     return held.retentionDays === 0 ? null : (
       <p className="phrases px-5 pt-3 text-fine text-ink-faint">
-        {t("keep.told", { time: formatRetention(held.retentionDays, language) })}
+        {t("retention.summary", { time: formatRetention(held.retentionDays, language) })}
       </p>
     );
   }
@@ -33,7 +33,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
     <div className="px-5 pt-3">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
       <RetentionField
-        label={t("keep.label")}
+        label={t("retention.label")}
         days={held.own ? held.retentionDays : undefined}
         serverDays={held.serverRetentionDays}
         onChange={(days) =>

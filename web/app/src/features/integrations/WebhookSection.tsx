@@ -49,7 +49,7 @@ export function WebhookSection<T>({
             <IntegrationItem
               key={idOf(webhook)}
               name={nameOf(webhook)}
-              removeLabel={t("webhooks.end")}
+              removeLabel={t("webhooks.delete")}
               onRemove={() => change(() => remove(webhook))}
             >
               {children(webhook, change)}

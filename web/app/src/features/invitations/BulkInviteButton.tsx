@@ -15,7 +15,7 @@ export function BulkInviteButton() {
     isAdmin && (
       <>
         <Button kind="quiet" onClick={() => setOpen(true)}>
-          {t("list.open")}
+          {t("bulkInvite.open")}
         </Button>
         <Suspense>{open && <BulkInviteDialog onClose={() => setOpen(false)} />}</Suspense>
       </>

@@ -52,15 +52,15 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
     <Dialog
       open
       onClose={onClose}
-      title={t(finished ? "list.done" : "list.title")}
-      hint={finished ? undefined : t("list.hint")}
+      title={t(finished ? "bulkInvite.done" : "bulkInvite.title")}
+      hint={finished ? undefined : t("bulkInvite.hint")}
     >
       <DialogBody>
         {done.size === 0 && (
           <input
             type="file"
             accept=".csv,.txt,.tsv,text/csv,text/plain"
-            aria-label={t("list.file")}
+            aria-label={t("bulkInvite.file")}
             onChange={(event) => {
               const [chosen] = event.target.files ?? [];
               if (chosen) {
@@ -73,7 +73,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
         {working.error !== null && <ErrorNotice>{working.error}</ErrorNotice>}
         {preview && file && done.size === 0 && (
           <label className="flex items-center gap-3 py-2 text-sm">
-            <span className="phrases flex-1">{t("list.encoding")}</span>
+            <span className="phrases flex-1">{t("bulkInvite.encoding")}</span>
             <select
               value={preview.encoding}
               onChange={(event) => read(file, event.target.value as ListEncoding)}
@@ -91,16 +91,16 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
         {preview && done.size === 0 && <RoomPicker chosen={roomIds} onChange={setRoomIds} />}
         {manualInvitations.length > 0 && (
           <div className="mt-3 space-y-2">
-            <p className="phrases">{t("list.handed", { count: manualInvitations.length })}</p>
+            <p className="phrases">{t("bulkInvite.handed", { count: manualInvitations.length })}</p>
             <Button
               onClick={() =>
                 downloadCsv("kodama-invitations.csv", [
-                  [t("list.name"), t("list.email"), t("invite.link")],
+                  [t("bulkInvite.name"), t("bulkInvite.email"), t("invite.link")],
                   ...manualInvitations.map((handed) => [handed.name, handed.email, handed.url]),
                 ])
               }
             >
-              {t("list.save")}
+              {t("bulkInvite.save")}
             </Button>
           </div>
         )}
@@ -109,7 +109,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
         <Button onClick={onClose}>{t(done.size > 0 ? "app.close" : "app.cancel")}</Button>
         {left.length > 0 && (
           <Button kind="primary" busy={working.busy} onClick={go}>
-            {t("list.invite", { count: left.length })}
+            {t("bulkInvite.invite", { count: left.length })}
           </Button>
         )}
       </DialogActions>
@@ -144,9 +144,9 @@ function UserRows({
             {t(
               person.leftOut === undefined
                 ? done.has(person)
-                  ? "list.invited"
-                  : "list.will"
-                : `list.out.${person.leftOut}`,
+                  ? "bulkInvite.invited"
+                  : "bulkInvite.will"
+                : `bulkInvite.out.${person.leftOut}`,
             )}
           </span>
         </li>

@@ -29,7 +29,7 @@ export default function FirstInvitation({
   const make = useCallback(
     () =>
       void run(async () => {
-        const name = t("start.room");
+        const name = t("onboarding.room");
         // There is one already where an earlier try got that far.
         const { rooms } = await api.rooms();
         const { roomId } =
@@ -67,7 +67,7 @@ export default function FirstInvitation({
       </div>
       <InvitationLink invitation={created.invitation} />
       <Button kind="primary" onClick={() => onDone(created.roomId)} className="w-full md:min-h-11">
-        {t("start.toRoom")}
+        {t("onboarding.toRoom")}
       </Button>
     </div>
   );

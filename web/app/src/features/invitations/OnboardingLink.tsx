@@ -9,7 +9,7 @@ export function OnboardingLink() {
       to={{ page: "start" }}
       className="inline-flex min-h-11 items-center rounded-lg bg-accent px-5 font-semibold text-accent-ink hover:bg-accent-hover"
     >
-      {t("start.open")}
+      {t("onboarding.open")}
     </Link>
   );
 }

@@ -29,7 +29,7 @@ export default function OnboardingPage() {
     api.admin.settings().then(setSettings, setFailure);
   }, [api]);
   return (
-    <Page title={t(answered ? "invite.send" : "start.title")}>
+    <Page title={t(answered ? "invite.send" : "onboarding.title")}>
       {failure !== undefined && <ErrorNotice>{describeError(failure, t)}</ErrorNotice>}
       {answered ? (
         <FirstInvitation
@@ -83,17 +83,17 @@ function OnboardingForm({
     <form onSubmit={submit} noValidate className="max-w-md space-y-6 pt-2">
       {asksName && (
         <Field
-          label={t("start.name")}
+          label={t("onboarding.name")}
           value={name}
           onChange={(event) => setName(event.target.value)}
           autoComplete="organization"
-          hint={t("start.name.hint")}
+          hint={t("onboarding.name.hint")}
           error={tried ? problem : undefined}
         />
       )}
       {asksRegistration && (
         <fieldset>
-          <legend className="mb-1.5 font-semibold">{t("start.who")}</legend>
+          <legend className="mb-1.5 font-semibold">{t("onboarding.who")}</legend>
           {(["invite", "open"] as const).map((value) => (
             <label key={value} className="flex min-h-11 items-center gap-3">
               <input
@@ -103,14 +103,14 @@ function OnboardingForm({
                 onChange={() => setRegistration(value)}
                 className="size-4.5 shrink-0 accent-ink"
               />
-              <span>{t(`start.who.${value}`)}</span>
+              <span>{t(`onboarding.who.${value}`)}</span>
             </label>
           ))}
         </fieldset>
       )}
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
       <Button kind="primary" type="submit" busy={saving.busy}>
-        {t("start.invite")}
+        {t("onboarding.invite")}
       </Button>
     </form>
   );

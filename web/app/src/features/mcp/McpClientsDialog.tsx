@@ -15,15 +15,15 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
   const add = async () => {
     const { url, token } = await api.addAssistant(name.trim());
     return [
-      { label: t("assistants.url"), value: url },
-      { label: t("assistants.token"), hint: t("assistants.token.hint"), value: token },
+      { label: t("mcp.url"), value: url },
+      { label: t("mcp.token"), hint: t("mcp.token.hint"), value: token },
     ];
   };
   return (
     <IntegrationDialog
-      title={t("assistants.title")}
-      hint={t("assistants.hint")}
-      add={t("assistants.add")}
+      title={t("mcp.title")}
+      hint={t("mcp.hint")}
+      add={t("mcp.add")}
       listSlot={
         <>
           {clients.error !== null && <ErrorNotice>{clients.error}</ErrorNotice>}
@@ -32,7 +32,7 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
               <IntegrationItem
                 key={assistantId}
                 name={name}
-                removeLabel={t("assistants.remove")}
+                removeLabel={t("mcp.remove")}
                 onRemove={() => clients.change(() => api.removeAssistant(assistantId))}
               >
                 <LastUsed at={usedAt} />
@@ -45,7 +45,7 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
       onAdd={add}
       onClose={onClose}
     >
-      <NameField label={t("assistants.name")} value={name} onChange={setName} />
+      <NameField label={t("mcp.name")} value={name} onChange={setName} />
     </IntegrationDialog>
   );
 }

@@ -58,7 +58,7 @@ export function MessageListItem({
           </time>
           {isNew && (
             <span className="size-2 shrink-0 self-center rounded-full bg-moss">
-              <span className="sr-only">{t("list.new")}</span>
+              <span className="sr-only">{t("bulkInvite.new")}</span>
             </span>
           )}
         </p>

@@ -40,9 +40,9 @@ export function RoomActionDialog({
     case "archive":
       return (
         <ConfirmDialog
-          title={t("manage.archive.title", { name })}
-          hint={t("manage.archive.hint")}
-          action={t("manage.archive")}
+          title={t("admin.archive.title", { name })}
+          hint={t("admin.archive.hint")}
+          action={t("admin.archive")}
           onClose={onClose}
           onConfirm={() => chat.rooms.archive(room.roomId, true)}
         />
@@ -60,11 +60,11 @@ export function RoomActionDialog({
     case "leave":
       return (
         <ConfirmDialog
-          title={t("manage.leave.title", { name })}
+          title={t("admin.leave.title", { name })}
           hint={t(
-            room.roomType === "channel" ? "manage.leave.hint.channel" : "manage.leave.hint.group",
+            room.roomType === "channel" ? "admin.leave.hint.channel" : "admin.leave.hint.group",
           )}
-          action={t("manage.leave")}
+          action={t("admin.leave")}
           onClose={onClose}
           onConfirm={() => chat.rooms.leave(room.roomId).then(goHome)}
         />
@@ -72,9 +72,9 @@ export function RoomActionDialog({
     case "delete":
       return (
         <ConfirmDialog
-          title={t("manage.delete.title", { name })}
-          hint={t("manage.delete.hint")}
-          action={t("manage.delete")}
+          title={t("admin.delete.title", { name })}
+          hint={t("admin.delete.hint")}
+          action={t("admin.delete")}
           onClose={onClose}
           onConfirm={() => chat.rooms.delete(room.roomId).then(goHome)}
         />
@@ -83,7 +83,7 @@ export function RoomActionDialog({
       return (
         <ConfirmDialog
           title={t("members.remove.confirm", { name: change.member.displayName })}
-          hint={t("manage.remove.hint")}
+          hint={t("admin.remove.hint")}
           action={t("members.remove")}
           onClose={onClose}
           onConfirm={() => chat.members.remove(room.roomId, change.member.userId)}
@@ -105,7 +105,7 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
     }
   };
   return (
-    <Dialog open onClose={onClose} title={t("manage.rename.title", { name: useRoomTitle(room) })}>
+    <Dialog open onClose={onClose} title={t("admin.rename.title", { name: useRoomTitle(room) })}>
       <form onSubmit={(event) => void submit(event)}>
         <DialogBody>
           <Field

@@ -116,7 +116,7 @@ function Actions({
     <div className="flex flex-wrap gap-1 px-2.5 pt-3 pb-5">
       {canManage(room) && (
         <Button kind="quiet" onClick={() => onChoose({ kind: "rename" })} size="small">
-          {t("manage.rename")}
+          {t("admin.rename")}
         </Button>
       )}
       {room.role === "owner" && (
@@ -130,15 +130,15 @@ function Actions({
           }
           size="small"
         >
-          {t(room.archived ? "manage.restore" : "manage.archive")}
+          {t(room.archived ? "admin.restore" : "admin.archive")}
         </Button>
       )}
       <Button kind="quietDanger" onClick={() => onChoose({ kind: "leave" })} size="small">
-        {t("manage.leave")}
+        {t("admin.leave")}
       </Button>
       {room.role === "owner" && (
         <Button kind="quietDanger" onClick={() => onChoose({ kind: "delete" })} size="small">
-          {t("manage.delete")}
+          {t("admin.delete")}
         </Button>
       )}
       {archiving.error !== null && <ErrorNotice>{archiving.error}</ErrorNotice>}

@@ -59,7 +59,7 @@ export default function SettingsPage({
       </SettingGroup>
       <SettingGroup title={t("settings.account")}>
         <LinkRow onPress={() => setDialog("security")}>{t("security.title")}</LinkRow>
-        <LinkRow onPress={() => setDialog("assistants")}>{t("assistants.title")}</LinkRow>
+        <LinkRow onPress={() => setDialog("assistants")}>{t("mcp.title")}</LinkRow>
         {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
         {self.admin === true && (
           <LinkRow onPress={() => navigate({ page: "ops" })}>{t("sidebar.ops")}</LinkRow>

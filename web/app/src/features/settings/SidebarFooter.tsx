@@ -26,14 +26,14 @@ export function SidebarFooter({
   if (narrow) {
     return (
       <div className="-mx-2 flex border-t border-line px-1 pt-1 pb-[max(0.25rem,env(safe-area-inset-bottom))]">
-        <Tab to={{ page: "home" }} label={t("foot.chats")}>
+        <Tab to={{ page: "home" }} label={t("footer.chats")}>
           <MessagesSquare size={23} strokeWidth={1.75} aria-hidden="true" />
         </Tab>
         {tabsSlot}
-        <Tab to={{ page: "people" }} label={t("foot.people")}>
+        <Tab to={{ page: "people" }} label={t("footer.people")}>
           <UsersRound size={23} strokeWidth={1.75} aria-hidden="true" />
         </Tab>
-        <Tab to={{ page: "settings" }} label={t("foot.you")}>
+        <Tab to={{ page: "settings" }} label={t("footer.you")}>
           <Avatar id={self.userId} name={self.displayName} size="tiny" className="m-px scale-110" />
         </Tab>
       </div>
@@ -58,7 +58,7 @@ export function SidebarFooter({
       </Link>
       {!rail && (
         <>
-          <IconLink to={{ page: "people" }} label={t("foot.people")}>
+          <IconLink to={{ page: "people" }} label={t("footer.people")}>
             <UsersRound size={18} strokeWidth={1.75} aria-hidden="true" />
           </IconLink>
           <IconLink to={{ page: "settings" }} label={t("settings.title")}>

@@ -26,7 +26,7 @@ export default function ForgotPasswordPage({
             to={{ page: "home" }}
             className="font-semibold text-accent-text underline underline-offset-2"
           >
-            {t("forgotten.back")}
+            {t("forgotPassword.back")}
           </Link>
         </p>
       }
@@ -34,10 +34,10 @@ export default function ForgotPasswordPage({
       {requested || !sendsMail ? (
         <div role="status">
           <h1 className="text-lg font-bold">
-            {t(requested ? "forgotten.asked" : "auth.forgotten")}
+            {t(requested ? "forgotPassword.asked" : "auth.forgotten")}
           </h1>
           <p className="phrases mt-2 text-ink-soft">
-            {t(requested ? "forgotten.asked.hint" : "forgotten.admin")}
+            {t(requested ? "forgotPassword.asked.hint" : "forgotPassword.admin")}
           </p>
         </div>
       ) : (
@@ -76,19 +76,19 @@ function RequestResetForm({
       <h1 className="text-lg font-bold">{t("auth.forgotten")}</h1>
       <Field
         ref={first}
-        label={t("forgotten.name")}
+        label={t("forgotPassword.name")}
         name="username"
         value={name}
         onChange={(event) => setName(event.target.value)}
         autoComplete="username"
         autoCapitalize="none"
         spellCheck={false}
-        hint={t("forgotten.hint")}
+        hint={t("forgotPassword.hint")}
         error={tried && name.trim() === "" ? t("error.required") : undefined}
       />
       {asking.error !== null && <ErrorNotice>{asking.error}</ErrorNotice>}
       <Button kind="primary" type="submit" busy={asking.busy} className="w-full md:min-h-11">
-        {t("forgotten.send")}
+        {t("forgotPassword.send")}
       </Button>
     </form>
   );

@@ -50,7 +50,7 @@ export function PasswordlessSignIn({
   return (
     <div className="mt-5 space-y-3">
       <p className="flex items-center gap-3 text-fine text-ink-faint before:h-px before:flex-1 before:bg-line after:h-px after:flex-1 after:bg-line">
-        {t("company.or")}
+        {t("sso.or")}
       </p>
       {passkeys && <PasskeyButton session={session} onEntered={onPasskey} />}
       {providers.map((provider) => (
@@ -61,7 +61,7 @@ export function PasswordlessSignIn({
           className="w-full py-2 whitespace-normal md:min-h-11"
         >
           <Building2 size={18} aria-hidden="true" className="shrink-0 text-ink-soft" />
-          <Sentence text={t("company.with", { name: isolateName(provider.name) })} />
+          <Sentence text={t("sso.with", { name: isolateName(provider.name) })} />
         </Button>
       ))}
       {leaving.error !== null && <ErrorNotice>{leaving.error}</ErrorNotice>}

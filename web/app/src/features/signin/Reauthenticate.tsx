@@ -33,8 +33,8 @@ export function Reauthenticate({
   return (
     <AuthLayout>
       <form onSubmit={submit} noValidate className="space-y-4">
-        <h1 className="text-lg font-bold">{t("company.confirm")}</h1>
-        <p className="phrases text-ink-soft">{t("company.confirm.hint")}</p>
+        <h1 className="text-lg font-bold">{t("sso.confirm")}</h1>
+        <p className="phrases text-ink-soft">{t("sso.confirm.hint")}</p>
         {asks && (
           <PasswordField
             label={t("security.password.current")}
@@ -51,7 +51,7 @@ export function Reauthenticate({
           disabled={asks && password === ""}
           className="w-full md:min-h-11"
         >
-          {t("company.confirm.do")}
+          {t("sso.confirm.do")}
         </Button>
         <Button kind="quiet" onClick={onCancel} className="w-full">
           {t("app.cancel")}

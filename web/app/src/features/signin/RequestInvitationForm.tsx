@@ -53,7 +53,7 @@ export default function RequestInvitationForm({
       />
       {asking.error !== null && <ErrorNotice>{asking.error}</ErrorNotice>}
       <Button kind="primary" type="submit" busy={asking.busy} className="w-full md:min-h-11">
-        {t("forgotten.send")}
+        {t("forgotPassword.send")}
       </Button>
     </form>
   );

@@ -57,7 +57,7 @@ export default function SetupPage({
     return (
       <AuthLayout>
         <h1 className="phrases text-lg font-bold">{t("error.already_set_up")}</h1>
-        <p className="phrases mt-2 text-ink-soft">{t("start.late")}</p>
+        <p className="phrases mt-2 text-ink-soft">{t("onboarding.late")}</p>
         <Button kind="primary" onClick={onAlreadySetUp} className="mt-5 w-full md:min-h-11">
           {t("auth.signIn")}
         </Button>
@@ -79,7 +79,7 @@ export default function SetupPage({
       }
     >
       <p className="text-fine text-ink-soft">
-        {t("start.step", { step: at + 1, count: questions.length })}
+        {t("onboarding.step", { step: at + 1, count: questions.length })}
       </p>
       {question === "name" && <TeamNameStep name={name} onChange={setName} onNext={next} />}
       {question === "registration" && (
@@ -87,8 +87,8 @@ export default function SetupPage({
       )}
       {question === "account" && (
         <>
-          <h1 className="mb-1 text-lg font-bold">{t("start.account")}</h1>
-          <p className="phrases mb-4 text-sm text-ink-soft">{t("start.account.hint")}</p>
+          <h1 className="mb-1 text-lg font-bold">{t("onboarding.account")}</h1>
+          <p className="phrases mb-4 text-sm text-ink-soft">{t("onboarding.account.hint")}</p>
           <AccountForm register onEnter={enter} />
         </>
       )}
@@ -119,14 +119,14 @@ function TeamNameStep({
   };
   return (
     <form onSubmit={submit} noValidate className="space-y-4">
-      <h1 className="text-lg font-bold">{t("start.name")}</h1>
+      <h1 className="text-lg font-bold">{t("onboarding.name")}</h1>
       <Field
         ref={first}
         label={t("team.name")}
         value={name}
         onChange={(event) => onChange(event.target.value)}
         autoComplete="organization"
-        hint={t("start.name.hint")}
+        hint={t("onboarding.name.hint")}
         error={tried && !good ? t("error.roomName.form", { max: MAX_ROOM_NAME }) : undefined}
       />
       <NextButton />
@@ -154,7 +154,7 @@ function RegistrationStep({
     <form onSubmit={submit} className="space-y-4">
       <fieldset>
         <legend className="mb-2">
-          <h1 className="text-lg font-bold">{t("start.who")}</h1>
+          <h1 className="text-lg font-bold">{t("onboarding.who")}</h1>
         </legend>
         {(["invite", "open"] as const).map((value) => (
           <label key={value} className="flex min-h-11 items-center gap-3">
@@ -166,7 +166,7 @@ function RegistrationStep({
               onChange={() => onChange(value)}
               className="size-4.5 shrink-0 accent-ink"
             />
-            <span>{t(`start.who.${value}`)}</span>
+            <span>{t(`onboarding.who.${value}`)}</span>
           </label>
         ))}
       </fieldset>
@@ -179,7 +179,7 @@ function NextButton() {
   const t = useT();
   return (
     <Button kind="primary" type="submit" className="w-full md:min-h-11">
-      {t("start.next")}
+      {t("onboarding.next")}
     </Button>
   );
 }

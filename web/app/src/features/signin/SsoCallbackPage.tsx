@@ -65,9 +65,7 @@ export default function SsoCallbackPage({
         </AuthLayout>
       );
     case "failed":
-      return (
-        <InvalidLink title={t("company.failed")} hint={found.why ?? t("company.failed.hint")} />
-      );
+      return <InvalidLink title={t("sso.failed")} hint={found.why ?? t("sso.failed.hint")} />;
     case "link":
       return (
         <Reauthenticate
@@ -146,7 +144,7 @@ function NewAccountStep({
             onClick={() => setHasAccount(!hasAccount)}
             className="min-h-7 font-semibold text-accent-text underline underline-offset-2"
           >
-            {t(hasAccount ? "auth.register" : "company.connect")}
+            {t(hasAccount ? "auth.register" : "sso.connect")}
           </button>
         </p>
       }
@@ -155,8 +153,8 @@ function NewAccountStep({
         <>
           {second.form !== null && <div>{second.form}</div>}
           <div hidden={second.form !== null}>
-            <p className="phrases mb-4 text-ink-soft">{t("company.connect.hint")}</p>
-            <AccountForm register={false} title={t("company.connect")} onEnter={connect} />
+            <p className="phrases mb-4 text-ink-soft">{t("sso.connect.hint")}</p>
+            <AccountForm register={false} title={t("sso.connect")} onEnter={connect} />
           </div>
         </>
       ) : (

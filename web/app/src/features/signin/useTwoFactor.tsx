@@ -69,17 +69,17 @@ function CodeForm({
   };
   return (
     <form onSubmit={submit} noValidate className="space-y-4">
-      <h1 className="text-lg font-bold">{t("step.title")}</h1>
+      <h1 className="text-lg font-bold">{t("twoFactor.title")}</h1>
       <Field
         ref={(field) => field?.focus()}
-        label={t("step.code")}
+        label={t("twoFactor.code")}
         name="code"
         value={code}
         onChange={(event) => setCode(event.target.value)}
         autoComplete="one-time-code"
         autoCapitalize="none"
         spellCheck={false}
-        hint={t("step.code.hint")}
+        hint={t("twoFactor.code.hint")}
       />
       {sending.error !== null && <ErrorNotice>{sending.error}</ErrorNotice>}
       <Button kind="primary" type="submit" busy={sending.busy} className="w-full md:min-h-11">
@@ -87,7 +87,7 @@ function CodeForm({
       </Button>
       {passkeySlot}
       <Button kind="quiet" onClick={onBack} className="w-full">
-        {t("step.back")}
+        {t("twoFactor.back")}
       </Button>
     </form>
   );

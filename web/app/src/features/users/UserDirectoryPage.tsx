@@ -44,7 +44,7 @@ export default function UserDirectoryPage({ actionsSlot }: { readonly actionsSlo
       navigate({ page: "room", roomId });
     });
   return (
-    <Page title={t("foot.people")} actionsSlot={actionsSlot}>
+    <Page title={t("footer.people")} actionsSlot={actionsSlot}>
       <div ref={choices}>
         <input
           type="search"

@@ -28,8 +28,8 @@ const SETTINGS: Readonly<
   ],
   max_file_size: (value, { t, size }) => [t("team.size"), size(Number(value))],
   retention_days: (value, { t, language }) => [
-    t("keep.label"),
-    value === "0" ? t("keep.forever") : formatRetention(Number(value), language),
+    t("retention.label"),
+    value === "0" ? t("retention.forever") : formatRetention(Number(value), language),
   ],
   room_retention: (value, formatters) => [
     formatters.t("team.keep.rooms"),

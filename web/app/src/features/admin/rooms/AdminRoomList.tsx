@@ -40,26 +40,26 @@ export function AdminRoomList() {
         type="search"
         value={typed}
         autoComplete="off"
-        aria-label={t("kept.search")}
-        placeholder={t("kept.search")}
+        aria-label={t("adminRooms.search")}
+        placeholder={t("adminRooms.search")}
         onChange={(event) => setTyped(event.target.value)}
         className="mb-3 h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
       />
       <div className="flex flex-wrap gap-2">
         <SegmentedControl<State>
           compact
-          label={t("kept.state")}
+          label={t("adminRooms.state")}
           value={state}
-          options={STATES.map((value) => ({ value, label: t(`kept.state.${value}`) }))}
+          options={STATES.map((value) => ({ value, label: t(`adminRooms.state.${value}`) }))}
           onChange={setState}
         />
         <SegmentedControl<Sort>
           compact
-          label={t("kept.sort")}
+          label={t("adminRooms.sort")}
           value={sort}
           options={[
-            { value: "newest", label: t("kept.sort.newest") },
-            { value: "largest", label: t("kept.sort.largest") },
+            { value: "newest", label: t("adminRooms.sort.newest") },
+            { value: "largest", label: t("adminRooms.sort.largest") },
           ]}
           onChange={setSort}
         />
@@ -72,7 +72,7 @@ export function AdminRoomList() {
         ))}
       </ul>
       {pages.items.length === 0 && !pages.loading && pages.failure == null && (
-        <Empty title={query === "" ? t("kept.none") : t("search.none", { query })} />
+        <Empty title={query === "" ? t("adminRooms.none") : t("search.none", { query })} />
       )}
       <LoadMore pages={pages} />
     </>

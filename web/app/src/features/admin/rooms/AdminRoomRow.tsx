@@ -46,21 +46,21 @@ export function AdminRoomRow({
           }
         >
           <MenuItem icon={<Crown size={16} aria-hidden="true" />} onSelect={() => setAsks("owner")}>
-            {t("kept.owner")}
+            {t("adminRooms.owner")}
           </MenuItem>
           {room.archivedAt === undefined ? (
             <MenuItem
               icon={<Archive size={16} aria-hidden="true" />}
               onSelect={() => setAsks("archive")}
             >
-              {t("manage.archive")}
+              {t("admin.archive")}
             </MenuItem>
           ) : (
             <MenuItem
               icon={<ArchiveRestore size={16} aria-hidden="true" />}
               onSelect={() => void restoring.run(() => change({ archived: false }))}
             >
-              {t("manage.restore")}
+              {t("admin.restore")}
             </MenuItem>
           )}
           <MenuItem icon={<Scale size={16} aria-hidden="true" />} onSelect={() => setAsks("hold")}>
@@ -72,7 +72,7 @@ export function AdminRoomRow({
             icon={<Trash2 size={16} aria-hidden="true" />}
             onSelect={() => setAsks("delete")}
           >
-            {t("manage.delete")}
+            {t("admin.delete")}
           </MenuItem>
         </Menu>
       </div>
@@ -90,9 +90,9 @@ export function AdminRoomRow({
       )}
       {asks === "archive" && (
         <ConfirmDialog
-          title={t("manage.archive.title", { name })}
-          hint={t("manage.archive.hint")}
-          action={t("manage.archive")}
+          title={t("admin.archive.title", { name })}
+          hint={t("admin.archive.hint")}
+          action={t("admin.archive")}
           onClose={close}
           onConfirm={() => change({ archived: true })}
         />
@@ -127,8 +127,8 @@ function RoomDetails({ room, name }: { readonly room: KeptRoom; readonly name: s
           <bdi translate="no" className="min-w-0 truncate">
             {name}
           </bdi>
-          {archivedAt !== undefined && <Badge text={t("kept.archived")} />}
-          {lost && <Badge text={t("kept.state.ownerless")} />}
+          {archivedAt !== undefined && <Badge text={t("adminRooms.archived")} />}
+          {lost && <Badge text={t("adminRooms.state.ownerless")} />}
         </p>
         <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint">
           <span>{t(`room.${room.roomType}`)}</span>
@@ -136,7 +136,7 @@ function RoomDetails({ room, name }: { readonly room: KeptRoom; readonly name: s
           {owner !== undefined && (
             <span className="min-w-0 truncate">
               <Sentence
-                text={t(lost ? "kept.ownedBy.gone" : "kept.ownedBy", {
+                text={t(lost ? "adminRooms.ownedBy.gone" : "adminRooms.ownedBy", {
                   name: isolateName(owner.displayName),
                 })}
               />
@@ -144,11 +144,11 @@ function RoomDetails({ room, name }: { readonly room: KeptRoom; readonly name: s
           )}
           <span>
             {lastMessageAt === undefined
-              ? t("kept.silent")
-              : t("kept.last", { when: dates.brief(new Date(lastMessageAt), today) })}
+              ? t("adminRooms.silent")
+              : t("adminRooms.last", { when: dates.brief(new Date(lastMessageAt), today) })}
           </span>
           {filesCount > 0 && (
-            <span>{t("kept.files", { count: filesCount, size: size(filesBytes) })}</span>
+            <span>{t("adminRooms.files", { count: filesCount, size: size(filesBytes) })}</span>
           )}
         </p>
       </div>

@@ -42,8 +42,8 @@ export function ChangeOwnerDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("kept.owner.title", { name })}
-      hint={t("kept.owner.hint")}
+      title={t("adminRooms.owner.title", { name })}
+      hint={t("adminRooms.owner.hint")}
     >
       <DialogBody>
         <input

@@ -30,14 +30,14 @@ export function DeleteRoomDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("manage.delete.title", { name })}
-      hint={t("manage.delete.hint")}
+      title={t("admin.delete.title", { name })}
+      hint={t("admin.delete.hint")}
     >
       <form onSubmit={(event) => void submit(event)} noValidate>
         <DialogBody>
           <Field
             data-autofocus
-            label={t("kept.delete.type", { name })}
+            label={t("adminRooms.delete.type", { name })}
             value={typed}
             autoComplete="off"
             onChange={(event) => setTyped(event.target.value)}
@@ -47,7 +47,7 @@ export function DeleteRoomDialog({
         <DialogActions>
           <Button onClick={onClose}>{t("app.cancel")}</Button>
           <Button kind="danger" type="submit" busy={deleting.busy} disabled={!same}>
-            {t("manage.delete")}
+            {t("admin.delete")}
           </Button>
         </DialogActions>
       </form>

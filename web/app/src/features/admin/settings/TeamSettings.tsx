@@ -66,7 +66,7 @@ export function TeamSettings() {
   const window = (seconds: number) =>
     seconds === 0 ? t("team.edit.always") : duration(seconds, language);
   const stored = (days: number) =>
-    days === 0 ? t("keep.forever") : formatRetention(days, language);
+    days === 0 ? t("retention.forever") : formatRetention(days, language);
   return (
     <div className="divide-y divide-line border-y border-line">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
@@ -140,10 +140,10 @@ export function TeamSettings() {
         onChange={(fileQuota) => void change({ fileQuota })}
       />
       {isFixed(settings, "retentionDays") ? (
-        <FixedSetting label={t("keep.label")} value={stored(settings.retentionDays)} />
+        <FixedSetting label={t("retention.label")} value={stored(settings.retentionDays)} />
       ) : (
         <RetentionField
-          label={t("keep.label")}
+          label={t("retention.label")}
           days={settings.retentionDays}
           backupDays={backupDays}
           onChange={(retentionDays = 0) => change({ retentionDays })}
@@ -185,7 +185,7 @@ function Name({
     <form onSubmit={submit} noValidate className="flex flex-wrap items-start gap-2 py-3">
       <Field
         label={t("team.name")}
-        hint={t("start.name.hint")}
+        hint={t("onboarding.name.hint")}
         error={good ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
         value={name}
         onChange={(event) => setName(event.target.value)}

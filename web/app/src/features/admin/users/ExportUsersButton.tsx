@@ -26,7 +26,7 @@ export function ExportUsersButton({ query }: { readonly query: string }) {
       [
         t("auth.username"),
         t("auth.displayName"),
-        t("list.email"),
+        t("bulkInvite.email"),
         t("people.standing"),
         t("people.lastSeen"),
         t("people.since"),
@@ -35,7 +35,7 @@ export function ExportUsersButton({ query }: { readonly query: string }) {
         person.username,
         person.displayName,
         person.email ?? "",
-        person.deactivated ? t("manage.deactivated") : person.admin ? t("manage.admin") : "",
+        person.deactivated ? t("admin.deactivated") : person.admin ? t("admin.admin") : "",
         person.lastSeen ?? "",
         person.createdAt,
       ]),

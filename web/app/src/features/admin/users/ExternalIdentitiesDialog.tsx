@@ -47,11 +47,11 @@ export function ExternalIdentitiesDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("companies.title", { name: person.displayName })}
-      hint={t("companies.hint")}
+      title={t("identities.title", { name: person.displayName })}
+      hint={t("identities.hint")}
     >
       <DialogBody>
-        {identities?.length === 0 && <Empty title={t("companies.none")} />}
+        {identities?.length === 0 && <Empty title={t("identities.none")} />}
         <ul aria-busy={busy} className="divide-y divide-line">
           {identities?.map(({ identityId, provider, label, expected }) => (
             <li key={identityId} className="flex items-center gap-3 py-2 text-sm">
@@ -61,11 +61,11 @@ export function ExternalIdentitiesDialog({
                 </p>
                 <p className="flex gap-2 text-fine text-ink-soft">
                   <span translate="no">{provider}</span>
-                  {expected && <span>{t("companies.expected")}</span>}
+                  {expected && <span>{t("identities.expected")}</span>}
                 </p>
               </div>
               <Button kind="quietDanger" busy={busy} onClick={() => end(identityId)}>
-                {t("companies.end")}
+                {t("identities.end")}
               </Button>
             </li>
           ))}
@@ -73,7 +73,7 @@ export function ExternalIdentitiesDialog({
         <form onSubmit={add} noValidate className="flex items-start gap-2 pt-3">
           {providers.length > 1 && (
             <select
-              aria-label={t("companies.provider")}
+              aria-label={t("identities.provider")}
               value={providerId}
               onChange={(event) => setProviderId(event.target.value)}
               className="mt-6.5 h-11 rounded-lg border border-line-strong bg-surface px-2"
@@ -87,7 +87,7 @@ export function ExternalIdentitiesDialog({
           )}
           <Field
             data-autofocus
-            label={t("companies.who")}
+            label={t("identities.who")}
             value={typed}
             autoCapitalize="none"
             autoComplete="off"
@@ -96,7 +96,7 @@ export function ExternalIdentitiesDialog({
             className="min-w-0 flex-1"
           />
           <Button kind="primary" type="submit" busy={busy} className="mt-6.5 min-h-11 md:min-h-11">
-            {t("companies.add")}
+            {t("identities.add")}
           </Button>
         </form>
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}

@@ -29,21 +29,21 @@ export function PasswordResetDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("manage.reset.title", { name: person.displayName })}
-      hint={t("manage.reset.hint")}
+      title={t("admin.reset.title", { name: person.displayName })}
+      hint={t("admin.reset.hint")}
     >
       <DialogBody>
         <CopyField
-          label={t("manage.reset.link")}
-          hint={t("manage.reset.until", { when: dates.full(new Date(link.expiresAt)) })}
+          label={t("admin.reset.link")}
+          hint={t("admin.reset.until", { when: dates.full(new Date(link.expiresAt)) })}
           value={link.url}
         />
         {link.sentTo !== undefined && (
           <p className="phrases mt-3">
-            <Sentence text={t("manage.reset.sent", { address: isolateName(link.sentTo) })} />
+            <Sentence text={t("admin.reset.sent", { address: isolateName(link.sentTo) })} />
           </p>
         )}
-        <p className="phrases mt-5 text-fine text-ink-faint">{t("manage.step.hint")}</p>
+        <p className="phrases mt-5 text-fine text-ink-faint">{t("admin.step.hint")}</p>
         <Button
           className="mt-2"
           busy={ending.busy}
@@ -55,7 +55,7 @@ export function PasswordResetDialog({
             })
           }
         >
-          {t(ended ? "manage.step.ended" : "manage.step.end")}
+          {t(ended ? "admin.step.ended" : "admin.step.end")}
         </Button>
         {ending.error !== null && <ErrorNotice>{ending.error}</ErrorNotice>}
       </DialogBody>

@@ -22,9 +22,9 @@ export function RemoveUserDialog({
   if (asks) {
     return (
       <ConfirmDialog
-        title={t("manage.erase.sure", { name })}
-        hint={t(`manage.erase.sure.${messages}`)}
-        action={t("manage.erase")}
+        title={t("admin.erase.sure", { name })}
+        hint={t(`admin.erase.sure.${messages}`)}
+        action={t("admin.erase")}
         onClose={onClose}
         onConfirm={() => onRemove(messages)}
       />
@@ -34,12 +34,12 @@ export function RemoveUserDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("manage.erase.title", { name })}
-      hint={t("manage.erase.hint")}
+      title={t("admin.erase.title", { name })}
+      hint={t("admin.erase.hint")}
     >
       <DialogBody>
         <fieldset>
-          <legend className="font-semibold">{t("manage.erase.messages")}</legend>
+          <legend className="font-semibold">{t("admin.erase.messages")}</legend>
           {(["keep", "delete"] as const).map((value) => (
             <label key={value} className="flex items-start gap-3 py-2">
               <input
@@ -50,9 +50,9 @@ export function RemoveUserDialog({
                 className="mt-0.5 size-4.5 shrink-0 accent-ink"
               />
               <span>
-                <span className="block">{t(`manage.erase.${value}`)}</span>
+                <span className="block">{t(`admin.erase.${value}`)}</span>
                 <span className="phrases block text-fine text-ink-faint">
-                  {t(`manage.erase.${value}.hint`)}
+                  {t(`admin.erase.${value}.hint`)}
                 </span>
               </span>
             </label>
@@ -62,7 +62,7 @@ export function RemoveUserDialog({
       <DialogActions>
         <Button onClick={onClose}>{t("app.cancel")}</Button>
         <Button kind="danger" onClick={() => setAsks(true)}>
-          {t("manage.erase.next")}
+          {t("admin.erase.next")}
         </Button>
       </DialogActions>
     </Dialog>

@@ -82,7 +82,7 @@ export function UserRow({
                     )
                   }
                 >
-                  {t("manage.reset")}
+                  {t("admin.reset")}
                 </MenuItem>
                 <MenuItem
                   icon={
@@ -94,7 +94,7 @@ export function UserRow({
                   }
                   onSelect={() => void doing.run(() => change({ admin: !user.admin }))}
                 >
-                  {t(user.admin ? "manage.admin.end" : "manage.admin.name")}
+                  {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
                 </MenuItem>
                 <MenuItem
                   icon={<MonitorSmartphone size={16} aria-hidden="true" />}
@@ -125,7 +125,7 @@ export function UserRow({
                 icon={<Building2 size={16} aria-hidden="true" />}
                 onSelect={() => setAsks("company")}
               >
-                {t("companies.open")}
+                {t("identities.open")}
               </MenuItem>
             )}
             <MenuSeparator />
@@ -134,14 +134,14 @@ export function UserRow({
                 icon={<UserCheck size={16} aria-hidden="true" />}
                 onSelect={() => void doing.run(() => change({ deactivated: false }))}
               >
-                {t("manage.return")}
+                {t("admin.return")}
               </MenuItem>
             ) : (
               <MenuItem
                 icon={<UserX size={16} aria-hidden="true" />}
                 onSelect={() => setAsks("deactivate")}
               >
-                {t("manage.deactivate")}
+                {t("admin.deactivate")}
               </MenuItem>
             )}
             <MenuItem
@@ -149,7 +149,7 @@ export function UserRow({
               icon={<Trash2 size={16} aria-hidden="true" />}
               onSelect={() => setAsks("remove")}
             >
-              {t("manage.erase")}
+              {t("admin.erase")}
             </MenuItem>
           </Menu>
         )}
@@ -165,9 +165,9 @@ export function UserRow({
       )}
       {asks === "deactivate" && (
         <ConfirmDialog
-          title={t("manage.deactivate.title", { name: user.displayName })}
-          hint={t("manage.deactivate.hint")}
-          action={t("manage.deactivate")}
+          title={t("admin.deactivate.title", { name: user.displayName })}
+          hint={t("admin.deactivate.hint")}
+          action={t("admin.deactivate")}
           onClose={close}
           onConfirm={() => change({ deactivated: true })}
         />
@@ -192,9 +192,9 @@ function UserDetails({ user, isSelf }: { readonly user: Person; readonly isSelf:
   const today = useToday();
   const name = isolateName(user.displayName);
   const scrollState = user.deactivated
-    ? t("manage.deactivated")
+    ? t("admin.deactivated")
     : user.admin
-      ? t("manage.admin")
+      ? t("admin.admin")
       : user.bot
         ? t("bot")
         : undefined;

@@ -103,10 +103,10 @@ export function useBotSecrets() {
   return ({ token, secret }: Partial<BotKeys>): readonly OneTimeSecret[] => [
     ...(token === undefined
       ? []
-      : [{ label: t("assistants.token"), hint: t("bots.token.hint"), value: token }]),
+      : [{ label: t("mcp.token"), hint: t("bots.token.hint"), value: token }]),
     ...(secret === undefined
       ? []
-      : [{ label: t("listeners.secret"), hint: t("bots.secret.hint"), value: secret }]),
+      : [{ label: t("outgoing.secret"), hint: t("bots.secret.hint"), value: secret }]),
   ];
 }
 

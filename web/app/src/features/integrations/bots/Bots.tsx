@@ -85,7 +85,7 @@ function Actions({
         icon={<Trash2 size={16} aria-hidden="true" />}
         onSelect={() => onChoose("remove")}
       >
-        {t("assistants.remove")}
+        {t("mcp.remove")}
       </MenuItem>
     </Menu>
   );
@@ -121,9 +121,9 @@ function RemoveDialog({
   const { api } = useChat().client;
   return (
     <ConfirmDialog
-      title={t("manage.erase.title", { name: bot.displayName })}
+      title={t("admin.erase.title", { name: bot.displayName })}
       hint={t("bots.remove.hint")}
-      action={t("assistants.remove")}
+      action={t("mcp.remove")}
       onClose={onClose}
       onConfirm={() => api.admin.bots.remove(bot.userId).then(onRemoved)}
     />

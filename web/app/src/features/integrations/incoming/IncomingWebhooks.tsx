@@ -15,7 +15,7 @@ export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) 
     <WebhookSection
       roomId={roomId}
       title={t("webhooks.title")}
-      addLabel={t("webhooks.make")}
+      addLabel={t("webhooks.add")}
       load={load}
       remove={({ webhookId }) => api.endWebhook(roomId, webhookId)}
       idOf={({ webhookId }) => webhookId}
@@ -49,12 +49,12 @@ function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<Webhook>
       { label: t("webhooks.url"), hint: t("webhooks.url.hint"), value: webhook.url },
       ...(webhook.secret === undefined
         ? []
-        : [{ label: t("listeners.secret"), hint: t("bots.secret.hint"), value: webhook.secret }]),
+        : [{ label: t("outgoing.secret"), hint: t("bots.secret.hint"), value: webhook.secret }]),
     ];
   };
   return (
     <IntegrationDialog
-      title={t("webhooks.make")}
+      title={t("webhooks.add")}
       hint={t("webhooks.hint")}
       isValid={isIntegrationName(name)}
       onAdd={add}

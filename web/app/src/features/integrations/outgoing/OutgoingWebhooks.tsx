@@ -15,8 +15,8 @@ export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) 
   return (
     <WebhookSection
       roomId={roomId}
-      title={t("listeners.title")}
-      addLabel={t("listeners.add")}
+      title={t("outgoing.title")}
+      addLabel={t("outgoing.add")}
       load={load}
       remove={({ listenerId }) => api.removeListener(roomId, listenerId)}
       idOf={({ listenerId }) => listenerId}
@@ -51,10 +51,10 @@ export function OutgoingWebhooksNotice({ room: { roomId } }: { readonly room: Ro
   const paused = items.filter((item) => item.paused !== undefined).length;
   const active = items.length - paused;
   return items.length === 0 ? null : (
-    <section aria-label={t("listeners.title")} className="space-y-1 px-5 pt-3 text-sm">
-      <h3 className="font-bold">{t("listeners.title")}</h3>
-      {active > 0 && <p>{t("listeners.notice.active", { count: active })}</p>}
-      {paused > 0 && <p>{t("listeners.notice.paused", { count: paused })}</p>}
+    <section aria-label={t("outgoing.title")} className="space-y-1 px-5 pt-3 text-sm">
+      <h3 className="font-bold">{t("outgoing.title")}</h3>
+      {active > 0 && <p>{t("outgoing.notice.active", { count: active })}</p>}
+      {paused > 0 && <p>{t("outgoing.notice.paused", { count: paused })}</p>}
     </section>
   );
 }
@@ -71,14 +71,14 @@ function Paused({
   return (
     <div className="space-y-1 pb-2 text-fine">
       <p className="text-danger">
-        {t(paused === "gone" ? "listeners.paused.gone" : "listeners.paused")}
+        {t(paused === "gone" ? "outgoing.paused.gone" : "outgoing.paused")}
       </p>
       <p translate="no" className="wrap-anywhere">
         {url}
       </p>
-      <p className="text-ink-faint">{t("listeners.confirm.hint")}</p>
+      <p className="text-ink-faint">{t("outgoing.confirm.hint")}</p>
       <Button size="small" onClick={onConfirm}>
-        {t("listeners.confirm")}
+        {t("outgoing.confirm")}
       </Button>
     </div>
   );
@@ -102,9 +102,9 @@ function DeliveryFailures({
       )}
       {untold > 0 && (
         <div className="flex flex-wrap gap-x-2 text-fine text-ink-faint">
-          <span>{t("listeners.untold", { count: untold })}</span>
+          <span>{t("outgoing.undelivered", { count: untold })}</span>
           <button type="button" onClick={onRetry} className="underline">
-            {t("listeners.again")}
+            {t("outgoing.retry")}
           </button>
         </div>
       )}
@@ -121,13 +121,13 @@ function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<Listener
     const webhook = await api.addListener(roomId, url.trim());
     onAdded(webhook);
     return [
-      { label: t("listeners.secret"), hint: t("listeners.secret.hint"), value: webhook.secret },
+      { label: t("outgoing.secret"), hint: t("outgoing.secret.hint"), value: webhook.secret },
     ];
   };
   return (
     <IntegrationDialog
-      title={t("listeners.add")}
-      hint={t("listeners.hint")}
+      title={t("outgoing.add")}
+      hint={t("outgoing.hint")}
       isValid={url.trim() !== ""}
       onAdd={add}
       onClose={onClose}

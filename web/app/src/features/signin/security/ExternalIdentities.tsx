@@ -30,7 +30,7 @@ export function ExternalIdentities() {
   }
   return (
     <section aria-busy={busy} className="mt-6">
-      <h3 className="mb-1 text-sm font-semibold">{t("company.title")}</h3>
+      <h3 className="mb-1 text-sm font-semibold">{t("sso.title")}</h3>
       <ul className="divide-y divide-line">
         {identities.map((identity) => (
           <li key={identity.identityId} className="flex items-center gap-3 py-2">
@@ -43,7 +43,7 @@ export function ExternalIdentities() {
               busy={busy}
               onClick={() => void run(() => api.access.unlink(identity.identityId).then(read))}
             >
-              {t("company.unlink")}
+              {t("sso.unlink")}
             </Button>
           </li>
         ))}
@@ -59,7 +59,7 @@ export function ExternalIdentities() {
             )
           }
         >
-          <Sentence text={t("company.link", { name: isolateName(provider.name) })} />
+          <Sentence text={t("sso.link", { name: isolateName(provider.name) })} />
         </Button>
       ))}
       {error !== null && <ErrorNotice>{error}</ErrorNotice>}

@@ -62,7 +62,7 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
         <InlinePrompt
           label={t("security.password.current")}
           type="password"
-          action={t("step.next")}
+          action={t("twoFactor.next")}
           onCancel={() => setAsks(false)}
           onSubmit={make}
         />

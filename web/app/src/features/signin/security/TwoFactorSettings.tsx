@@ -29,14 +29,14 @@ export function TwoFactorSettings({
   };
   return (
     <section className="mt-6">
-      <h3 className="mb-1 text-sm font-semibold">{t("step.title")}</h3>
+      <h3 className="mb-1 text-sm font-semibold">{t("twoFactor.title")}</h3>
       {stage.at === "rest" && (
         <>
           <p className="phrases text-sm text-ink-soft">
-            {state.on ? t("step.on", { count: state.recoveryCodes }) : t("step.off")}
+            {state.on ? t("twoFactor.on", { count: state.recoveryCodes }) : t("twoFactor.off")}
           </p>
           <Button className="mt-2" onClick={() => setStage({ at: state.on ? "end" : "password" })}>
-            {t(state.on ? "step.end" : "step.begin")}
+            {t(state.on ? "twoFactor.end" : "twoFactor.begin")}
           </Button>
         </>
       )}
@@ -45,7 +45,7 @@ export function TwoFactorSettings({
           key={stage.at}
           label={t("security.password.current")}
           type="password"
-          action={t(stage.at === "end" ? "step.end" : "step.next")}
+          action={t(stage.at === "end" ? "twoFactor.end" : "twoFactor.next")}
           onCancel={rest}
           onSubmit={async (password) => {
             if (stage.at === "end") {
@@ -60,8 +60,8 @@ export function TwoFactorSettings({
       {stage.at === "app" && (
         <InlinePrompt
           key={stage.at}
-          label={t("step.code.new")}
-          action={t("step.begin")}
+          label={t("twoFactor.code.new")}
+          action={t("twoFactor.begin")}
           onCancel={rest}
           onSubmit={async (code) =>
             setStage({
@@ -70,23 +70,23 @@ export function TwoFactorSettings({
             })
           }
         >
-          <p className="phrases text-sm text-ink-soft">{t("step.scan")}</p>
+          <p className="phrases text-sm text-ink-soft">{t("twoFactor.scan")}</p>
           <div className="flex justify-center">
-            <QrCode text={stage.setup.url} label={t("step.scan")} />
+            <QrCode text={stage.setup.url} label={t("twoFactor.scan")} />
           </div>
-          <CopyField label={t("step.secret")} value={stage.setup.secret} />
+          <CopyField label={t("twoFactor.secret")} value={stage.setup.secret} />
         </InlinePrompt>
       )}
       {stage.at === "codes" && (
         <div className="space-y-3">
           <CopyField
-            label={t("step.recovery")}
-            hint={t("step.recovery.hint")}
+            label={t("twoFactor.recovery")}
+            hint={t("twoFactor.recovery.hint")}
             value={stage.codes.join("\n")}
             lines={stage.codes.length}
           />
           <Button kind="primary" onClick={rest}>
-            {t("step.kept")}
+            {t("twoFactor.kept")}
           </Button>
         </div>
       )}

@@ -1,0 +1,3 @@
+export const texts = {
+  "admin.open": "Manage",
+} as const;

@@ -1,0 +1,22 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./enLazy";
+
+export const texts: Translated<typeof english> = {
+  "quota.own": "あなたのファイル",
+  "quota.used": "{all}のうち{used}を使用中",
+  "files.title": "ファイルと画像",
+  "file.show": "{name}を拡大",
+  "file.open": "{name}を開く",
+  "file.save": "{name}を保存",
+  "file.save.failed":
+    "「{name}」をダウンロードできませんでした。接続を確認して、もう一度お試しください。",
+  "file.save.deleted": "「{name}」は削除されたか、アクセスできなくなりました。",
+  "file.deleted": "削除済み、または利用できません",
+  "file.retrying": "読み込めません。再試行しています…",
+  "file.noPreview": "プレビューを表示できません",
+  "file.unplayable": "ここでは再生できません",
+  "file.before": "前の画像",
+  "file.after": "次の画像",
+  "file.large": "原寸で表示",
+  "file.whole": "全体を表示",
+};

@@ -1,0 +1,28 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./en";
+
+export const texts: Translated<typeof english> = {
+  "thread.reply": "返信",
+  "thread.write": "返信を書く",
+  "thread.inChannel": "チャンネルにも表示",
+  "thread.inRoom": "会話にも表示",
+  "composer.label": "{name}へのメッセージ",
+  "composer.placeholder": "{name}へのメッセージ",
+  "composer.send": "送信",
+  "composer.hint": "Enterで送信、Shift+Enterで改行",
+  "composer.tooLong": "{count}文字超えています",
+  "composer.emptyCode": "コードブロックが空です。コードを入力するか、ブロックを削除してください。",
+  "composer.left": "あと{count}文字",
+  "composer.full": "送信待ちのメッセージが多すぎます。接続が戻るまでお待ちください。",
+  "composer.hint.breaks": "{key}+Enterで送信、Enterで改行",
+  "composer.enter": "Enterキーの動作を切り替え",
+  "composer.files": "1つのメッセージに添付できるファイルは10個までです。残りは添付されていません。",
+  "composer.waiting": "ファイルが届き次第、送信します",
+  "composer.attach": "ファイルを添付",
+  "composer.file.unreadable":
+    "「{name}」はフォルダーか読み取れないファイルのため、添付されていません。",
+  "composer.file.stuck":
+    "「{name}」を送信できないため、メッセージは送られていません。書いた場所に残っています。",
+  "composer.all": "全員",
+  "composer.emoji": "絵文字",
+};

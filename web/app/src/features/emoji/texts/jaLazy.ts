@@ -1,0 +1,30 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./enLazy";
+
+export const texts: Translated<typeof english> = {
+  "composer.emoji.search": "絵文字を検索",
+  "composer.emoji.hint": "検索：わらい、thanks",
+  "composer.emoji.none": "見つかりません",
+  "composer.emoji.common": "よく使う",
+  "composer.emoji.faces": "顔",
+  "composer.emoji.own": "チームの絵文字",
+  "emoji.title": "チームの絵文字",
+  "emoji.hint": "メッセージに「:名前:」と書くか、リアクションで選べます。",
+  "emoji.count": { other: "{count}個" },
+  "emoji.change": "追加・削除",
+  "emoji.choose": "画像を選ぶ",
+  "emoji.name": "名前",
+  "emoji.name.hint": "例：了解です、party_parrot",
+  "emoji.name.form": "2～30文字の文字、数字、_、+、-で入力してください",
+  "emoji.name.other": "{sign}の名前です。別の名前にしてください",
+  "emoji.name.taken": "同じ名前の絵文字があります。先に削除してください。",
+  "emoji.add": "追加する",
+  "emoji.remove": "{name}を削除",
+  "emoji.large": "画像が大きすぎます。256 KBまで、動く画像は縦横512ピクセルまでです。",
+  "emoji.unreadable": "この画像は読み込めません。PNG、GIF、WebP、JPEGを選んでください。",
+  "composer.words": "ひとこと",
+  "composer.words.got": "了解",
+  "composer.words.thanks": "ありがとう",
+  "composer.words.work": "お疲れさま",
+  "composer.words.please": "お願いします",
+};

@@ -1,0 +1,7 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./en";
+
+export const texts: Translated<typeof english> = {
+  "foryou.title": "自分あて",
+  "foryou.new": { other: "自分あての新着{count}件" },
+};

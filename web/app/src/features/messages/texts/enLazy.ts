@@ -1,0 +1,17 @@
+export const texts = {
+  "message.change.again": "Edit again",
+  "bulkInvite.new": "New",
+  "message.actions": "Message actions",
+  "message.more": "More",
+  "message.edit.label": "Edit the message",
+  "message.edit.save": "Save",
+  "message.unsave": "Remove from Later",
+  "message.quoted": "In reply to",
+  "message.copyText": "Copy text",
+  "message.linkCopied": "Link copied",
+  "message.copyFailed": "This browser does not let the page copy.",
+  "message.reactors": "Who reacted",
+  "message.reactors.none": "Nobody at the moment.",
+  "message.pin": "Pin",
+  "message.unpin": "Unpin",
+} as const;

@@ -1,0 +1,6 @@
+export const texts = {
+  "notify.offer": "Get notified on this device",
+  "notify.offer.phone": "Get notified on this phone",
+  "notify.later": "Not now",
+  "notify.turnOn": "Turn on",
+} as const;

@@ -1,0 +1,3 @@
+export const texts = {
+  "saved.title": "Later",
+} as const;

@@ -1,0 +1,7 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./enLazy";
+
+export const texts: Translated<typeof english> = {
+  "saved.none": "あとで見るメッセージはありません",
+  "saved.hint": "メッセージのしおりを押すと、ここに残ります。ほかの人には見えません。",
+};

@@ -1,0 +1,22 @@
+export const texts = {
+  "footer.chats": "Chats",
+  "footer.people": "People",
+  "footer.you": "You",
+  "settings.title": "Settings",
+  "profile.signOut.unsent": {
+    one: "{count} message has not been sent yet and would be lost. Sign out anyway?",
+    other: "{count} messages have not been sent yet and would be lost. Sign out anyway?",
+  },
+  "profile.menu": "Your profile and settings",
+  "keys.search": "Search people, conversations and messages",
+  "keys.rooms": "Conversation above or below",
+  "keys.unread": "Next unread conversation",
+  "keys.part": "Sidebar, conversation, composer, details",
+  "keys.send": "Send",
+  "keys.break": "New line",
+  "keys.editLast": "Edit your last message, where nothing is written yet",
+  "keys.often": "Your four most used reactions",
+  "keys.pin": "Pin or unpin",
+  "keys.close": "Close what is open",
+  "keys.this": "Show these shortcuts",
+} as const;

@@ -1,0 +1,16 @@
+export const texts = {
+  "settings.display": "Writing and display",
+  "settings.enter": "Enter key",
+  "settings.enter.sends": "Sends",
+  "settings.enter.breaks": "New line",
+  "settings.account": "Account",
+  "profile.edit": "Edit profile",
+  "profile.language.browser": "Automatic",
+  "profile.theme": "Appearance",
+  "profile.theme.system": "Automatic",
+  "profile.theme.light": "Light",
+  "profile.theme.dark": "Dark",
+  "keys.title": "Keyboard shortcuts",
+  "keys.onMessage": "On a message (Shift+Tab from where you write)",
+  "sidebar.ops": "Operations",
+} as const;

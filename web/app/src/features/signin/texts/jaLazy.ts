@@ -1,0 +1,78 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./enLazy";
+
+export const texts: Translated<typeof english> = {
+  "sso.connect": "ログインして連携",
+  "sso.connect.hint":
+    "このサーバーのアカウントにログインすると、次からは会社のアカウントでも同じアカウントに入れます。",
+  "sso.confirm": "会社のアカウントと連携",
+  "sso.confirm.hint":
+    "連携すると、次からは会社のアカウントでもログインできます。ご本人であることを確認してください。",
+  "sso.confirm.do": "連携する",
+  "sso.failed": "ログインできませんでした",
+  "sso.failed.hint":
+    "始めてから時間がたちすぎたか、別のブラウザーで始めたようです。もう一度お試しください。",
+  "sso.title": "会社のアカウント",
+  "sso.link": "{name}と連携",
+  "sso.unlink": "連携を解除",
+  "twoFactor.off": "ログインするときに、パスワードに加えて認証アプリのコードも確認します。",
+  "twoFactor.on": { other: "オンになっています。残りのリカバリーコードは{count}個です。" },
+  "twoFactor.begin": "オンにする",
+  "twoFactor.end": "オフにする",
+  "twoFactor.next": "次へ",
+  "twoFactor.scan": "認証アプリでこのQRコードを読み取ってください。",
+  "twoFactor.secret": "読み取れないときは、このキーを入力",
+  "twoFactor.code.new": "アプリに表示された6桁の数字",
+  "twoFactor.recovery": "リカバリーコード",
+  "twoFactor.recovery.hint":
+    "スマートフォンをなくしたときに、それぞれ1回だけ使えます。ここでしか表示されないので、安全な場所に保管してください。",
+  "twoFactor.kept": "保管しました",
+  "passkey.title": "パスキー",
+  "passkey.hint": "指紋や顔、端末のPINで、パスワードを入力せずにログインできます。",
+  "passkey.add": "パスキーを追加",
+  "passkey.remove": "削除",
+  "invited.asked": "{server}に参加",
+  "invited.title": "{name}さんから{server}への招待です",
+  "invited.rooms": "参加する会話：",
+  "invited.as": "{name}さんとしてログインしています。",
+  "invited.join": "参加",
+  "invited.over": "この招待は使えなくなりました",
+  "invited.over.hint":
+    "使用済みか、取り消されたか、期限が切れています。送ってくれた人に、新しい招待を頼んでください。",
+  "invited.toChat": "会話へ",
+  "reset.title": "新しいパスワードを設定",
+  "reset.hint": "ほかの端末からはログアウトされます。",
+  "reset.save": "保存してログイン",
+  "reset.over": "このリンクは使えなくなりました",
+  "reset.over.hint": "リンクは1日以内に1回だけ使えます。管理者に新しいリンクを頼んでください。",
+  "forgotPassword.name": "ユーザー名またはメールアドレス",
+  "forgotPassword.hint":
+    "新しいパスワードを設定するリンクを、登録されているメールアドレスに送ります。",
+  "join.email": "会社のメールアドレス",
+  "join.domains": "{domains}のアドレスが必要です。",
+  "join.asked": "メールを確認してください",
+  "join.asked.hint": "リンクを送りました。1日以内に開くと、アカウントを作成できます。",
+  "forgotPassword.send": "リンクを送る",
+  "forgotPassword.asked": "メールをご確認ください",
+  "forgotPassword.asked.hint":
+    "入力した名前かアドレスのアカウントがあれば、リンクをお送りしています。リンクは1日以内に1回だけ使えます。届かないときは、管理者にリンクを頼んでください。",
+  "forgotPassword.admin":
+    "このサーバーの管理者に頼んでください。新しいパスワードを設定するリンクを作ってもらえます。",
+  "forgotPassword.back": "ログインに戻る",
+  "security.title": "パスワードと端末",
+  "security.signIns": "ログイン中の端末",
+  "security.here": "このブラウザー",
+  "security.unknown": "不明な端末",
+  "security.endOthers": "ほかのすべての端末からログアウト",
+  "security.password.current": "現在のパスワード",
+  "security.password.new": "新しいパスワード",
+  "security.password.change": "パスワードを変更",
+  "security.password.first": "パスワードを設定",
+  "security.password.changed":
+    "パスワードを変更し、ほかの端末からログアウトしました。アシスタントのトークンと招待も無効になりました。",
+  "onboarding.step": "ステップ {step}/{count}",
+  "onboarding.account": "あなたのアカウント",
+  "onboarding.account.hint": "あなたがこのサーバーの管理者になります。",
+  "onboarding.next": "次へ",
+  "onboarding.late": "その人に招待を頼んでください。アカウントがあれば、ログインできます。",
+};

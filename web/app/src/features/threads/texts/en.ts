@@ -1,0 +1,3 @@
+export const texts = {
+  "thread.title": "Thread",
+} as const;

@@ -1,0 +1,68 @@
+import type { Translated } from "../dictionary";
+import type { texts as english } from "./en";
+
+export const texts: Translated<typeof english> = {
+  "app.name": "Kodama",
+  "app.tagline": "呼べば、こたえる",
+  "app.loading": "読み込み中…",
+  "app.notLoaded": "読み込めませんでした。",
+  "app.crashed": "このページで問題が発生しました。",
+  "app.crashed.detail": "送信した内容は保存されています。ページを再読み込みしてください。",
+  "app.reload": "再読み込み",
+  "app.retry": "もう一度試す",
+  "app.close": "閉じる",
+  "app.cancel": "キャンセル",
+  "app.save": "保存",
+  "app.back": "戻る",
+  "app.toList": "会話の一覧へ戻る",
+  "app.more": "さらに読み込む",
+  "app.skip": "会話へ移動",
+  "error.wrong_credentials": "ユーザー名かパスワードが違います。",
+  "error.common_password": "推測されやすいパスワードです。別のパスワードにしてください。",
+  "error.username_taken": "このユーザー名は使われています。別の名前を選んでください。",
+  "error.already_set_up": "ほかの人が、少し前にこのサーバーを設定しました。",
+  "error.rate_limited": "試行回数が多すぎます。{seconds}秒待ってから、もう一度お試しください。",
+  "error.busy": "サーバーが混み合っています。少し待ってから、もう一度お試しください。",
+  "error.wrong_password": "現在のパスワードが違います。",
+  "error.invalid": "サーバーが受け付けませんでした。入力した内容をご確認ください。",
+  "error.not_allowed": "この操作を行う権限がありません。",
+  "error.not_found": "存在しないか、表示する権限がありません。",
+  "error.too_large": "長すぎます。",
+  "error.over_quota": "ファイルを保存する容量がありません。",
+  "error.unreachable": "サーバーに接続できません。通信環境をご確認ください。",
+  "error.session": "ログアウトされました。",
+  "error.deleted": "このメッセージは削除されています。",
+  "error.internal": "サーバーで問題が発生しました。少し待ってから、もう一度お試しください。",
+  "error.username.form": "1〜64文字で、文字、数字、. _ - を使い、最初は文字か数字にしてください。",
+  "error.password.form": "8〜256文字にしてください。",
+  "error.displayName.form": "1〜64文字にしてください。見えない文字だけの名前は使えません。",
+  "error.roomName.form": "1〜{max}文字にしてください。見えない文字だけの名前は使えません。",
+  "error.invite_invalid": "この招待は使えなくなりました。新しい招待を頼んでください。",
+  "error.registration_closed":
+    "このサーバーは現在、新しい参加を受け付けていません。管理者にお問い合わせください。",
+  "error.second_step_required": "認証アプリの確認コードも必要です。",
+  "error.wrong_code":
+    "コードが違うか、すでに使われています。アプリに今表示されているコードを入力してください。",
+  "error.passkey_refused":
+    "このパスキーは使えませんでした。もう一度試すか、別の方法でログインしてください。",
+  "error.identity_invalid": "ログインを確認できませんでした。もう一度お試しください。",
+  "error.identity_refused":
+    "このアカウントでは参加できません。会社のアカウントでログインしてください。",
+  "error.identity_taken": "この会社のアカウントは、すでに別のアカウントと連携しています。",
+  "error.only_way_in": "ログインできなくなってしまいます。先にパスワードを設定してください。",
+  "error.deactivated": "このアカウントは利用を停止されています。管理者にお問い合わせください。",
+  "error.last_admin": "管理者がいなくなってしまいます。先にほかの人を管理者にしてください。",
+  "error.required": "入力してください。",
+  "connection.connecting": "接続中…",
+  "connection.reconnecting":
+    "接続が切れました。再接続しています。今送ったメッセージは、つながり次第届きます。",
+  "connection.reconnecting.in":
+    "接続が切れました。{seconds}秒後に再接続します。今送ったメッセージは、つながり次第届きます。",
+  "connection.tooMany":
+    "同時に接続できるタブと端末の上限に達しています。どれかを閉じると、このタブは自動的に接続されます。",
+  "connection.offline": "オフラインです。今送ったメッセージは、つながり次第届きます。",
+  "connection.back": "再接続しました",
+  "connection.now": "今すぐ接続",
+  "connection.replaced": "この端末でKodamaがもう一度開かれたため、このタブは接続されていません。",
+  "app.saveCsv": "CSVで保存",
+};
