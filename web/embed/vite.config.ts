@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { defineConfig } from "vite";
 import { compressed } from "../app/build/compressed.ts";
 
-/** Beside the web chat, from where the server takes all of it; the chat is built first. */
+/** Builds into the web app's output folder, which the server serves. Build the web app first. */
 export default defineConfig({
   base: "./",
   plugins: [compressed()],
@@ -19,7 +19,7 @@ export default defineConfig({
         widget: join(import.meta.dirname, "src/widget.ts"),
         room: join(import.meta.dirname, "room.html"),
       },
-      // Pages name these files, so they keep their names.
+      // Host pages refer to these files by name, so the names have no hash.
       output: { entryFileNames: "[name].js", assetFileNames: "[name][extname]" },
       preserveEntrySignatures: "strict",
     },

@@ -1,2 +1,2 @@
-/** The client SDK in one file, for pages that are built without a bundler. */
+/** The client SDK as a single file, for pages that do not use a bundler. */
 export * from "@kodama/client";

@@ -4,7 +4,7 @@ import { LANGUAGE, texts } from "./texts";
 const LINK = /https?:\/\/[^\s<>"'、。）」]+[^\s<>"'、。）」.,;:!?)\]]/g;
 const TIME = new Intl.DateTimeFormat(LANGUAGE, { hour: "2-digit", minute: "2-digit" });
 
-/** A message as it is shown: text stays text, whatever it holds. */
+/** Renders a message as a list item. The content is never interpreted as HTML. */
 export function messageItem(
   message: Message | OutboxEntry,
   author: string,

@@ -1,20 +1,20 @@
-/** What the page around the frame and the frame say to each other. */
+/** The `postMessage` protocol between the host page and the iframe. */
 
-/** From the frame: it is there, or wants the next token. */
+/** Sent by the iframe when it has loaded, and whenever it needs a new token. */
 export interface TokenRequest {
   readonly kodama: "token";
 }
 
-/** From the page around it. */
+/** Sent by the host page. */
 export interface TokenResponse {
   readonly kodama: "token";
-  /** Absent when the application gives none: nobody is signed in there. */
+  /** Absent if no user is signed in to the host application. */
   readonly token?: string | undefined;
   readonly roomId: string;
   readonly look: Theme;
 }
 
-/** As the page around it looks, in values of CSS. */
+/** The appearance of the host page, as CSS values. */
 export interface Theme {
   readonly color: string;
   readonly background: string;

@@ -4,7 +4,7 @@ import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 import { LANGUAGE, texts } from "./texts";
 
 const get = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
-const scroller = get("talk");
+const scroller = get("conversation");
 const list = get("messages");
 const earlier = get<HTMLButtonElement>("earlier");
 const notice = get("notice");
@@ -12,12 +12,12 @@ const form = get<HTMLFormElement>("form");
 const text = get<HTMLTextAreaElement>("text");
 const send = get<HTMLButtonElement>("send");
 
-/** So near the end that whoever reads there wants to see what comes. */
+/** Within this distance of the bottom, the list scrolls to show new messages. */
 const NEAR_END_PX = 40;
 
 const names = new Map<string, string>();
 
-/** The page around this one has the token, the room, and how all of it is to look. */
+/** Requests the token, the room id and the theme from the host page. */
 function requestToken(): Promise<TokenResponse> {
   return new Promise((resolve) => {
     const onMessage = ({ source, data }: MessageEvent<TokenResponse>) => {
@@ -27,7 +27,7 @@ function requestToken(): Promise<TokenResponse> {
       }
     };
     addEventListener("message", onMessage);
-    // Whoever is around it may know that it is there; nothing else is told.
+    // The target origin can be "*" because the request contains no data.
     parent.postMessage({ kodama: "token" } satisfies TokenRequest, "*");
   });
 }
@@ -118,7 +118,7 @@ async function open(): Promise<void> {
     }
   };
   text.onkeydown = (event) => {
-    // Enter that ends the writing of Japanese sends nothing.
+    // An Enter key that confirms IME composition must not send the message.
     if (event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229) {
       event.preventDefault();
       form.requestSubmit();

@@ -1,4 +1,4 @@
-/** What the frame says, in the language of whoever looks at it. */
+/** The texts of the iframe, by browser language. */
 const TRANSLATIONS = {
   en: {
     write: "Write a message",

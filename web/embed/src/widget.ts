@@ -1,12 +1,12 @@
 import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 
 /**
- * Puts one room into a page, where this script stands:
+ * Embeds one room in a page, at the position of this script:
  *
  *   <script src="https://chat.example.com/embed/widget.js" data-room="18236051738700" data-token="/chat-token"></script>
  *
- * `data-token` is an address of the page's own server that answers, to whoever is signed in there, a token of theirs
- * as text. The room is in a frame of the chat's server: neither page can reach into the other.
+ * `data-token` is a URL on the host page's server that returns the signed-in user's access token as
+ * plain text. The room runs in an iframe from the chat server, so neither page can access the other.
  */
 const script = document.currentScript as HTMLScriptElement;
 const server = new URL(script.src).origin;
@@ -31,7 +31,7 @@ function pageTheme(): Theme {
   };
 }
 
-/** What is seen behind the frame. */
+/** Returns the first non-transparent background color of an element or its ancestors. */
 function backgroundBehind(from: Element | null): string {
   for (let element = from; element; element = element.parentElement) {
     const { backgroundColor } = getComputedStyle(element);

@@ -1,15 +1,14 @@
-// Writes down what this package exports, for a release: node record-release.mjs 2
-// From then on `npm run typecheck` holds later versions to it, as
-// server/src/test/resources/releases/README.md says.
+// Records the package's exports for a release: `node record-release.mjs 2`. `npm run typecheck`
+// then checks later versions against the record. See server/src/test/resources/releases/README.md.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** What programs write and the package reads; the others are the other way round. */
+/** The types that applications pass to the package. The package returns all other types. */
 const WRITTEN =
   /Options$|^New|Range$|Request$|Settings$|Store$|^Credentials$|^Registration$|^Locks$|^TokenSource$/;
-/** What is of a class, which only the package itself can make. */
+/** Properties to omit because their type contains a class that only the package can construct. */
 const OWN = { ClientOptions: "session" };
 /** The parameter type of `liveEvents`. Only the package's own client implements it. */
 const HOST = /^(?:export )?interface Host \{[^}]*\}/m;
@@ -51,7 +50,7 @@ const declarations = modules.map((module) =>
 );
 rmSync(emitted, { recursive: true });
 const text = [...index.matchAll(/\btype (\w+)/g)].reduce(
-  // A class that the package exports only as a type is not one of its values.
+  // A class that is exported only as a type must not be recorded as a value.
   (all, [, name]) =>
     all.replace(
       `export declare class ${name} `,
@@ -94,7 +93,7 @@ ${members("today", written)}} => values;
 `,
 );
 
-/** Classes whose constructor is the package's own would seem to have one without parameters. */
+/** Marks internal constructors as private. Otherwise they would appear to take no parameters. */
 function hideConstructors(module, text) {
   const source = readFileSync(join(import.meta.dirname, "src", `${module}.ts`), "utf8");
   return source

@@ -17,15 +17,15 @@ client.start();
 const { rooms } = await session.api.rooms();
 const room = rooms[0] ?? (await session.api.createRoom({ roomType: "group", name: "Tea" }));
 const { clientId } = client.send(room.roomId, "Hello");
-await client.acked(clientId); // From here on it cannot be lost.
+await client.acked(clientId); // The server has durably accepted the message.
 
-// What a page shows of one room; in React: useSyncExternalStore(timeline.subscribe, timeline.get).
+// An observable view of one room. In React: useSyncExternalStore(timeline.subscribe, timeline.get).
 const timeline = client.timeline(room.roomId);
 timeline.subscribe(() => {
   const { messages, pending } = timeline.get();
-  console.log(`${messages.length} messages, ${pending.length} on their way`);
+  console.log(`${messages.length} messages, ${pending.length} pending`);
 });
 
-// To sign out: first what this device keeps of the user, then the session, in all tabs.
+// To sign out, delete the user's local data, then end the session in all tabs.
 await client.forget();
 await session.logout();

@@ -42,50 +42,51 @@ import type { ThreadSource } from "./timeline/thread.js";
 import { Timeline } from "./timeline/timeline.js";
 
 export interface ClientOptions {
-  /** Whose connection it is, and the API that goes with it; somebody must be signed in. */
+  /** The session that supplies the user, the tokens and the HTTP API. It must be signed in. */
   readonly session: TokenSource & { readonly api: KodamaApi; readonly user: User | undefined };
-  /** Default: `/ws` at the session's server. */
+  /** The WebSocket URL. Default: `/ws` on the session's server. */
   readonly url?: string | undefined;
-  /** 1 to 64 of `A-Z a-z 0-9 . _ : -`; default: one per tab, kept over reloads. */
+  /** 1 to 64 of `A-Z a-z 0-9 . _ : -`. Default: one id per tab that survives reloads. */
   readonly deviceId?: string | undefined;
-  /** Default: IndexedDB where there is one, else memory. */
+  /** The store for unsent messages. Default: IndexedDB if available, otherwise memory. */
   readonly outbox?: OutboxStore | undefined;
-  /** Where changes of messages wait; default as for `outbox`. */
+  /** The store for unsent message changes. The default is the same as for `outbox`. */
   readonly changes?: OutboxStore<StoredChange> | undefined;
-  /** Default: memory. */
+  /** The store for each room's delivery position. Default: memory. */
   readonly cursors?: CursorStore | undefined;
-  /** As for `Session`; give both the same. */
+  /** See `SessionOptions.locks`. Pass the same instance to both. */
   readonly locks?: Locks | undefined;
   /** Optional parts of the protocol to request; default: none. `welcome` lists the accepted ones. */
   readonly features?: readonly Feature[] | undefined;
   /** Default `live`. */
   readonly startAt?: StartAt | undefined;
-  /** Most messages of one room that are caught up with after an absence; default: all. */
+  /** The maximum number of messages per room to deliver after a reconnect. Default: unlimited. */
   readonly maxCatchUp?: number | undefined;
-  /** Most messages that may wait here, and most changes of messages; default 1,000. */
+  /** The maximum number of unsent messages, and separately of unsent changes. Default: 1,000. */
   readonly maxOutbox?: number | undefined;
   readonly webSocket?: typeof WebSocket | undefined;
-  /** 0 inclusive to 1 exclusive; default `Math.random`. */
+  /** Returns a number from 0 inclusive to 1 exclusive. Default: `Math.random`. */
   readonly random?: (() => number) | undefined;
-  /** What `online`, `offline` and `visibilitychange` are heard from; default: the window. */
+  /** The source of `online`, `offline` and `visibilitychange` events. Default: the window. */
   readonly wakeUps?: EventTarget | undefined;
   /**
-   * Whether somebody looks at this client; the server notifies the user elsewhere of what comes while
-   * nobody does. Default: whether the page is visible.
+   * Returns whether the user can see this client. The server sends push notifications for messages
+   * that arrive while no client is visible. Default: whether the page is visible.
    */
   readonly isShown?: (() => boolean) | undefined;
-  /** For tests: the defaults are right elsewhere. */
+  /** Overrides timeouts and intervals. Intended for tests. */
   readonly timing?: Partial<Timing> | undefined;
 }
 
 /**
- * The live connection of one user on one device. It is kept up until `close`: it reconnects with
- * full jitter, renews its token, resumes each room where its listeners had come to, and sends each
- * message until the server has it, in the order sent per room.
+ * The WebSocket connection of one user on one device. Until `close` is called, the client
+ * reconnects with full-jitter backoff, renews its token, resumes each room after the last delivered
+ * message, and resends each message until the server acknowledges it. Messages keep their order
+ * within a room.
  */
 export class KodamaClient {
   readonly api: KodamaApi;
-  /** The user whose connection it is. */
+  /** The id of the connected user. */
   readonly userId: string;
   readonly #events = new Emitter<KodamaEvents>();
   readonly #tab: Tab;
@@ -106,8 +107,8 @@ export class KodamaClient {
   #closing: Promise<void> | undefined;
 
   /**
-   * @throws UnauthenticatedError when nobody is signed in
-   * @throws KodamaError where there is no `WebSocket`, as in Node 20
+   * @throws UnauthenticatedError if the session is not signed in
+   * @throws KodamaError if `WebSocket` is unavailable, as in Node 20
    */
   constructor(options: ClientOptions) {
     const { session } = options;
@@ -184,22 +185,25 @@ export class KodamaClient {
     this.#deliveryReporter = new DeliveryReporter(options.isShown ?? isPageVisible);
   }
 
-  /** Where the connection stands. */
+  /** The connection state. */
   get connection(): Readable<ConnectionState> {
     return this.#reconnector.state;
   }
 
-  /** Every message that was sent from here and is not confirmed, in the order sent. */
+  /** The messages sent by this client that are not confirmed yet, in send order. */
   get outbox(): Readable<readonly OutboxEntry[]> {
     return this.#outbox.entries;
   }
 
-  /** What is done to messages after they were sent. */
+  /** Optimistic edits, deletions, reactions, pins and other actions on messages. */
   get changes(): LocalChanges {
     return this.#changes;
   }
 
-  /** Listens; returns what ends that. What a listener throws becomes an `error` event. */
+  /**
+   * Adds an event listener and returns a function that removes it. An exception from a listener is
+   * emitted as an `error` event.
+   */
   on<K extends keyof KodamaEvents>(
     event: K,
     listener: (value: KodamaEvents[K]) => void,
@@ -207,7 +211,7 @@ export class KodamaClient {
     return this.#events.on(event, listener);
   }
 
-  /** Connects, and stays connected. Takes the connection back after `stopped`. Idempotent. */
+  /** Connects and stays connected. Also restarts a client in the state `stopped`. Idempotent. */
   start(): void {
     if (!this.#running && !this.#closing) {
       this.#running = this.#reconnector
@@ -219,14 +223,14 @@ export class KodamaClient {
   }
 
   /**
-   * Ends the connection; what is in the outbox stays kept, for this tab's next client or another
-   * tab's. Cannot be started again. Idempotent.
+   * Closes the client permanently. Unsent messages stay in the store for the next client of this or
+   * another tab. Idempotent.
    */
   close(): void {
     this.#closing ??= this.#shutDown();
   }
 
-  /** Closes, and removes what this device keeps of the user. For signing out. */
+  /** Closes the client and deletes the user's data from this device. Call it when signing out. */
   async forget(): Promise<void> {
     this.close();
     await this.#closing;
@@ -237,23 +241,26 @@ export class KodamaClient {
     await Promise.all([store.clear(), changes.clear()]);
   }
 
-  /** Resolves when this device keeps what was sent so far, or after a few seconds where it cannot. */
+  /**
+   * Resolves when all messages sent so far are persisted locally, or after a few seconds if the
+   * store does not respond.
+   */
   async kept(): Promise<void> {
     await this.#initialization;
     await Promise.race([this.#outbox.settled, sleep(this.#timing.storeWaitMs)]);
   }
 
-  /** Tries to connect now instead of at the end of the wait. */
+  /** Skips the remaining backoff delay and reconnects. */
   reconnectNow(): void {
     this.#reconnector.reconnectNow();
   }
 
   /**
-   * Puts a message into the outbox; from then on it is sent until the server has it or refuses it.
-   * Watch what becomes of it with `outbox`, the `outbox` event, or `acked`.
+   * Adds a message to the outbox. The client resends it until the server accepts or rejects it.
+   * Track it with `outbox`, the `outbox` event or `acked`.
    *
-   * @throws RefusedError when no server would take it: empty, too long, not text
-   * @throws OutboxFullError when `maxOutbox` messages wait
+   * @throws RefusedError if the content is empty, too long or not valid text
+   * @throws OutboxFullError if `maxOutbox` messages are pending
    * @throws ClosedError after `close`
    */
   send(roomId: string, content: string, options: SendOptions = {}): OutboxEntry {
@@ -270,55 +277,57 @@ export class KodamaClient {
   }
 
   /**
-   * Resolves once the server has the message for good. Rejects with `RefusedError`, with
-   * `ClosedError` when it was discarded or the client closed first, and for an id that is not in the
-   * outbox.
+   * Resolves when the server has durably accepted the message. Rejects with `RefusedError` if the
+   * server rejects it, with `ClosedError` if it is discarded or the client closes first, and with
+   * `KodamaError` if the id is not in the outbox.
    */
   acked(clientId: string): Promise<void> {
     return this.#outbox.acked(clientId);
   }
 
-  /** Sends a refused message once more, after what waits in its room. */
+  /** Resends a rejected message, after the other queued messages of its room. */
   retry(clientId: string): void {
     this.#outbox.retry(clientId);
   }
 
   /**
-   * Gives a queued or refused message up; false when it is on its way or acked. (One whose answer
-   * was lost may have been taken all the same.)
+   * Discards a queued or rejected message. Returns false if it is in flight or acknowledged. A
+   * message whose ack was lost may have been accepted anyway.
    */
   discard(clientId: string): boolean {
     return this.#outbox.discard(clientId);
   }
 
-  /** Moves the user's read marker of a room forward; merged, and repeated after a reconnect. */
+  /** Moves the user's read marker forward. Updates are coalesced and resent after a reconnect. */
   read(roomId: string, seq: number): void {
     this.#changes.cancelUnread(roomId);
     this.#signals.read(roomId, seq);
   }
 
-  /** Call it at each keystroke: it is throttled, and ends by itself when the calls do. */
+  /**
+   * Reports typing. Call it on each keystroke: it is throttled, and expires when the calls stop.
+   */
   typing(roomId: string, isTyping = true): void {
     this.#signals.typing(roomId, isTyping);
   }
 
   /**
-   * Whose presence events are wanted, at most 1,000; replaces the list before, and does nothing when
-   * it is the same. Kept over reconnects.
+   * Subscribes to the presence of at most 1,000 users, replacing the previous list. Does nothing if
+   * the list is unchanged. The subscription survives reconnects.
    */
   watchPresence(userIds: readonly string[]): void {
     this.#signals.watch(userIds);
   }
 
   /**
-   * A view of one room; close it when it is not shown any more. It begins at the room's end, or, with
-   * `from`, where that message is (the first unread one, say) if that is farther up.
+   * Opens the timeline of a room. Close it when it is no longer shown. It starts at the newest
+   * messages or, with `from`, at that message, such as the first unread one.
    */
   timeline(roomId: string, from?: number): Timeline {
     return new Timeline(this.source(), roomId, from);
   }
 
-  /** @internal What a timeline or a thread needs of it. */
+  /** @internal Returns the dependencies of a timeline or a thread. */
   source(): ThreadSource {
     const { api, userId, outbox } = this;
     const on = this.on.bind(this);
@@ -326,7 +335,9 @@ export class KodamaClient {
     return { api, userId, outbox, on, changes: this.#feed, pendingChanges };
   }
 
-  /** @internal Its live events, which only `liveEvents` can make, so that others do not load them. */
+  /**
+   * @internal Returns the live events. `liveEvents` supplies the factory, to allow tree shaking.
+   */
   live(create: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents {
     if (!this.#live) {
       this.#live = create(this.#timing, (error) => this.#events.emit("error", error));
@@ -338,9 +349,9 @@ export class KodamaClient {
   }
 
   // -------------------------------------------------------------------------------------------
-  // Beginning and end
+  // Lifecycle
 
-  /** The device, then what it has kept; once, but again when the device was in use. */
+  /** Claims the device id and loads its stored state. Runs once, or again if the id was in use. */
   #initialize(): Promise<string | undefined> {
     this.#initialization ??= (async () => {
       const device = await this.#tab.open();
@@ -364,7 +375,8 @@ export class KodamaClient {
 
   async #shutDown(): Promise<void> {
     this.#reconnector.stop("closed");
-    // What was sent is kept, even if there was no time to begin; then it may be another tab's.
+    // Persist unsent messages even if initialization is still running. Another tab can then adopt
+    // them.
     await this.#initialization;
     const written = Promise.all([this.#outbox.close(), this.#changes.close()]);
     await Promise.race([written, sleep(this.#timing.storeWaitMs)]);
@@ -372,11 +384,11 @@ export class KodamaClient {
   }
 
   // -------------------------------------------------------------------------------------------
-  // What the server says
+  // Incoming frames
 
   #onWelcome(link: FrameSender, welcome: Welcome): void {
     if (welcome.userId !== this.userId) {
-      // Somebody else has signed in meanwhile, in another tab.
+      // A different user has signed in from another tab.
       this.#reconnector.stop("unauthenticated");
       return;
     }
@@ -420,7 +432,7 @@ export class KodamaClient {
     this.#live?.disconnected();
   }
 
-  /** Rooms that were known and that a welcome with room for them did not list. */
+  /** Looks up the known rooms that a truncated welcome did not list. */
   async #syncUnlistedRooms(link: FrameSender, unlisted: Set<string>): Promise<void> {
     try {
       let cursor: string | undefined;
@@ -437,16 +449,16 @@ export class KodamaClient {
       }
       this.#removeRooms(unlisted);
     } catch (cause) {
-      // Their next message tells of what was missed.
+      // The next message in each of these rooms reveals the gap.
       this.#events.emit("error", new KodamaError("cannot list rooms", { cause }));
     }
   }
 
-  /** The user left these, or was removed, while nothing was heard. */
+  /** Emits `removed` for rooms that the user left or was removed from without a `room` frame. */
   #removeRooms(roomIds: Iterable<string>): void {
     const known = new Set(this.#streams.rooms());
     for (const roomId of roomIds) {
-      // Several frames may be refused for the same reason.
+      // Several rejected frames can report the same room.
       if (known.has(roomId)) {
         this.#onRoomChange({ roomId, change: "removed" });
       }
@@ -525,7 +537,7 @@ export class KodamaClient {
     this.#events.emit("unread", mark);
   }
 
-  /** What a message is now, as an answer says. */
+  /** Publishes the state of a message from an HTTP response. */
   #onMessageUpdate(message: Message): void {
     this.#feed.updated(message);
     this.#events.emit("changed", message);
@@ -534,7 +546,7 @@ export class KodamaClient {
   #onMessage(message: Message): void {
     this.#signals.onMessage(message);
     this.#events.emit("message", message);
-    // Last, so that who shows both never has a moment with neither.
+    // Confirm last, so that a view always finds the message in the timeline or in the outbox.
     if (message.userId === this.userId) {
       this.#outbox.confirm(message);
     } else {
@@ -569,12 +581,12 @@ export class KodamaClient {
     this.#events.emit("room", change);
   }
 
-  /** A room's history cannot be had: it may be this user's no more. */
+  /** Checks whether the user still has access to a room whose history cannot be synced. */
   async #checkRoom(roomId: string): Promise<void> {
     try {
       await this.api.room(roomId);
     } catch (error) {
-      // By the server's own word: a proxy that has lost its server answers 404 too.
+      // Check the error code, not the status: a proxy without an upstream can also return 404.
       if (
         error instanceof ProblemError &&
         (error.code === "not_found" || error.code === "not_allowed")

@@ -1,46 +1,48 @@
 import type { ErrorCode } from "./connection/types.js";
 import type { ExceededQuota } from "./http/types.js";
 
-/** Why a call did not succeed. `name` is the class's name and survives minification. */
+/** The base class of all SDK errors. `name` is the class name and survives minification. */
 export class KodamaError extends Error {
   override readonly name: string = "KodamaError";
 }
 
-/** The server refused a call of the HTTP API (RFC 9457). */
+/** The server rejected an HTTP request with a problem document (RFC 9457). */
 export class ProblemError extends KodamaError {
   override readonly name = "ProblemError";
 
   constructor(
     /** The HTTP status. */
     readonly status: number,
-    /** The stable machine word; empty when the answer was not a problem document. */
+    /**
+     * The stable, machine-readable error code; empty if the response was not a problem document.
+     */
     readonly code: string,
-    /** For people. */
+    /** A human-readable description. */
     readonly detail: string,
-    /** How long to wait before the next try, in milliseconds; with 429 and 503. */
+    /** The delay before a retry, in milliseconds; sent with 429 and 503. */
     readonly retryAfterMs: number | undefined,
-    /** With `second_step_required`: what lets the person go on with a code. */
+    /** With the code `second_step_required`: the ticket for `AccessApi.signInByTwoFactor`. */
     readonly ticket?: string | undefined,
-    /** With `over_quota`. */
+    /** With the code `over_quota`: the exceeded quota. */
     readonly quota?: ExceededQuota | undefined,
   ) {
     super(`${status} ${code}: ${detail}`);
   }
 }
 
-/** The server was not reached, or did not answer in time; whether it did the work is unknown. */
+/** The server was unreachable or the request timed out. The request may have been processed. */
 export class NetworkError extends KodamaError {
   override readonly name = "NetworkError";
 }
 
-/** There is no valid token and there will be none: sign in again. */
+/** No valid token is available. The user must sign in again. */
 export class UnauthenticatedError extends KodamaError {
   override readonly name = "UnauthenticatedError";
 }
 
 /**
- * The message is not taken, and would not be taken if it were sent again as it is. As the cause of an
- * `error` event: the server refused something else that the client had sent, a read mark say.
+ * A message was rejected, and resending it unchanged would fail too. As the `cause` of an `error`
+ * event, it means that the server rejected another frame, such as a read marker.
  */
 export class RefusedError extends KodamaError {
   override readonly name = "RefusedError";
@@ -53,12 +55,12 @@ export class RefusedError extends KodamaError {
   }
 }
 
-/** The outbox holds as much as it may; nothing was sent. */
+/** The outbox is full. Nothing was sent. */
 export class OutboxFullError extends KodamaError {
   override readonly name = "OutboxFullError";
 }
 
-/** The client was closed before the call was done. */
+/** The client was closed before the operation completed. */
 export class ClosedError extends KodamaError {
   override readonly name = "ClosedError";
 }

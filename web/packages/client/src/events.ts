@@ -12,41 +12,47 @@ import type {
 import type { OutboxEntry } from "./outbox/types.js";
 import type { Gap, RestoredRoom } from "./sync/types.js";
 
-/** What a client tells its listeners; each call comes in a task of its own connection, in order. */
+/**
+ * The events of `KodamaClient`. Listeners are called in order, in the task that handles the frame.
+ */
 export interface KodamaEvents {
-  /** The next message of a room: strictly by `seq`, none left out (but see `gap`), each once. */
+  /**
+   * The next message of a room. Each is delivered once, in `seq` order, and without gaps except
+   * those that `gap` reports.
+   */
   message: Message;
   /**
-   * A message as it is after a change, while connected. It may come twice, and not at all after an
-   * absence: a `Timeline` keeps its messages as they are now.
+   * The state of a message after a change. It may be emitted twice, and changes made while
+   * disconnected are not emitted. Use a `Timeline` to keep messages up to date.
    */
   changed: Message;
   gap: Gap;
   /**
-   * From some place on, other messages stand there than were heard, or none: whoever keeps messages
-   * reads them again. The next `message` comes after `lastSeq`.
+   * The server was restored from a backup, so previously received messages may be different or
+   * missing. Reload any cached messages. The next `message` follows `lastSeq`.
    */
   restored: RestoredRoom;
   read: ReadMark;
-  /** On another device, or by the HTTP API on this one. */
+  /** The user marked messages as unread, on another device or through the HTTP API on this one. */
   unread: MarkedUnread;
   /** Requires the feature `state`. Not repeated after a reconnect. */
   state: StateChange;
-  /** `isTyping: false` comes by itself when nothing was heard for a while. */
+  /** `isTyping: false` is emitted automatically when an indicator expires. */
   typing: Typing;
   presence: UserPresence;
-  /** How some users look from now on; those that are shown are to be read anew after an absence. */
+  /** Updated user profiles. After a reconnect, fetch the displayed users again. */
   people: readonly User[];
   room: RoomChange;
-  /** After each connect and resume. */
+  /** Emitted after each connect and resume. */
   welcome: Welcome;
-  /** After each change of an entry, with what it is now. */
+  /** The new state of an outbox entry, after each change. */
   outbox: OutboxEntry;
-  /** The server does not take a change that was made here: the message is as before. */
+  /** The server rejected a local change, and the client rolled it back. */
   refused: PendingChange;
   /**
-   * Something failed that no call tells; the client goes on. What the server refused has a
-   * `RefusedError` as its cause: `not_member` where a room has just ended for this user.
+   * A background failure that no call reports. The client keeps running. If the server rejected a
+   * frame, `cause` is a `RefusedError`, for example `not_member` after the user lost access to a
+   * room.
    */
   error: Error;
 }

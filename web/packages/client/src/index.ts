@@ -1,6 +1,9 @@
 /**
- * Client SDK of Kodama. Start with `Session` (signing in) and `KodamaClient` (the live connection);
- * `KodamaApi` is the HTTP API, which both have as `api`.
+ * The Kodama client SDK. Start with `Session` (sign-in) and `KodamaClient` (the WebSocket
+ * connection). Both expose the HTTP API, `KodamaApi`, as `api`.
+ *
+ * Field names are the wire names in camelCase, and ids are strings. Times are RFC 3339 strings in
+ * UTC unless the name ends in `Ms`. All values are immutable, so `===` detects changes.
  */
 
 export { AdminApi } from "./api/admin/admin-api.js";

@@ -17,7 +17,7 @@ const MESSAGES = 120;
 const USERS = ["ann", "bob", "cid"];
 const CLOSE_CODES = [1000, 1001, 1006, 1011, 1012, 1013, 4401, 4408, 4429];
 
-/** Everything that can go wrong does, now and then. */
+/** Returns faults that inject every kind of failure at random. */
 function randomFaults(random: Random, server: FakeServer): Faults {
   const faults = new Faults();
   faults.refuseUpgrade = () => random.chance(0.2);
@@ -67,7 +67,7 @@ function randomFaults(random: Random, server: FakeServer): Faults {
   return faults;
 }
 
-/** A user with one tab that is reloaded now and then. */
+/** A user with one tab that is occasionally reloaded. */
 class SimulatedUser {
   readonly #factory = new IDBFactory();
   readonly #locks = new LocalLocks();
@@ -92,7 +92,7 @@ class SimulatedUser {
     this.tab.client.send(room, text);
   }
 
-  /** Nothing is awaited: what is being written, sent and answered is cut off. */
+  /** Reloads without waiting, which interrupts pending writes, sends and responses. */
   reload(): void {
     this.tab.client.close();
     this.tab = this.#open();
@@ -115,9 +115,9 @@ class SimulatedUser {
   }
 }
 
-describe("whatever happens", () => {
+describe("random faults", () => {
   it.each(upTo(Number(process.env["SEEDS"] ?? 5)))(
-    "should keep every promise (seed %i)",
+    "should keep the delivery guarantees (seed %i)",
     async (seed) => {
       const random = new Random(seed);
       const server = await startServer();
@@ -136,7 +136,7 @@ describe("whatever happens", () => {
           await elapse(random.below(20));
         }
       }
-      // The weather clears; whoever is connected to something half dead finds out.
+      // Stop injecting faults, and close the connections that may be half-open.
       server.faults = new Faults();
       server.closeAll(1012);
       const total = () => ROOMS.reduce((sum, room) => sum + server.messages(room).length, 0);
@@ -149,10 +149,10 @@ describe("whatever happens", () => {
       }, 10_000);
       for (const room of ROOMS) {
         for (const user of users) {
-          // Each once, in the order sent.
+          // Each message is stored once, in send order.
           const stored = server.messages(room).filter((m) => m.user_id === user.name);
           expect(stored.map((m) => m.content)).toEqual(user.sent.get(room));
-          // Each once, in the order of the room.
+          // Each message is received once, in room order.
           const received = user.received.filter((line) => line.startsWith(`${room} `));
           expect(received).toEqual(server.messages(room).map((m) => `${room} ${m.seq}`));
         }

@@ -14,20 +14,20 @@ import { atEnd, startServer, until } from "./fake/harness.js";
 
 const clientFrames = examples<FrameExample>("client-frames.json").filter((one) => !one.refused);
 
-describe("the examples of docs/wire", () => {
-  it.each(clientFrames)("should write $case", (example) => {
+describe("the frame examples in docs/wire", () => {
+  it.each(clientFrames)("should serialize $case", (example) => {
     for (const frame of expectedFrames(example)) {
       expect(JSON.parse(writeFrame(fromWire(frame) as ClientFrame))).toEqual(frame);
     }
   });
 
-  it.each(examples<FrameExample>("server-frames.json"))("should read $case", (example) => {
+  it.each(examples<FrameExample>("server-frames.json"))("should parse $case", (example) => {
     const frames = parseFrames(example.text ?? JSON.stringify(example.frame));
 
     expect(frames).toMatchObject(fromWire(expectedFrames(example)) as object[]);
   });
 
-  it("should be what the fake server keeps to", async () => {
+  it("should match the frames of the fake server", async () => {
     const server = await startServer();
     const frames = clientFrames.filter((one) => one.frame).flatMap(expectedFrames);
     const rooms = frames.flatMap((frame) => frame["room_ids"] ?? frame["room_id"]);
@@ -70,7 +70,7 @@ type ProofBody = PasskeyResponse & { readonly password: string };
 const proofOf = ({ password, ticket, credential }: ProofBody): Proof =>
   password || { ticket, credential };
 
-/** The calls of this client by their `operationId`, with the fields of a request. */
+/** The client's method for each `operationId`, called with the fields of a request. */
 const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> = {
   getServer: (api) => api.server(),
   setUpServer: (api, body) => api.setUp(body),
@@ -217,8 +217,8 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
 
 const exchanges = examples<Exchange>("http.json");
 
-describe("the bodies of docs/wire", () => {
-  it("should be those of every call but the ones that are for other programs", () => {
+describe("the HTTP examples in docs/wire", () => {
+  it("should cover every operation that this client supports", () => {
     expect(new Set(exchanges.map((one) => one.operation))).toEqual(
       new Set([...Object.keys(CALLS), "ready", "writeByWebhook", "askAsAssistant"]),
     );
@@ -230,7 +230,7 @@ describe("the bodies of docs/wire", () => {
     ["listRooms", "GET", "/rooms"],
     ["getRoom", "GET", "/rooms/5"],
     ["listMessages", "GET", "/rooms/5/messages"],
-  ])("should be what the fake server keeps to: %s", async (operation, method, path) => {
+  ])("should match the responses of the fake server: %s", async (operation, method, path) => {
     const server = await startServer();
     server.post(server.room("5", "me"), "me", "hello");
     const headers = { Authorization: `Bearer ${server.accounts.issue("me")}` };
@@ -252,7 +252,7 @@ describe("the bodies of docs/wire", () => {
   });
 
   it.each(exchanges.filter((one) => one.operation in CALLS))(
-    "should be written and read: $operation, $case",
+    "should be serialized and parsed: $operation, $case",
     async ({ operation, request, status, answer, means = answer }) => {
       let written: unknown;
       const api = new KodamaApi({
@@ -277,7 +277,7 @@ describe("the bodies of docs/wire", () => {
         const fields = fromWire(means) as object;
         const [list] = Object.values(fields);
         const items = operation === "createRooms" ? list.flatMap(Object.values) : list;
-        // Calls that answer with a list have it without the object around it.
+        // Methods that return a list unwrap it from the response object.
         expect(read).toMatchObject(Array.isArray(read) ? items : fields);
       }
     },

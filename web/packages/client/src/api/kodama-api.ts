@@ -24,14 +24,17 @@ import { SignInMethods } from "./signin/methods.js";
 import { UserMethods } from "./users/methods.js";
 
 export interface ApiOptions {
-  /** Scheme, host and port of the server; default: the page's own origin. */
+  /** The scheme, host and port of the server. Default: the origin of the page. */
   readonly baseUrl?: string | undefined;
-  /** Whose calls they are; without it only `register`, `login` and `refresh` succeed. */
+  /**
+   * The source of access tokens. Without it, only calls that require no token succeed, such as
+   * `register`, `login` and `refresh`.
+   */
   readonly tokens?: TokenSource | undefined;
-  /** With an API key as token: the user in whose name an application's backend calls. */
+  /** The user to act on behalf of, when an application's backend authenticates with an API key. */
   readonly inNameOf?: string | undefined;
   readonly fetch?: typeof fetch | undefined;
-  /** After that long without an answer a call rejects; default 30,000. */
+  /** The request timeout. Default: 30,000. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -50,26 +53,27 @@ export interface KodamaApi
     ImportExportMethods {}
 
 /**
- * The HTTP API of one server, as one caller. Every call rejects with `ProblemError` when the server
- * refuses, with `NetworkError` when it cannot be reached or does not answer in time, and with
- * `UnauthenticatedError` when there is no token any more. Nothing is repeated by itself, except once
- * with a fresh token after a 401.
+ * The HTTP API of one server for one caller. Most methods are defined in `<feature>/methods.ts`.
+ *
+ * A call rejects with `ProblemError` if the server rejects the request, with `NetworkError` if the
+ * server is unreachable or the request times out, and with `UnauthenticatedError` if no token is
+ * available. Requests are not retried, except once with a new token after a 401.
  */
 export class KodamaApi extends ApiBase {
   readonly baseUrl: string;
-  /** The calls for an application's own backend; the token must be an admin's or an API key. */
+  /** The administration API. Requires an administrator's token or an API key. */
   readonly admin: AdminApi;
-  /** Ways into an account besides its password. */
+  /** Single sign-on, passkeys and two-factor authentication. */
   readonly access: AccessApi;
   /** Editing, deleting, reacting and pinning. */
   readonly changes: MessageChangesApi;
-  /** Those that the caller follows. */
+  /** The threads that the caller follows. */
   readonly threads: ThreadsApi;
-  /** Files and pictures of rooms. */
+  /** Attachments. */
   readonly files: FilesApi;
-  /** The server's own emoji. */
+  /** Custom emoji. */
   readonly emoji: EmojiApi;
-  /** Commands and buttons of programs. */
+  /** Bot commands and message buttons. */
   readonly bots: BotsApi;
 
   constructor(options: ApiOptions = {}) {
@@ -92,7 +96,7 @@ export class KodamaApi extends ApiBase {
     this.bots = new BotsApi(http);
   }
 
-  /** For admins. */
+  /** Returns server statistics. For administrators. */
   stats(options?: CallOptions): Promise<Stats> {
     return this.http.get("/stats", options);
   }

@@ -16,33 +16,36 @@ import type { Locks } from "../storage/types.js";
 import type { AccessToken, SessionState, StoredSession, TokenSource, TokenStore } from "./types.js";
 
 export interface SessionOptions {
-  /** Scheme, host and port of the server; default: the page's own origin. */
+  /** The scheme, host and port of the server. Default: the origin of the page. */
   readonly baseUrl?: string | undefined;
-  /** Default: IndexedDB where there is one, else memory. */
+  /** Default: IndexedDB if available, otherwise memory. */
   readonly store?: TokenStore | undefined;
-  /** Default: the Web Locks API, else leases in IndexedDB, else within this process. */
+  /** Default: the first available of the Web Locks API, IndexedDB leases and in-process locks. */
   readonly locks?: Locks | undefined;
   readonly fetch?: typeof fetch | undefined;
 }
 
 const LOCK_NAME = "kodama:session";
 
-/** Well within the time that a lock may be held. */
+/** Must stay well below the maximum time that a lock may be held. */
 const REFRESH_TIMEOUT_MS = 15_000;
-/** A refresh that failed so soon is repeated at once: both tries end while the lock is held. */
+/** A refresh that fails within this time is retried at once. Both attempts then fit in one lock. */
 const RETRY_WINDOW_MS = 4_000;
 const LOGOUT_TIMEOUT_MS = 5_000;
 
 /**
- * One sign-in, shared by all tabs of the origin. Access tokens are renewed when they are asked for
- * and about to expire. A refresh token that was exchanged is not used again, because that ends the
- * session: tabs take turns under a lock, and read again what another has saved before they use
- * anything. Only when the answer was lost is the same token tried again, which the server allows for
- * a moment. The session is over when the server itself says so; whatever else comes back, from a
- * proxy or a hotel's network, is no answer, and it is asked again later.
+ * A session that all tabs of the origin share. An access token is refreshed on demand when it is
+ * about to expire.
+ *
+ * Reusing a refresh token revokes the session. Tabs therefore refresh under a lock, and reload the
+ * stored tokens first. The same refresh token is retried only if the response was lost, which the
+ * server allows for a short time.
+ *
+ * The session ends only when the server rejects the refresh token. Any other response, such as one
+ * from a proxy or a captive portal, is treated as a temporary failure.
  */
 export class Session implements TokenSource {
-  /** The HTTP API as whoever is signed in. */
+  /** The HTTP API, authenticated as the signed-in user. */
   readonly api: KodamaApi;
   readonly #anonymousApi: KodamaApi;
   readonly #fetch: typeof fetch | undefined;
@@ -73,17 +76,17 @@ export class Session implements TokenSource {
     this.#locks = Promise.resolve(locks ?? storage().then((found) => found.locks));
   }
 
-  /** Who is signed in; changes in other tabs are seen too. */
+  /** The sign-in state, including changes made in other tabs. */
   get state(): Readable<SessionState> {
     return this.#state;
   }
 
-  /** Whoever is signed in; `undefined` while nobody is, or before `restore`. */
+  /** The signed-in user; `undefined` while signed out and before `restore`. */
   get user(): User | undefined {
     return this.#current?.user;
   }
 
-  /** Reads what is kept; call it once at the start. No network. */
+  /** Loads the stored session without a network request. Call it once at startup. */
   async restore(): Promise<User | undefined> {
     await this.#restore();
     return this.user;
@@ -93,27 +96,30 @@ export class Session implements TokenSource {
     return this.#signIn(() => this.#anonymousApi.login(credentials));
   }
 
-  /** Makes an account and signs in as it. */
+  /** Creates an account and signs in. */
   register(account: Registration): Promise<User> {
     return this.#signIn(() => this.#anonymousApi.register(account));
   }
 
-  /** Makes the first account of a new server and signs in as it. */
+  /** Creates the first account of a new server and signs in. */
   setUp(account: FirstAccount): Promise<User> {
     return this.#signIn(() => this.#anonymousApi.setUp(account));
   }
 
-  /** Chooses a new password by a code from an administrator, and signs in. */
+  /** Sets a new password with a reset code from an administrator, and signs in. */
   resetPassword(reset: PasswordReset): Promise<User> {
     return this.#signIn(() => this.#anonymousApi.resetPassword(reset));
   }
 
-  /** Signs in by any other call that lets somebody in, made without a token. */
+  /** Signs in with any call that returns a `Grant`. The callback gets an unauthenticated API. */
   enter(signIn: (api: KodamaApi) => Promise<Grant>): Promise<User> {
     return this.#signIn(() => signIn(this.#anonymousApi));
   }
 
-  /** Signs out all tabs. The server is told as well as it can be; this never rejects. */
+  /**
+   * Signs out all tabs, and revokes the session on the server on a best-effort basis. Never
+   * rejects.
+   */
   async logout(): Promise<void> {
     await this.#restore().catch(() => {});
     let ended = this.#current;
@@ -124,7 +130,7 @@ export class Session implements TokenSource {
         await store.save(undefined);
       });
     } catch {
-      // The store is out of order; what this tab knows is forgotten all the same.
+      // The store failed. Clear this tab's state anyway.
     }
     this.#setCurrent(undefined);
     if (ended) {
@@ -133,8 +139,8 @@ export class Session implements TokenSource {
   }
 
   /**
-   * A token that is good for a while. While the server cannot be reached, one that is good for less
-   * than that will do.
+   * Returns an access token that is not about to expire. While the server is unreachable, returns
+   * the current token until it expires.
    */
   async accessToken(rejected?: string): Promise<AccessToken> {
     await this.#restore();
@@ -146,19 +152,19 @@ export class Session implements TokenSource {
       session = await this.#renew(rejected);
     }
     if (session.accessToken === rejected) {
-      // That renewal was under way before the token it had brought was refused.
+      // The rejected token came from a refresh that was already in progress.
       session = await this.#renew(rejected);
     }
     return { value: session.accessToken, expiresAtMs: session.expiresAtMs };
   }
 
-  /** Stops to watch other tabs. */
+  /** Stops watching for changes from other tabs. */
   close(): void {
     this.#closed = true;
     this.#unwatch?.();
   }
 
-  /** Once, but again after it failed. */
+  /** Loads the session once. A failed load is retried on the next call. */
   #restore(): Promise<void> {
     this.#restored ??= this.#load().catch((error: unknown) => {
       this.#restored = undefined;
@@ -179,7 +185,7 @@ export class Session implements TokenSource {
     try {
       this.#setCurrent(await store.load());
     } catch {
-      // The next use reads it again, under the lock.
+      // The next refresh reloads the session under the lock.
     }
   }
 
@@ -192,7 +198,7 @@ export class Session implements TokenSource {
     return session.user;
   }
 
-  /** One renewal at a time in this tab, and under the lock one in all tabs. */
+  /** Runs at most one refresh in this tab. The lock extends that to all tabs. */
   #renew(rejected: string | undefined): Promise<StoredSession> {
     this.#renewal ??= this.#locks
       .then((locks) => locks.hold(LOCK_NAME, () => this.#renewLocked(rejected)))
@@ -220,7 +226,7 @@ export class Session implements TokenSource {
       if (isSessionEnded(error)) {
         const now = await store.load();
         if (now && now.refreshToken !== stored.refreshToken) {
-          // This tab slept for longer than a lock is kept, and in another somebody signed in again.
+          // The lock expired while this tab was suspended, and another tab has signed in again.
           return await this.#renewLocked(rejected);
         }
         await store.save(undefined);
@@ -233,13 +239,13 @@ export class Session implements TokenSource {
       }
       throw error;
     }
-    // First of all: the old refresh token must not be found by anybody any more.
+    // Save first, so that no tab can read the old refresh token.
     await store.save(renewed);
     this.#setCurrent(renewed);
     return renewed;
   }
 
-  /** The next tokens for this one; asked for once more when the first answer may have been lost. */
+  /** Exchanges the refresh token. Retries once if the first response may have been lost. */
   async #refresh(refreshToken: string): Promise<StoredSession> {
     const startMs = monotonicMs();
     try {
@@ -279,20 +285,21 @@ function signedOutError(cause?: unknown): UnauthenticatedError {
   return new UnauthenticatedError("not signed in", { cause });
 }
 
-/** Whether the server itself says that the session has ended. */
+/** Returns whether the server reported that the session has ended. */
 function isSessionEnded(error: unknown): boolean {
   return error instanceof ProblemError && error.code === "invalid_refresh_token";
 }
 
-/** Whether what came back, if anything, was not from the server, which may have done its work. */
+/** Returns whether the server's response is missing. The server may have processed the request. */
 function isResponseLost(error: unknown): boolean {
   return error instanceof NetworkError || (error instanceof ProblemError && error.code === "");
 }
 
 /**
- * Renewed at four fifths of its life, but no earlier than a minute before its end.
+ * Converts a grant to a session that is refreshed after 80% of the token's lifetime, but no earlier
+ * than one minute before it expires.
  *
- * @throws NetworkError when this is not what the server answers
+ * @throws NetworkError if the response is not a valid grant
  */
 function toStoredSession(grant: Grant): StoredSession {
   if (!grant?.user?.userId || !grant.accessToken || !grant.refreshToken || !(grant.expiresIn > 0)) {

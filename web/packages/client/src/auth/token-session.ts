@@ -3,22 +3,22 @@ import type { User } from "../api/users/types.js";
 import type { AccessToken, TokenSource } from "./types.js";
 
 export interface TokenSessionOptions {
-  /** Scheme, host and port of the server; default: the page's own origin. */
+  /** The scheme, host and port of the server. Default: the origin of the page. */
   readonly baseUrl?: string | undefined;
   /**
-   * Asks the application's backend for a token of this user, which that gets from
-   * `POST /admin/tokens`. Called again when the one before is about to expire or is refused.
+   * Fetches the user's access token from the application's backend, which issues it with
+   * `POST /admin/tokens`. Called again when the token is about to expire or is rejected.
    */
   readonly token: () => Promise<string | { accessToken: string; expiresIn?: number | undefined }>;
   readonly fetch?: typeof fetch | undefined;
 }
 
-/** Renewed when so much of its life is left. */
+/** The fraction of a token's lifetime that remains when it is renewed. */
 const RENEWAL_MARGIN = 0.2;
 
 /**
- * Somebody who is signed in to the application that embeds the chat, and never signs in here: what
- * `KodamaClient` takes in place of a `Session`.
+ * A session for a user who signs in to the embedding application instead of Kodama. Pass it to
+ * `KodamaClient` in place of a `Session`.
  */
 export class TokenSession implements TokenSource {
   readonly api: KodamaApi;
@@ -32,7 +32,7 @@ export class TokenSession implements TokenSource {
     this.api = new KodamaApi({ baseUrl: options.baseUrl, fetch: options.fetch, tokens: this });
   }
 
-  /** Gets the first token, and learns whose it is. */
+  /** Fetches the first token and loads its user. */
   static async open(options: TokenSessionOptions): Promise<TokenSession> {
     const session = new TokenSession(options);
     session.#user = await session.api.me();

@@ -2,7 +2,7 @@ import { Listeners } from "../runtime/readable.js";
 import { type Database, promisifyRequest } from "../storage/database.js";
 import type { StoredSession, TokenStore } from "./types.js";
 
-/** Forgets with the process. Several `Session`s that share one are as several tabs. */
+/** An in-memory token store. Sessions that share one instance behave like tabs of one browser. */
 export class MemoryTokenStore implements TokenStore {
   #session: StoredSession | undefined;
   readonly #listeners = new Listeners();
@@ -20,8 +20,8 @@ export class MemoryTokenStore implements TokenStore {
 }
 
 /**
- * In IndexedDB, which only pages of the same origin can read. A `BroadcastChannel`, which has the
- * same bound, tells other tabs that something changed; tokens never travel over it.
+ * Stores the session in IndexedDB, which only pages of the same origin can read. A same-origin
+ * `BroadcastChannel` notifies other tabs of changes; it never carries tokens.
  */
 export class IndexedDbTokenStore implements TokenStore {
   readonly #channelName: string;
@@ -40,7 +40,8 @@ export class IndexedDbTokenStore implements TokenStore {
   }
 
   async save(session: StoredSession | undefined): Promise<void> {
-    // Strict: a refresh token that a power failure brings back from the dead would end the session.
+    // Strict durability: a used refresh token that reappears after a power loss revokes the
+    // session.
     await this.database.run(
       "session",
       "readwrite",

@@ -1,50 +1,53 @@
 import type { User } from "../api/users/types.js";
 
-/** Who is signed in, in this origin: all tabs share one session. */
+/** The sign-in state of the origin. All tabs share one session. */
 export type SessionState =
-  /** `restore` has not answered yet. */
+  /** `restore` has not completed yet. */
   | { readonly status: "restoring" }
   | { readonly status: "signed_out" }
   | { readonly status: "signed_in"; readonly user: User };
 
 export interface AccessToken {
   readonly value: string;
-  /** When it dies, by this machine's clock; absent when unknown. */
+  /** The expiry time by the local clock; absent if unknown. */
   readonly expiresAtMs?: number | undefined;
 }
 
-/** Where calls and the live connection get their tokens. `Session` is one. */
+/** Supplies access tokens to the HTTP API and the WebSocket connection. `Session` implements it. */
 export interface TokenSource {
   /**
-   * A token that is still good for a while.
+   * Returns an access token that is not about to expire. Any error other than
+   * `UnauthenticatedError` is treated as temporary.
    *
-   * @param rejected a token that the server took no more, or that is about to expire: the answer is
-   *     another one
-   * @throws UnauthenticatedError when there can be none any more; anything else: try again later
+   * @param rejected a token that the server rejected or that is about to expire; the result must be
+   *     a different token
+   * @throws UnauthenticatedError if the user must sign in again
    */
   accessToken(rejected?: string): Promise<AccessToken>;
 }
 
-/** What is kept of a sign-in. */
+/** The persisted form of a session. */
 export interface StoredSession {
   readonly user: User;
   readonly accessToken: string;
   readonly refreshToken: string;
-  /** When the access token dies, by this machine's clock. */
+  /** The expiry time of the access token by the local clock. */
   readonly expiresAtMs: number;
-  /** From when on it is renewed before it is used. */
+  /** From this time on, the access token is refreshed before use. */
   readonly renewAtMs: number;
 }
 
 /**
- * Where a sign-in is kept. All tabs must see one value: what one has written, another reads as soon
- * as it holds the lock the writer held. (IndexedDB promises that; localStorage does not between
- * processes, and a stale refresh token that is used again ends the session.)
+ * Persists the session. A value that one tab writes under a lock must be visible to the next tab
+ * that acquires the lock. IndexedDB guarantees this. `localStorage` does not across processes, and
+ * reusing a stale refresh token revokes the session.
  */
 export interface TokenStore {
   load(): Promise<StoredSession | undefined>;
-  /** `undefined` removes. Resolves when another tab can read it. */
+  /**
+   * Saves the session, or deletes it if `undefined`. Resolves when other tabs can read the change.
+   */
   save(session: StoredSession | undefined): Promise<void>;
-  /** Calls back when another tab has saved. */
+  /** Calls `changed` when another tab saves. Returns a function that unsubscribes. */
   watch(changed: () => void): () => void;
 }

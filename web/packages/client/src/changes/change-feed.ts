@@ -4,18 +4,18 @@ import type { RoomPosition } from "../connection/types.js";
 
 export type ChangesFrame = Extract<ServerFrame, { type: "changes" }>;
 
-/** Whoever keeps messages of a room as they are now. */
+/** Receives the message changes of one room. */
 export interface ChangeListener {
-  /** A connection is up; `rev` is where the room stands, unless the server did not say. */
+  /** Called after each welcome. `rev` is the room's revision, if the server reported it. */
   connected(rev: number | undefined): void;
-  /** Messages come next that were read when the room stood there. */
+  /** Called before messages are delivered that were read at revision `rev`. */
   joined(rev: number): void;
   changed(changes: ChangesFrame): void;
-  /** One message as it is now, wherever the room stands. */
+  /** Called with the current state of one message, independently of the room's revision. */
   updated(message: Message): void;
 }
 
-/** Tells listeners what the live connection says of changes in their room. */
+/** Dispatches message changes from the connection to the listeners of each room. */
 export class ChangeFeed {
   readonly #listeners = new Map<string, Set<ChangeListener>>();
 
@@ -32,7 +32,7 @@ export class ChangeFeed {
 
   connected(rooms: readonly RoomPosition[]): void {
     if (rooms.every((room) => room.lastRev === undefined)) {
-      return; // A server that knows no changes.
+      return; // The server does not support message changes.
     }
     const revs = new Map(rooms.map((room) => [room.roomId, room.lastRev]));
     for (const roomId of [...this.#listeners.keys()]) {

@@ -20,36 +20,44 @@ import type {
 } from "./types.js";
 
 /**
- * Changes of messages that are made here. Each shows at once in every timeline, is kept over a reload,
- * and is sent when there is a connection, in the order made; messages that are not here yet can be
- * changed too. What the server refuses is taken back, and told as `refused`.
+ * Optimistic changes to messages. Each change is shown immediately in every timeline, survives a
+ * reload, and is sent in order once the client is connected. The message does not have to be
+ * loaded. If the server rejects a change, the client rolls it back and emits `refused`.
  */
 export interface LocalChanges {
-  /** Those that timelines show and the server does not tell of yet, and edits that were refused. */
+  /** The changes that the server has not confirmed yet, and rejected edits. */
   readonly pending: Readable<readonly PendingChange[]>;
-  /** Writes one's own message anew, as it is given here; without content nothing but its files is left. */
+  /**
+   * Edits one of the user's messages, based on the given state. Empty content keeps only the
+   * attachments.
+   */
   edit(message: Message, content: string): PendingChange;
-  /** For everybody. It can be taken back with `discard` for so long. */
+  /** Deletes a message for all users. `discard` can undo this for `undoMs`. */
   delete(message: MessageRef, undoMs?: number): PendingChange;
   react(message: MessageRef, reaction: string): PendingChange;
   unreact(message: MessageRef, reaction: string): PendingChange;
   pin(message: MessageRef): PendingChange;
   unpin(message: MessageRef): PendingChange;
-  /** Keeps a message for later, seen by this user alone. */
+  /** Adds a message to the user's private list of saved messages. */
   save(message: SavedMessageRef): PendingChange;
   unsave(message: SavedMessageRef): PendingChange;
-  /** The thread that the message begins. */
+  /** Follows the thread of a root message. */
   follow(message: MessageRef): PendingChange;
   unfollow(message: MessageRef): PendingChange;
-  /** Moves the read marker back before a message; `unread` is how many that makes, as far as is known here. */
+  /**
+   * Moves the read marker back to before a message. `unread` is the caller's estimate of the
+   * resulting unread count.
+   */
   markUnread(message: MessageRef, unread: number): PendingChange;
-  /** Gives up a change that is not on its way yet, or an edit that was refused; else false. */
+  /** Discards an unsent change or a rejected edit. Returns false for any other change. */
   discard(clientId: string): boolean;
-  /** Sends what could still be taken back; resolves when it is there, or cannot be for now. */
+  /**
+   * Sends undoable changes immediately. Resolves when they are stored or cannot be sent for now.
+   */
   flush(): Promise<void>;
 }
 
-/** A message that can be saved. */
+/** The fields needed to save a message. */
 export type SavedMessageRef = Pick<Message, "roomId" | "seq" | "messageId">;
 
 export interface ChangeOutboxOptions {
@@ -58,7 +66,7 @@ export interface ChangeOutboxOptions {
   readonly limits: () => ContentLimits;
   readonly timing: Timing;
   readonly random: () => number;
-  /** A message as the server has it now. */
+  /** Called with the current state of a message from an HTTP response. */
   readonly onMessage: (message: Message) => void;
   readonly onUnread: (mark: MarkedUnread) => void;
   readonly onRejected: (change: PendingChange) => void;
@@ -67,25 +75,25 @@ export interface ChangeOutboxOptions {
 
 interface Item {
   change: PendingChange;
-  /** Whether the server has told of the message with this change in it. */
+  /** Whether the server has published the message with this change applied. */
   isConfirmed: boolean;
   readonly timer: Timer;
 }
 
-/** How long a change that the server has taken is shown before it tells of it. */
+/** How long an accepted change stays applied locally while waiting for the server to publish it. */
 const CONFIRM_TIMEOUT_MS = 3_000;
 
-/** A change that the server fails at this often does not hold up the others any longer. */
+/** After this many failures a change is rejected, so that it does not block the others. */
 const MAX_FAILURES = 5;
 
 export class ChangeOutbox implements LocalChanges {
   readonly #options: ChangeOutboxOptions;
-  /** In the order made. */
+  /** In creation order. */
   readonly #items = new Map<string, Item>();
   readonly #journal: OutboxJournal<StoredChange>;
-  /** Runs until the server may be asked again. */
+  /** Runs during the backoff after a failed request. */
   readonly #retryTimer = new Timer();
-  /** Runs until a change cannot be taken back any more. */
+  /** Runs until the next undo period ends. */
   readonly #undoTimer = new Timer();
   readonly #backoff: Backoff;
   readonly #pending = new Computed<readonly PendingChange[]>(() =>
@@ -158,7 +166,7 @@ export class ChangeOutbox implements LocalChanges {
     return change;
   }
 
-  /** The user has read a room again: what was to be unread there, and is not on its way, is so no more. */
+  /** Cancels the unsent `markUnread` changes of a room after the user has read it again. */
   cancelUnread(roomId: string): void {
     for (const item of this.#items.values()) {
       const { change } = item;
@@ -183,14 +191,14 @@ export class ChangeOutbox implements LocalChanges {
     for (const item of undoable) {
       this.#update(item, { dueAtMs: undefined });
     }
-    // At once and not in turn: the page may be about to go.
+    // Send in parallel instead of in order, because the page may be about to unload.
     await Promise.all([this.#pump(), ...undoable.map((item) => this.#send(item))]);
   }
 
   // -------------------------------------------------------------------------------------------
-  // Beginning and end
+  // Lifecycle
 
-  /** Begins to keep changes, after taking in what that owner has. Called once, before connecting. */
+  /** Loads the owner's stored changes and starts persisting. Call it once, before connecting. */
   async open(store: OutboxStore<StoredChange>, owner: string): Promise<void> {
     const stored = await this.#journal.open(store, owner);
     const later = [...this.#items];
@@ -202,13 +210,13 @@ export class ChangeOutbox implements LocalChanges {
     void this.#pump();
   }
 
-  /** Takes over what another owner has left. */
+  /** Takes over the stored changes of another owner. */
   async adopt(from: string): Promise<void> {
     this.#restore(await this.#journal.adopt(from));
     void this.#pump();
   }
 
-  /** Sends nothing any more; resolves when everything is written. */
+  /** Stops sending. Resolves when all pending writes are complete. */
   close(): Promise<void> {
     this.#isClosed = true;
     this.disconnected();
@@ -232,7 +240,7 @@ export class ChangeOutbox implements LocalChanges {
     this.#undoTimer.stop();
   }
 
-  /** The server has told what a message is now. */
+  /** Confirms the pending changes that a message state from the server includes. */
   confirm(message: Message): void {
     for (const item of this.#items.values()) {
       const { roomId, seq, deed, state } = item.change;
@@ -278,7 +286,7 @@ export class ChangeOutbox implements LocalChanges {
     };
     const item = { change, isConfirmed: false, timer: new Timer() };
     this.#items.set(change.clientId, item);
-    // One that can still be taken back leaves the earlier ones as they were.
+    // An undoable change must keep the earlier changes, so that they still apply after an undo.
     for (const other of undoMs > 0 ? [] : before) {
       this.#remove(other);
     }
@@ -335,7 +343,7 @@ export class ChangeOutbox implements LocalChanges {
   // -------------------------------------------------------------------------------------------
   // Sending
 
-  /** Sends what may be sent, one after the other. */
+  /** Sends the queued changes one at a time. */
   #pump(): Promise<void> {
     if (!this.#isRunning) {
       this.#isRunning = true;
@@ -407,7 +415,7 @@ export class ChangeOutbox implements LocalChanges {
       this.#backoff.reset();
       this.#update(item, { state: "refused", refusal });
       if (item.change.deed.kind === "edit") {
-        this.#persist(item); // Somebody has written it.
+        this.#persist(item); // Keep the text that the user typed.
       } else {
         this.#remove(item);
       }
@@ -425,7 +433,9 @@ function isUndoable({ state, dueAtMs }: PendingChange): boolean {
   return state === "queued" && dueAtMs !== undefined && dueAtMs > Date.now();
 }
 
-/** An edit goes on from what another one of the same message has begun with, or has made of it. */
+/**
+ * Rebases an edit on an earlier edit of the same message: on its result if known, else on its base.
+ */
 function rebase(
   deed: MessageAction,
   before: { readonly deed: MessageAction; readonly now?: Message },
@@ -437,7 +447,10 @@ function rebase(
   return { kind: "edit", content: deed.content, rev, ...(editedAt && { editedAt }) };
 }
 
-/** Why the server does not take it, if it never will. A page of a proxy has no code and says nothing. */
+/**
+ * Returns the rejection if the error is permanent. An error without a code comes from a proxy and
+ * is always retried.
+ */
 function toRefusal(error: unknown, failures: number): ChangeRefusal | undefined {
   if (!(error instanceof ProblemError) || error.code === "") {
     return undefined;

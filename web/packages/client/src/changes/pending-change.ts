@@ -2,12 +2,16 @@ import { placementOf } from "../api/messages/placement.js";
 import type { Message, Reaction } from "../api/messages/types.js";
 import type { MessageAction, PendingChange, PrivateMessageAction } from "./types.js";
 
-/** Whether it leaves the message as it is, so that the server tells of no change. */
+/**
+ * Returns whether an action leaves the message unchanged, so that the server publishes no change.
+ */
 export function isPrivate(deed: MessageAction): deed is PrivateMessageAction {
   return /^(?:(?:un)?(?:save|follow)|markUnread)$/.test(deed.kind);
 }
 
-/** A message as it is once these changes are made, which are all of it and in their order. */
+/**
+ * Applies pending changes in order and returns the result. All changes must be for this message.
+ */
 export function withChanges(
   message: Message,
   changes: readonly PendingChange[],
@@ -29,7 +33,7 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
   const now = new Date(createdAtMs).toISOString();
   switch (deed.kind) {
     case "edit": {
-      // The places of names are those of the old text.
+      // The mention ranges refer to the old text.
       const { mentions: _, ...rest } = message;
       return { ...rest, ...editedContent(message, deed.content), editedAt: now };
     }
@@ -47,7 +51,10 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
   }
 }
 
-/** What stands in a message of files alone is their names. */
+/**
+ * Returns the content after an edit. A message with only attachments has their names as its
+ * content.
+ */
 function editedContent(
   message: Message,
   content: string,
@@ -62,7 +69,7 @@ function leavesOnlyFiles({ files }: Message, content: string): boolean {
   return content === "" && files !== undefined;
 }
 
-/** Whether a message is already as a change would have it. */
+/** Returns whether a message already reflects an action. */
 export function isApplied(
   message: Message,
   deed: Exclude<MessageAction, PrivateMessageAction>,
@@ -82,12 +89,12 @@ export function isApplied(
     case "react":
       return known ? known.mine === true : false;
     case "unreact":
-      // What is not said may be one's own.
+      // If `mine` is absent, the reaction may still be the user's.
       return known ? known.mine === false : true;
   }
 }
 
-/** Whether the later of two changes of one message leaves nothing of the earlier. */
+/** Returns whether the later of two actions on one message makes the earlier one obsolete. */
 export function supersedes(later: MessageAction, earlier: MessageAction): boolean {
   if (isPrivate(later) || isPrivate(earlier)) {
     return later.kind.replace(/^un/, "") === earlier.kind.replace(/^un/, "");
@@ -102,7 +109,7 @@ export function supersedes(later: MessageAction, earlier: MessageAction): boolea
   return later.kind === earlier.kind || (isPin(later) && isPin(earlier));
 }
 
-/** What is left of a message that was deleted. */
+/** Returns the placeholder for a deleted message. */
 function toTombstone(message: Message): Message {
   const { roomId, seq, messageId, userId, clientId, timestamp, rev, replies } = message;
   const { threadSeq, inRoom } = message;
@@ -139,7 +146,7 @@ function applyReaction(
 
 type HasReaction = { readonly reaction: string };
 
-/** The server adds or takes away the sign that asks for a picture. */
+/** Compares reactions without the emoji variation selector, which the server may add or remove. */
 function isSameReaction(one: HasReaction, other: HasReaction): boolean {
   const normalize = ({ reaction }: HasReaction) =>
     reaction.normalize("NFC").replaceAll("\ufe0f", "");

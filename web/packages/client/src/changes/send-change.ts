@@ -5,13 +5,13 @@ import { ProblemError } from "../errors.js";
 import { isApplied } from "./pending-change.js";
 import type { MessageAction, PendingChange } from "./types.js";
 
-/** The calls of the HTTP API that change a message, or what somebody keeps of it. */
+/** The HTTP API methods that change a message or the user's private state for it. */
 export type ChangeApi = Pick<
   KodamaApi,
   "changes" | "threads" | "saveMessage" | "unsaveMessage" | "markUnread"
 >;
 
-/** Has the server make a change; answers with the message where the server does. */
+/** Sends a change to the server. Returns the updated message if the response contains it. */
 export async function sendChange(
   api: ChangeApi,
   { roomId, seq, deed }: PendingChange,
@@ -43,7 +43,10 @@ export async function sendChange(
   }
 }
 
-/** Reactions and pins change a message too: only where its text is another by now, the edit is refused. */
+/**
+ * Sends an edit. Reactions and pins also increase `rev`, so a conflict is retried with the new
+ * `rev` unless the text has changed.
+ */
 async function edit(
   api: MessageChangesApi,
   { roomId, seq }: Pick<PendingChange, "roomId" | "seq">,
@@ -59,7 +62,7 @@ async function edit(
       }
       const current = await api.message(roomId, seq, { signal });
       if (isApplied(current, { kind: "edit", content, rev })) {
-        return current; // The answer to an earlier attempt was lost.
+        return current; // An earlier attempt succeeded, but its response was lost.
       }
       if (current.editedAt !== editedAt || current.rev === baseRev) {
         throw error;

@@ -1,15 +1,15 @@
 import type { Message } from "../api/messages/types.js";
 import type { StoredItem } from "../outbox/types.js";
 
-/** A message by its place. */
+/** Identifies a message by room and sequence number. */
 export type MessageRef = Pick<Message, "roomId" | "seq">;
 
-/** What somebody does to a message after it was sent. */
+/** An action on a message that has already been sent. */
 export type MessageAction =
   | {
       readonly kind: "edit";
       readonly content: string;
-      /** The state that was edited; where its text is another by now, the edit is refused. */
+      /** The revision that was edited. The edit is rejected if the text has changed since. */
       readonly rev: number;
       readonly editedAt?: string | undefined;
     }
@@ -17,44 +17,49 @@ export type MessageAction =
   | { readonly kind: "delete" | "pin" | "unpin" }
   | PrivateMessageAction;
 
-/** What a person keeps of a message for themselves; nobody else is told, and the message stays as it is. */
+/**
+ * An action that affects only the acting user. The message is unchanged and others are not
+ * notified.
+ */
 export type PrivateMessageAction =
   | { readonly kind: "save" | "unsave"; readonly messageId: string }
-  /** The thread that the message begins. */
+  /** Applies to the thread of this root message. */
   | { readonly kind: "follow" | "unfollow" }
-  /** It and what came after it. */
+  /** Marks this message and all later ones as unread. */
   | { readonly kind: "markUnread" };
 
-/** A change of a message that was made here and is not seen in what the server tells of it yet. */
+/** A local change to a message that the server has not confirmed yet. */
 export interface PendingChange extends MessageRef {
   /** A UUID. */
   readonly clientId: string;
   readonly deed: MessageAction;
-  /** When it was made, in milliseconds since the epoch. */
+  /** The creation time, in milliseconds since the epoch. */
   readonly createdAtMs: number;
-  /** Until then it is not sent, so that it can be taken back. */
+  /** The end of the undo period. The change is not sent before this time. */
   readonly dueAtMs?: number | undefined;
   readonly state:
     | "queued"
     | "sent"
-    /** The server has it. */
+    /** The server has stored the change. */
     | "stored"
-    /** The message is as before; it stays here until `retry` or `discard`. */
+    /**
+     * The server rejected the change. A rejected edit stays pending until `discard` or a new edit.
+     */
     | "refused";
-  /** With `refused`. */
+  /** Present in the state `refused`. */
   readonly refusal?: ChangeRefusal;
 }
 
 export interface ChangeRefusal {
   /**
-   * Of the HTTP API: `deleted`, `changed` (it was edited elsewhere meanwhile), `not_allowed`,
-   * `not_found`, `invalid`, `too_large`; others may be added.
+   * An HTTP API error code: `deleted`, `changed` (a concurrent edit), `not_allowed`, `not_found`,
+   * `invalid` or `too_large`. Later servers may add codes.
    */
   readonly code: string;
   readonly message: string;
 }
 
-/** A change as it is kept until the server has it. */
+/** The persisted form of a pending change. */
 export interface StoredChange
   extends StoredItem,
     Omit<PendingChange, "state" | "dueAtMs" | "clientId"> {}

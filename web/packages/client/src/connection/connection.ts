@@ -7,9 +7,9 @@ import type { ErrorCode, Feature } from "./types.js";
 export interface ConnectionEnd {
   readonly code: number;
   readonly cause: string;
-  /** From the welcome to the end; undefined when there was no welcome. */
+  /** The time from the welcome to the close; undefined if there was no welcome. */
   readonly uptimeMs: number | undefined;
-  /** What the server said instead of a welcome, if it said anything. */
+  /** The error code that the server sent instead of a welcome, if any. */
   readonly refusal?: ErrorCode | undefined;
 }
 
@@ -20,25 +20,28 @@ export interface ConnectionOptions {
   readonly features?: readonly Feature[] | undefined;
   readonly webSocket: typeof WebSocket;
   readonly timing: Timing;
-  /** Each frame but `pong`, in order. Not called after the end. */
+  /** Called in order for each frame except `pong`. Not called after the connection has closed. */
   readonly onFrame: (frame: ServerFrame) => void;
-  /** A frame could not be read; the connection goes on. */
+  /** Called if a frame cannot be parsed. The connection stays open. */
   readonly onError: (error: Error) => void;
 }
 
-/** What may be said to the server while a connection is up. */
+/** Sends frames to the server over an open connection. */
 export interface FrameSender {
-  /** False when it was not sent: the connection is over, or does not take more at the moment. */
+  /**
+   * Returns false if the frame was not sent because the connection is closed or its buffer is full.
+   */
   send(frame: ClientFrame): boolean;
 }
 
-/** Past this the network takes nothing at the moment; what is sent then would only wait here. */
+/** Above this buffer size the connection counts as congested, and `send` returns false. */
 const MAX_BUFFERED_BYTES = 1024 * 1024;
 
 /**
- * One WebSocket, from opening to its end. It says hello, and watches that the server lives: browsers
- * do not show a page the server's pings, so that it asks with a `ping` of its own when nothing was
- * heard for the server's heartbeat, and takes further silence for the end.
+ * One WebSocket connection. It sends the hello and monitors the server's heartbeat.
+ *
+ * Browsers do not expose WebSocket pings. The connection therefore sends a `ping` frame after a
+ * heartbeat interval without traffic, and closes if the server does not respond.
  */
 export class Connection implements FrameSender {
   /** Resolves once, never rejects. */
@@ -63,14 +66,16 @@ export class Connection implements FrameSender {
     this.#socket.onopen = () => this.#sendHello(options.token);
     this.#socket.onmessage = (event) => this.#onMessage(event.data);
     this.#socket.onclose = (event) => this.#onClose(event.code, event.reason || "closed");
-    // What went wrong is not told to pages; `close` follows.
+    // Browsers give no error details, and a `close` event always follows.
     this.#socket.onerror = () => {};
     this.#watchdog.set(options.timing.welcomeTimeoutMs, () =>
       this.close(CloseCode.ABNORMAL, "welcome timeout"),
     );
   }
 
-  /** Keeps the connection beyond the life of its token. False when it cannot be said now. */
+  /**
+   * Reauthenticates the connection with a new token. Returns false if the hello cannot be sent now.
+   */
   renew(token: string): boolean {
     return this.#welcomedAtMs !== undefined && this.#sendHello(token);
   }
@@ -97,14 +102,14 @@ export class Connection implements FrameSender {
     return true;
   }
 
-  /** Asks now whether the server is there: after a change of network, or when a page is shown again. */
+  /** Pings the server immediately, for example after a network change or when the page is shown. */
   probe(): void {
     if (!this.#isClosed && this.#welcomedAtMs !== undefined && this.#pingSentAtMs === undefined) {
       this.#ping();
     }
   }
 
-  /** Ends it from this side. The server need not answer: a dead one could not. Idempotent. */
+  /** Closes the connection without waiting for the server, which may be unreachable. Idempotent. */
   close(code: number, cause: string): void {
     if (!this.#isClosed) {
       this.#onClose(code, cause);
@@ -161,7 +166,7 @@ export class Connection implements FrameSender {
     this.#watchdog.set(delayMs, () => this.#checkHeartbeat());
   }
 
-  /** The timer may fire late, in hidden tabs and after sleep: what counts is the clock. */
+  /** Compares against the clock, because timers fire late in hidden tabs and after sleep. */
   #checkHeartbeat(): void {
     const now = monotonicMs();
     if (this.#pingSentAtMs !== undefined) {

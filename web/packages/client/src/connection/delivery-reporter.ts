@@ -2,16 +2,16 @@ import type { Message } from "../api/messages/types.js";
 import { Timer } from "../runtime/timing.js";
 import type { FrameSender } from "./connection.js";
 
-/** Most rooms that the server is told of at once. */
+/** The maximum number of rooms per report. */
 const BATCH_SIZE = 20;
 
-/** Between two times that it is told. */
+/** The minimum time between two reports. */
 const REPORT_INTERVAL_MS = 1_000;
 
 /**
- * Tells the server which messages were shown, the newest of each room, so that it need not notify the
- * user of them elsewhere. Nothing is said of a page that nobody looks at, and nothing is repeated:
- * what is lost costs a notification too many.
+ * Reports the newest displayed message of each room, so that the server can skip push
+ * notifications. Nothing is reported while the page is hidden. Reports are not retried, because a
+ * lost one only causes an extra notification.
  */
 export class DeliveryReporter {
   readonly #isShown: () => boolean;
@@ -33,7 +33,7 @@ export class DeliveryReporter {
     this.#timer.stop();
   }
 
-  /** The page was given a message of somebody else's. */
+  /** Records that another user's message was delivered to the application. */
   received({ roomId, seq }: Message): void {
     if (this.#link && this.#isShown()) {
       this.#unreported.set(roomId, seq);

@@ -14,7 +14,7 @@ import type {
   Welcome,
 } from "./types.js";
 
-/** What the client says, with its keys in camelCase. */
+/** A frame from the client, with camelCase keys. */
 export type ClientFrame =
   | {
       type: "hello";
@@ -40,7 +40,7 @@ export type ClientFrame =
   | { type: "event"; roomId: string; name: string; data: unknown; keep?: Keep }
   | { type: "ping" };
 
-/** What the server says, with its keys in camelCase. */
+/** A frame from the server, with camelCase keys. */
 export type ServerFrame =
   | ({ type: "welcome" } & Welcome)
   | { type: "ack"; clientId: string; timestamp: string }
@@ -65,25 +65,24 @@ export interface ErrorFrame {
   readonly type: "error";
   readonly code: ErrorCode;
   readonly message: string;
-  /** The `send` that it answers; absent for any other frame. */
+  /** The id of the rejected `send`; absent if another frame was rejected. */
   readonly clientId?: string;
-  /** The room that the refused frame was about, if it was about one. */
+  /** The room of the rejected frame, if it had one. */
   readonly roomId?: string;
-  /** Of the refused live event. */
+  /** The name of the rejected live event. */
   readonly name?: string;
   readonly retryAfterMs?: number;
 }
 
-/** A frame as the text of one WebSocket message. */
+/** Serializes a frame as the text of one WebSocket message. */
 export function writeFrame(frame: ClientFrame): string {
   return JSON.stringify(toWire(frame));
 }
 
 /**
- * The frames in one WebSocket message. Frames of types that this version does not know are left
- * out.
+ * Parses the frames of one WebSocket message, skipping frames of unknown types.
  *
- * @throws Error when one is not what the protocol says
+ * @throws Error if a frame is malformed
  */
 export function parseFrames(text: string): ServerFrame[] {
   const frames: ServerFrame[] = [];
@@ -135,7 +134,7 @@ const isUser = (value: unknown) => {
 
 const isMessages = (value: unknown) => Array.isArray(value) && value.every(isMessage);
 
-/** What a frame must hold for the client to rely on it. */
+/** Validates the required fields of each frame type. */
 const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   [
     "welcome",

@@ -13,43 +13,43 @@ export interface ReconnectorOptions {
   readonly tokens: TokenSource;
   readonly features?: readonly Feature[] | undefined;
   readonly webSocket: typeof WebSocket;
-  /** Where `online`, `offline` and `visibilitychange` are heard. */
+  /** The source of `online`, `offline` and `visibilitychange` events. */
   readonly wakeUps: Partial<EventTarget>;
   readonly timing: Timing;
   readonly random: () => number;
-  /** After each hello, the renewing ones too. */
+  /** Called for each welcome, including those after a token renewal. */
   readonly onWelcome: (link: FrameSender, welcome: Welcome) => void;
   readonly onFrame: (frame: Exclude<ServerFrame, { type: "welcome" | "reconnect" }>) => void;
-  /** A connection has ended, whether it was ever welcome or not. */
+  /** Called when a connection has closed, whether or not it received a welcome. */
   readonly onClose: (end: ConnectionEnd) => void;
   readonly onError: (error: Error) => void;
 }
 
-/** So many new tokens in a row that the server does not take are not bad luck. */
+/** After this many consecutive rejected tokens, the client stops as `unauthenticated`. */
 const MAX_REJECTED_TOKENS = 3;
 
-/** So many moves in a row, and the usual waits apply. */
+/** After this many consecutive server-requested reconnects, normal backoff applies. */
 const MAX_REDIRECTS = 3;
 
-/** Between two tries to renew a token. */
+/** The minimum time between two attempts to renew a token. */
 const MIN_RENEWAL_INTERVAL_MS = 1_000;
 
-/** From one connection to the next. */
+/** The state that carries over from one connection to the next. */
 interface RetryState {
   readonly backoff: Backoff;
-  /** The token that the server took no more. */
+  /** The last token that the server rejected. */
   rejectedToken: string | undefined;
   rejectedCount: number;
-  /** Monotonic: when the server said to come back, with jitter in it already. */
+  /** The monotonic time at which the server asked the client to reconnect. It includes jitter. */
   redirectAtMs: number | undefined;
-  /** Moves in a row without a connection that lasted. */
+  /** The number of server-requested reconnects since the last stable connection. */
   redirects: number;
 }
 
 /**
- * Keeps one connection up: opens it, renews its token before that dies, and opens the next one when
- * it has ended, after a wait with full jitter or when the server said, until it is stopped or a close
- * code says not to come back.
+ * Maintains one connection and renews its token before expiry. When the connection closes,
+ * reconnects after a full-jitter backoff or at the time that the server requested. Continues until
+ * `stop` is called or a close code forbids reconnecting.
  */
 export class Reconnector {
   readonly state = new Cell<ConnectionState>({ status: "idle" });
@@ -57,7 +57,7 @@ export class Reconnector {
   readonly #renewTimer = new Timer();
   readonly #redirectTimer = new Timer();
   #connection: Connection | undefined;
-  /** Ends the wait before the next attempt. */
+  /** Ends the delay before the next attempt. */
   #endWait: (() => void) | undefined;
   #unlisten: (() => void) | undefined;
 
@@ -65,7 +65,7 @@ export class Reconnector {
     this.#options = options;
   }
 
-  /** Begins: the device id is asked for first, and without one it stops as replaced. */
+  /** Connects and reconnects until stopped. Stops as `replaced` if no device id is available. */
   async run(deviceId: () => Promise<string | undefined>): Promise<void> {
     this.#setConnecting(1);
     const device = await deviceId();
@@ -94,7 +94,7 @@ export class Reconnector {
     }
   }
 
-  /** Over, until `run` if that is possible. Idempotent. */
+  /** Closes the connection and stops reconnecting until the next `run`. Idempotent. */
   stop(reason: StopReason): void {
     this.state.set({ status: "stopped", reason });
     this.#unlisten?.();
@@ -103,7 +103,7 @@ export class Reconnector {
     this.#endWait?.();
   }
 
-  /** Ends the wait, if it is waiting. */
+  /** Skips the current backoff delay, if any. */
   reconnectNow(): void {
     this.#endWait?.();
   }
@@ -135,7 +135,7 @@ export class Reconnector {
     return true;
   }
 
-  /** One connection, from asking for a token to its end. */
+  /** Fetches a token, opens a connection, and resolves when the connection has closed. */
   async #connect(deviceId: string, attempt: RetryState): Promise<ConnectionEnd> {
     let connection: Connection;
     let current: { token: AccessToken };
@@ -149,7 +149,7 @@ export class Reconnector {
       if (error instanceof UnauthenticatedError && !this.#isStopped) {
         this.stop("unauthenticated");
       }
-      // The token service is not there, or the browser does not allow the connection.
+      // The token source is unavailable, or the browser blocked the connection.
       return notOpened(error instanceof Error ? error.message : String(error));
     }
     this.#connection = connection;
@@ -201,7 +201,7 @@ export class Reconnector {
   async #wait(end: ConnectionEnd, attempt: RetryState): Promise<void> {
     const { redirectAtMs, backoff } = attempt;
     attempt.redirectAtMs = undefined;
-    // The server's hint has its jitter in it; but a fleet that only sends on is not believed.
+    // The server's delay includes jitter. Ignore it if every server only redirects the client.
     const isRedirect = redirectAtMs !== undefined && ++attempt.redirects <= MAX_REDIRECTS;
     const waitMs = isRedirect ? Math.max(0, redirectAtMs - monotonicMs()) : backoff.next();
     const { code: closeCode, cause } = end;
@@ -223,7 +223,7 @@ export class Reconnector {
     this.#endWait = undefined;
   }
 
-  /** The server goes away: leave it when it said, instead of when it is gone. */
+  /** Disconnects from a server that is shutting down, at the time that it requested. */
   #redirect(connection: Connection, afterMs: number, attempt: RetryState): void {
     attempt.redirectAtMs = monotonicMs() + afterMs;
     this.#redirectTimer.set(afterMs, () =>
@@ -231,7 +231,7 @@ export class Reconnector {
     );
   }
 
-  /** Says hello with a new token before the old one dies, so that the connection outlives it. */
+  /** Schedules a hello with a new token before the current token expires. */
   #renewBeforeExpiry(connection: Connection, current: { token: AccessToken }): void {
     const { expiresAtMs } = current.token;
     if (expiresAtMs === undefined) {
@@ -256,14 +256,14 @@ export class Reconnector {
         this.stop("unauthenticated");
         return;
       }
-      // Again after four fifths of what is left; in the end the server closes, and that renews.
+      // Retry after 80% of the remaining time. On expiry the server closes, which also renews.
     }
     if (connection === this.#connection) {
       this.#renewBeforeExpiry(connection, current);
     }
   }
 
-  /** Whatever makes it likely that the network is back, gone, or another one. */
+  /** Listens for events that suggest a network change. Returns a function that stops listening. */
   #listenForWakeUps(): () => void {
     const { wakeUps, random, timing } = this.#options;
     const wakeUp = (event: Event) => {
@@ -272,7 +272,7 @@ export class Reconnector {
       }
       this.#connection?.probe();
       if (event.type !== "offline" && this.#endWait) {
-        // Many clients behind one router come back at the same moment.
+        // Add jitter, because all clients behind one router come online at the same time.
         setTimeout(() => this.#endWait?.(), random() * timing.backoffBaseMs);
       }
     };

@@ -12,34 +12,36 @@ export interface SignalsOptions {
   readonly onError: (error: Error) => void;
 }
 
-/** Most users whose presence one connection may watch. */
+/** The maximum number of users whose presence one connection can watch. */
 const MAX_WATCHED_USERS = 1_000;
 
-/** Most read marks sent at once; the server takes some 20 signals a second. */
+/** The maximum number of read markers per batch. The server allows about 20 signals per second. */
 const READ_BATCH_SIZE = 5;
 
-/** Most people of whom it is remembered that they type; what others do is not told. */
+/** The maximum number of tracked typing indicators. Further ones are not reported. */
 const MAX_TYPING_USERS = 500;
 
 /**
- * What is of the moment: read marks, typing, presence. Read marks and the list of watched users are
- * wishes that outlive a connection, and are repeated until they are fulfilled; typing is not.
+ * Handles read markers, typing indicators and presence. Read markers and the presence subscription
+ * are resent after a reconnect until the server has them. Typing indicators are not.
  */
 export class Signals {
   readonly #options: SignalsOptions;
   #link: FrameSender | undefined;
   #pausedUntilMs = 0;
 
-  /** How far the user has read, where the server has not said that it knows. */
+  /** The read markers that the server has not confirmed, by room id. */
   readonly #unconfirmedReads = new Map<string, number>();
-  /** Of those, the ones to be sent. */
+  /** The rooms in `#unconfirmedReads` whose marker still has to be sent. */
   readonly #unsentReads = new Set<string>();
   readonly #readTimer = new Timer();
 
   #watched: readonly string[] = [];
   readonly #watchTimer = new Timer();
 
-  /** Where this user types: when it was last said, and what ends it. */
+  /**
+   * The rooms in which this user is typing, with the time of the last frame and the expiry timer.
+   */
   readonly #ownTyping = new Map<string, { sentAtMs: number; readonly timer: Timer }>();
   readonly #othersTyping = new Map<string, { readonly typing: Typing; readonly timer: Timer }>();
 
@@ -71,7 +73,7 @@ export class Signals {
     }
   }
 
-  /** The server refused something, perhaps one of these. */
+  /** Handles an error frame, which may or may not refer to a signal. */
   onError(frame: ErrorFrame): void {
     if (frame.roomId !== undefined && frame.code === "not_member") {
       this.#unconfirmedReads.delete(frame.roomId);
@@ -87,7 +89,7 @@ export class Signals {
   }
 
   // -------------------------------------------------------------------------------------------
-  // Read marks
+  // Read markers
 
   read(roomId: string, seq: number): void {
     if (seq > (this.#unconfirmedReads.get(roomId) ?? 0)) {
@@ -97,7 +99,7 @@ export class Signals {
     }
   }
 
-  /** Somebody has read; when it is this user, the server knows. */
+  /** Handles a `read` frame. A frame for this user confirms the pending marker. */
   onRead(mark: ReadMark): void {
     if (mark.userId === this.#options.userId) {
       this.#confirmRead(mark.roomId, mark.seq);
@@ -131,7 +133,7 @@ export class Signals {
     this.#flushReads();
   }
 
-  /** At once, then no more often than the interval, with what has come together by then. */
+  /** Sends a batch of read markers immediately, and then at most one batch per interval. */
   #flushReads(): void {
     if (!this.#link || this.#readTimer.isSet || this.#unsentReads.size === 0) {
       return;
@@ -169,7 +171,7 @@ export class Signals {
     }
   }
 
-  /** At once, then no more often than the interval. */
+  /** Sends the presence subscription immediately, and then at most once per interval. */
   #sendWatched(): void {
     const sent = this.#watched;
     const isSent = this.#link?.send({ type: "watch_presence", userIds: sent });
@@ -225,7 +227,7 @@ export class Signals {
     }
   }
 
-  /** Who has sent a message types it no more. */
+  /** Clears the typing indicator of a message's sender. */
   onMessage({ roomId, userId }: Message): void {
     this.#stopTyping(typingKey(roomId, userId));
   }

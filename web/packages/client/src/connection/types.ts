@@ -1,35 +1,36 @@
 import type { Role, RoomType } from "../api/rooms/types.js";
 
-/** Where the live connection stands. */
+/** The state of the WebSocket connection. */
 export type ConnectionState =
   /** Not started. */
   | { readonly status: "idle" }
-  /** Opening a socket, or awaiting the welcome. */
+  /** Opening the socket or waiting for the welcome. */
   | { readonly status: "connecting"; readonly attempt: number }
   | { readonly status: "online"; readonly sessionId: string; readonly serverId: string }
-  /** Between two attempts. */
+  /** Waiting before the next attempt. */
   | {
       readonly status: "waiting";
       /** When the next attempt is due, in milliseconds since the epoch. */
       readonly retryAtMs: number;
-      /** How the last connection ended; 1006 without a close frame or when it never opened. */
+      /** The close code of the last connection; 1006 if it had no close frame or never opened. */
       readonly closeCode: number;
       readonly cause: string;
       /**
-       * `too_many_devices`: the user has as many tabs and devices connected as the server allows. The
-       * client goes on trying, and gets in when one of them has gone. Absent for any other reason.
+       * `too_many_devices` means that the user has reached the server's limit of connected tabs and
+       * devices. The client keeps retrying and connects when a slot is free. Absent for other
+       * reasons.
        */
       readonly reason?: "too_many_devices";
     }
-  /** Over: it does not come back by itself. */
+  /** The client does not reconnect automatically. */
   | { readonly status: "stopped"; readonly reason: StopReason };
 
 export type StopReason =
   /** `close()` was called. */
   | "closed"
-  /** A newer connection of the same device took over. `start()` takes it back. */
+  /** A newer connection with the same device id took over. Call `start()` to reconnect. */
   | "replaced"
-  /** The server takes no token that there is, or they are another user's. */
+  /** The server rejects all available tokens, or they belong to a different user. */
   | "unauthenticated";
 
 export interface Refusal {
@@ -37,7 +38,7 @@ export interface Refusal {
   readonly message: string;
 }
 
-/** The `code` of an error frame; others may be added. */
+/** The `code` of an error frame. Later servers may add codes. */
 export type ErrorCode =
   | "bad_request"
   | "not_member"
@@ -50,14 +51,14 @@ export type ErrorCode =
   | "internal"
   | (string & {});
 
-/** Somebody, perhaps this user on another device, has read up to `seq`. */
+/** A user, possibly this user on another device, has read a room up to `seq`. */
 export interface ReadMark {
   readonly roomId: string;
   readonly userId: string;
   readonly seq: number;
 }
 
-/** This user marked messages of a room as unread: the marker is back at `readSeq`. */
+/** This user marked messages as unread, which moved the read marker back to `readSeq`. */
 export interface MarkedUnread {
   readonly roomId: string;
   readonly readSeq: number;
@@ -70,7 +71,7 @@ export interface Typing {
   readonly isTyping: boolean;
 }
 
-/** Membership or data of a room changed for this user. What is absent was not said. */
+/** A change to a room or to this user's membership. Absent fields were not reported. */
 export interface RoomChange {
   readonly roomId: string;
   readonly change: "added" | "removed" | "updated" | "deleted";
@@ -78,36 +79,40 @@ export interface RoomChange {
   readonly name?: string | null;
   readonly membersCount?: number;
   readonly lastSeq?: number;
-  /** There when nobody writes in it any more. */
+  /** Present if the room is archived and therefore read-only. */
   readonly archived?: true;
-  /** With `role`: whose role changed. */
+  /** The user whose role changed; present together with `role`. */
   readonly userId?: string;
   readonly role?: Role;
 }
 
-/** What a welcome said of one room. */
+/** The position of one room, as reported in a welcome. */
 export interface RoomPosition {
   readonly roomId: string;
   readonly lastSeq: number;
   readonly readSeq: number;
-  /** The `rev` of the newest change of a message; 0 when there was none. */
+  /** The `rev` of the newest message change; 0 if there is none. */
   readonly lastRev?: number;
 }
 
-/** A connection is up. Room lists that were read before it may be stale: read them again. */
+/**
+ * The server's response to a hello. Room lists fetched before it may be stale, so fetch them again.
+ */
 export interface Welcome {
   readonly userId: string;
   readonly deviceId: string;
   readonly sessionId: string;
   readonly serverId: string;
   readonly heartbeatMs: number;
-  /** The longest text, in code points. */
+  /** The maximum length of a text message, in code points. */
   readonly maxContent: number;
-  /** The longest content of other types than `text`, in bytes; absent where they are as texts. */
+  /**
+   * The maximum size of other message types, in bytes. If absent, `maxContent` applies to them too.
+   */
   readonly maxContentOther?: number;
   /** The most recently active rooms, at most 1,000. */
   readonly rooms: readonly RoomPosition[];
-  /** Whether there are others, to be read with `api.rooms`. */
+  /** Whether the user has more rooms. Fetch them with `api.rooms`. */
   readonly moreRooms: boolean;
   /** The requested features that the server supports. */
   readonly features?: readonly string[];

@@ -4,10 +4,10 @@ import { fromWire } from "./json.js";
 import type { CallOptions, DownloadOptions, ExceededQuota, UploadOptions } from "./types.js";
 import { upload } from "./upload.js";
 
-/** Whoever has no patience ends it themselves. */
+/** Effectively unlimited. Callers can abort a download with a signal. */
 const DOWNLOAD_TIMEOUT_MS = 24 * 3_600_000;
 
-/** One call: JSON or a file out, JSON in, problems as errors. */
+/** Sends JSON or files to the HTTP API, parses JSON responses, and converts failures to errors. */
 export class HttpClient {
   readonly #base: string;
   readonly #fetch: typeof fetch;
@@ -55,9 +55,9 @@ export class HttpClient {
   }
 
   /**
-   * Makes the call; with a token that turns out to be no good, once more with another. (The server
-   * did nothing when it answers 401, so that this is safe for every call.) A 401 with a page in it is
-   * a proxy's, and says nothing of the token.
+   * Sends a request, and retries it once with a new token after a 401. The retry is safe for every
+   * method, because the server does no work before a 401. A 401 without a JSON body comes from a
+   * proxy and is not retried.
    */
   async #request<T>(
     method: string,
@@ -70,7 +70,7 @@ export class HttpClient {
     return (await this.#parseResponse(await this.#withToken(send), options?.signal)) as T;
   }
 
-  /** Reads a file of any length, which may take its time. */
+  /** Downloads a file of any size, without the usual timeout. */
   async download(path: string, options?: DownloadOptions): Promise<Blob> {
     const response = await this.#withToken((token) =>
       this.#sendRequest("GET", path, undefined, token, options?.signal, DOWNLOAD_TIMEOUT_MS),
@@ -103,7 +103,9 @@ export class HttpClient {
     };
   }
 
-  /** Sends a file; without a limit in time, and as `call` does otherwise. */
+  /**
+   * Uploads a file without an overall timeout. Tokens and errors are handled as for other requests.
+   */
   async upload<T>(path: string, file: Blob, options: UploadOptions): Promise<T> {
     return (await this.#parseResponse(
       await this.#sendFile("POST", path, {}, file, options),
@@ -111,7 +113,7 @@ export class HttpClient {
     )) as T;
   }
 
-  /** A request of tus, which may have a part of a file; the headers of its answer. */
+  /** Sends a tus request, optionally with part of a file, and returns the response headers. */
   async tus(
     method: "POST" | "HEAD" | "PATCH" | "DELETE",
     path: string,
@@ -132,7 +134,8 @@ export class HttpClient {
     file: Blob | undefined,
     { signal, onProgress }: UploadOptions,
   ): Promise<Response> {
-    // Who is not known any more hears it after all bytes went: hence a token that lasts first.
+    // A 401 arrives only after the whole body is sent, so start with a token that is not about to
+    // expire.
     return this.#withToken(async (token) => {
       const allHeaders = { ...headers, ...this.#authHeaders(token) };
       const url = `${this.#base}/api/v1${path}`;
@@ -165,10 +168,10 @@ export class HttpClient {
           ...this.#authHeaders(token),
         },
         ...(body && { body: isFile ? body : JSON.stringify(body) }),
-        // Tokens travel in the header alone; no cookie of this origin has a part in it.
+        // Authentication uses only the header. Never send cookies.
         credentials: "omit",
         cache: "no-store",
-        // What somebody removes is removed, even if they leave the page at that moment.
+        // Complete a deletion even if the user leaves the page.
         keepalive: method === "DELETE",
         signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
       });
@@ -198,7 +201,7 @@ export class HttpClient {
   }
 }
 
-/** The same as `blob()`, telling how far it is. */
+/** Reads the body like `blob()`, and reports progress. */
 async function readWithProgress(
   response: Response,
   onProgress: (receivedBytes: number) => void,
@@ -230,7 +233,7 @@ function toProblemError(response: Response, text: string): ProblemError {
     try {
       document = JSON.parse(text) ?? {};
     } catch {
-      // Not ours: a proxy's page, cut short. The status says enough.
+      // The body is not a problem document, for example a truncated proxy page. Use the status.
     }
   }
   const code = typeof document.code === "string" ? document.code : "";
@@ -240,7 +243,7 @@ function toProblemError(response: Response, text: string): ProblemError {
   return new ProblemError(response.status, code, String(detail), retryAfterMs, ticket, quota);
 }
 
-/** A path with its query; absent values are left out. */
+/** Appends a query string to a path, omitting undefined values. */
 export function withQuery(
   path: string,
   values: Record<string, string | number | undefined>,

@@ -1,14 +1,16 @@
 /**
- * Between the wire's snake_case and this SDK's camelCase. Only the keys of fields change: values
- * stay as they are, and so do the keys of maps.
+ * Converts field names between the wire's snake_case and the SDK's camelCase. Values and map keys
+ * are not converted.
  */
 
-/** The fields whose names inside are not the protocol's: maps of words, and what applications say. */
+/**
+ * Fields whose nested keys are data, not field names: maps by error code and application payloads.
+ */
 const OPAQUE_FIELDS: ReadonlySet<string> = new Set(["refused", "data"]);
 
 const camelCaseCache = new Map<string, string>();
 
-/** Field names are few; the bound is for a server that sends what is not field names. */
+/** The protocol has few field names. The bound protects against responses with arbitrary keys. */
 const MAX_CACHE_SIZE = 1_000;
 
 function toCamelCase(key: string): string {
@@ -22,7 +24,7 @@ function toCamelCase(key: string): string {
   return cached;
 }
 
-/** A parsed JSON value with the key of every field in camelCase. */
+/** Returns a parsed JSON value with all field names converted to camelCase. */
 export function fromWire(value: unknown): unknown {
   if (Array.isArray(value)) {
     return value.map(fromWire);
@@ -37,7 +39,7 @@ export function fromWire(value: unknown): unknown {
   return value;
 }
 
-/** An object with its own keys in snake_case; `undefined` fields are left out by JSON. */
+/** Returns a shallow copy with snake_case keys. `JSON.stringify` later drops undefined fields. */
 export function toWire(value: object): Record<string, unknown> {
   const result: Record<string, unknown> = {};
   for (const [key, field] of Object.entries(value)) {

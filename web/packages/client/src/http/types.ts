@@ -1,4 +1,4 @@
-/** What a file does not fit in: all that the server keeps, or what its sender may. */
+/** The storage quota that an upload exceeded: the server's or the uploader's. */
 export interface ExceededQuota {
   readonly of: "server" | "person";
   readonly bytes: number;
@@ -7,29 +7,29 @@ export interface ExceededQuota {
 
 export interface UploadOptions extends CallOptions {
   readonly name?: string | undefined;
-  /** Hears how many bytes have gone, in browsers. */
+  /** Called with the number of bytes sent. Only supported in browsers. */
   readonly onProgress?: ((sentBytes: number) => void) | undefined;
   /**
-   * Hears under what name the server keeps a large file while it arrives. Given again as `upload`, within
-   * a day of the last byte, it goes on where it stopped, perhaps in another process.
+   * Called with the id of a resumable upload. Pass the id as `upload` within a day of the last byte
+   * to resume, even from another process.
    */
   readonly onUpload?: ((upload: string) => void) | undefined;
-  /** Of an earlier attempt to send the same file to the same room. */
+  /** The id of an earlier upload of the same file to the same room, to be resumed. */
   readonly upload?: string | undefined;
 }
 
 export interface DownloadOptions extends CallOptions {
-  /** Hears how many bytes have come. */
+  /** Called with the number of bytes received. */
   readonly onProgress?: ((receivedBytes: number) => void) | undefined;
 }
 
 export interface PageRange {
   readonly limit?: number | undefined;
-  /** The `nextCursor` of the page before. */
+  /** The `nextCursor` of the previous page. */
   readonly cursor?: string | undefined;
 }
 
 export interface CallOptions {
-  /** Gives the call up; it then rejects with the signal's reason. */
+  /** Aborts the call, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }

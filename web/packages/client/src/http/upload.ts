@@ -1,18 +1,18 @@
 import { NetworkError } from "../errors.js";
 
-/** A file, or a part of one, on its way to the server. */
+/** A request that uploads a file or part of a file. */
 export interface UploadRequest {
   readonly method: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** Absent in a request that only asks. */
+  /** Undefined for a request without a body. */
   readonly file: Blob | undefined;
   readonly signal: AbortSignal | undefined;
-  /** Hears how many bytes have gone; a runtime without `XMLHttpRequest` does not say. */
+  /** Called with the number of bytes sent. Never called in a runtime without `XMLHttpRequest`. */
   readonly onProgress: ((sentBytes: number) => void) | undefined;
 }
 
-/** What is read of an answer besides its body. */
+/** The response headers that the client needs. */
 const RESPONSE_HEADERS = [
   "Content-Type",
   "Retry-After",
@@ -21,12 +21,12 @@ const RESPONSE_HEADERS = [
   "Kodama-File-Id",
 ];
 
-/** After so long without a byte on its way, the connection is gone. */
+/** An upload that makes no progress for this long is aborted. */
 const IDLE_TIMEOUT_MS = 45_000;
 
 /**
- * Sends a file without a limit to the whole, only to silence. `fetch` does not tell how far it is, so
- * that browsers use what does.
+ * Uploads a file with no overall timeout. Uses `XMLHttpRequest`, with an idle timeout, where it is
+ * available, because `fetch` does not report upload progress.
  */
 export function upload(file: UploadRequest, fetchFunction: typeof fetch): Promise<Response> {
   return typeof XMLHttpRequest === "undefined"
@@ -85,7 +85,7 @@ function toResponse(request: XMLHttpRequest): Response {
       headers.set(name, value);
     }
   }
-  // An answer without a body may have none, not even an empty one.
+  // `Response` rejects even an empty body for statuses such as 204.
   const body = request.responseText === "" ? null : request.responseText;
   return new Response(body, { status: request.status, headers });
 }

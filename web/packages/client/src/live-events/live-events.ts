@@ -5,25 +5,32 @@ import { KodamaError, RefusedError, toError } from "../errors.js";
 import { Timer, type Timing } from "../runtime/timing.js";
 import type { Keep, LiveEvent } from "./types.js";
 
-/** Most rooms whose events one connection may watch. */
+/** The maximum number of rooms that one connection can watch. */
 const MAX_ROOMS = 100;
 
-/** Most values that are known of a room, and most that are this client's own; the oldest goes. */
+/**
+ * The maximum number of retained values per room, and sent by this client. The oldest is evicted.
+ */
 const MAX_RETAINED_VALUES = 1_000;
 
-/** What a reconnect repeats leaves room for new events: the server takes 50 a second. */
+/**
+ * Limits resends after a reconnect, to leave part of the server's 50 events per second for new
+ * ones.
+ */
 const RESEND = { batchSize: 20, intervalMs: 1_000 };
 
-/** In characters. The server takes less; far more would end the connection. */
+/**
+ * In characters. The server's limit is lower, but a much larger frame would close the connection.
+ */
 const MAX_DATA_LENGTH = 64 * 1024;
 
-/** One listener's interest in a room. */
+/** A subscription to the live events of a room. */
 export interface Watch {
-  /** Idempotent; other listeners of the room go on. */
+  /** Ends the subscription without affecting other listeners of the room. Idempotent. */
   end(): void;
 }
 
-/** Why a room cannot be watched, or an event was not told; `name` is the event's. */
+/** The rejection of a watch or of an event. `name` is the name of the rejected event. */
 export interface EventRefusal extends Refusal {
   readonly name?: string | undefined;
   readonly retryAfterMs?: number | undefined;
@@ -36,14 +43,14 @@ interface Subscriber {
 
 interface WatchedRoom {
   readonly listeners: Set<Subscriber>;
-  /** What is so for now, the oldest first. */
+  /** The room's retained values, oldest first. */
   readonly retained: Map<string, LiveEvent>;
-  /** What of it this connection has not confirmed. */
+  /** The keys of `retained` that the server has not confirmed on this connection. */
   unconfirmed: Set<string>;
   isRejected: boolean;
 }
 
-/** The client whose connection it is. */
+/** The client that owns the connection. */
 interface Host {
   on(event: "room", listener: (change: RoomChange) => void): () => void;
   live(create: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents;
@@ -52,21 +59,21 @@ interface Host {
 type OwnEvent = Extract<ClientFrame, { type: "event" }>;
 
 /**
- * What passes in rooms and is not kept: positions, hearts, prices. An event comes at most once, and
- * not at all to who is not connected; what must not be lost is a message.
+ * Sends and receives ephemeral events, such as cursor positions, hearts and prices. Delivery is at
+ * most once, and only to connected clients. Use messages for data that must not be lost.
  */
 export class LiveEvents {
   readonly #timing: Timing;
   readonly #onError: (error: Error) => void;
   readonly #rooms = new Map<string, WatchedRoom>();
   readonly #listTimer = new Timer();
-  /** The list that the server has; undefined when it is to be told anew. */
+  /** The room list last sent to the server; undefined if it must be resent. */
   #sentList: string | undefined = "";
   #link: FrameSender | undefined;
 
-  /** What this connection keeps in rooms: the server takes it away with the connection. */
+  /** This client's `here` values. The server deletes them when the connection closes. */
   readonly #own = new Map<string, OwnEvent>();
-  /** Of those, the ones to be sent. */
+  /** The keys of `#own` that still have to be sent. */
   readonly #unsent = new Set<string>();
   readonly #resendTimer = new Timer();
 
@@ -85,13 +92,13 @@ export class LiveEvents {
   }
 
   /**
-   * Hears the events of a room, over any number of connections: first the values that are kept there,
-   * then what comes. After an absence it hears which values are others now, with `data: null` where
-   * there is none any more.
+   * Subscribes to the events of a room, across reconnects. The listener first receives the retained
+   * values and then new events. After a reconnect it receives the values that changed, with
+   * `data: null` for removed ones.
    *
-   * @param onError hears why the room cannot be watched, or an event sent to it was not told; without
-   *     one that is an `error` event of the client
-   * @throws KodamaError past 100 rooms
+   * @param onError called if the server rejects the watch or an event sent to the room; without it,
+   *     the client emits an `error` event
+   * @throws KodamaError if 100 other rooms are already watched
    */
   watch(
     roomId: string,
@@ -130,12 +137,13 @@ export class LiveEvents {
   }
 
   /**
-   * Tells everybody who watches a room, this client too. Nobody says whether it arrived.
+   * Publishes an event to all watchers of a room, including this client. There is no
+   * acknowledgement.
    *
-   * @param data any JSON of at most 4 KiB; null takes a kept value away
-   * @returns false when there is no connection: it is gone then, but for a value that is kept `here`,
-   *     whose newest state is sent with the next connection, and with each one after that
-   * @throws RefusedError when it is far too long
+   * @param data any JSON value of at most 4 KiB; null removes a retained value
+   * @returns false if there is no connection. The event is then dropped, unless `keep` is `here`:
+   *     the latest such value is sent on every later connection.
+   * @throws RefusedError if `data` is far above the size limit
    */
   send(
     roomId: string,
@@ -157,7 +165,7 @@ export class LiveEvents {
   }
 
   // -------------------------------------------------------------------------------------------
-  // What the client tells
+  // Callbacks from the client
 
   /** @internal */
   connected(link: FrameSender): void {
@@ -196,7 +204,7 @@ export class LiveEvents {
     let isKnown = false;
     if (event.keep || isCount) {
       const key = event.keep === "here" ? `${event.name} ${event.from}` : event.name;
-      // The server tells all that it keeps again with each list.
+      // The server resends all retained values after each room list.
       isKnown = isSameEvent(value, room.retained.get(key));
       room.unconfirmed.delete(key);
       if (event.data === null) {
@@ -209,7 +217,7 @@ export class LiveEvents {
       this.#emit(room.listeners, event);
     }
     if (isCount) {
-      // It follows all that the room keeps: what did not come is there no more.
+      // The count follows all retained values, so any value that is still unconfirmed was removed.
       for (const key of room.unconfirmed) {
         const gone = room.retained.get(key);
         if (gone && room.retained.delete(key)) {
@@ -220,14 +228,14 @@ export class LiveEvents {
     }
   }
 
-  /** @internal The server refused something; whether it was one of these. */
+  /** @internal Handles an error frame. Returns whether it was about live events. */
   onError({ roomId = "", name, code, message, retryAfterMs }: ErrorFrame): boolean {
     const isTransient = code === "rate_limited" || code === "busy";
     const waitMs = retryAfterMs ?? RESEND.intervalMs;
     const room = this.#rooms.get(roomId);
     if (name === undefined) {
       if (isTransient && this.#rooms.size > 0) {
-        // Perhaps the list.
+        // The rejected frame may have been the room list.
         this.#sentList = undefined;
         this.#listTimer.set(waitMs, () => this.#sendList());
       }
@@ -271,14 +279,14 @@ export class LiveEvents {
     this.#listChanged();
   }
 
-  /** Soon, so that who ends one watch and begins another does not lose what is known of the room. */
+  /** Defers the update, so that ending one watch and starting another keeps the retained values. */
   #listChanged(): void {
     if (this.#link && !this.#listTimer.isSet) {
       this.#listTimer.set(0, () => this.#sendList());
     }
   }
 
-  /** If it is another than the server has; then no more often than the interval. */
+  /** Sends the room list if it has changed, at most once per interval. */
   #sendList(): void {
     for (const [roomId, room] of this.#rooms) {
       if (room.listeners.size === 0) {
@@ -307,7 +315,7 @@ export class LiveEvents {
     return true;
   }
 
-  /** Sends what is kept by this connection and not sent yet, some at a time; always false. */
+  /** Sends the unsent `here` values in batches. Always returns false. */
   #resend(): false {
     if (this.#link && !this.#resendTimer.isSet) {
       for (const key of [...this.#unsent].slice(0, RESEND.batchSize)) {
@@ -337,7 +345,10 @@ export class LiveEvents {
   }
 }
 
-/** The live events of a client: the same object each time. Who does not import this does not load it. */
+/**
+ * Returns the live events of a client, always the same instance. This is a function so that
+ * bundlers can drop the code if it is unused.
+ */
 export function liveEvents(client: Host): LiveEvents {
   return client.live((timing, onError) => new LiveEvents(client, timing, onError));
 }
@@ -350,7 +361,7 @@ function ownKey(roomId: string, name: string): string {
   return `${roomId} ${name}`;
 }
 
-/** As the newest; the oldest goes when there are too many. */
+/** Inserts a value as the newest entry, and evicts the oldest if the map is full. */
 function putNewest<T>(values: Map<string, T>, key: string, value: T): void {
   values.delete(key);
   values.set(key, value);

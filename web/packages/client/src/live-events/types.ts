@@ -1,33 +1,37 @@
 /**
- * How long a live event stays for those who come later: the newest of its name for a day (`last`), or
- * the same of each connection, for as long as that lives (`here`).
+ * How the server retains a live event for later watchers. `last` keeps the newest event of each
+ * name for a day. `here` keeps the newest per name and connection until that connection closes.
  */
 export type Keep = "last" | "here";
 
-/** Something that passed in a room, or is so for now. */
+/** An ephemeral event, or a retained value, in a room. */
 export interface LiveEvent {
   readonly roomId: string;
-  /** `watchers` is the server's: its `data` is how many connections watch the room. */
+  /**
+   * The server reserves `watchers`, whose `data` is the number of connections watching the room.
+   */
   readonly name: string;
-  /** Any JSON, just as it was sent; null when a kept value is there no more. */
+  /** The JSON payload, unmodified; null if a retained value was removed. */
   readonly data: unknown;
   readonly keep?: Keep;
-  /** Absent when the application's backend or the server said it. */
+  /** Absent if the application's backend or the server sent the event. */
   readonly userId?: string;
   /** The sender's connection: the `sessionId` of its `welcome`. */
   readonly from?: string;
   /** Absent for `watchers`. */
   readonly timestamp?: string;
-  /** How many events were left out before this one, because this client reads too slowly. */
+  /**
+   * The number of events that the server dropped before this one because the client was too slow.
+   */
   readonly missed?: number;
 }
 
-/** One event of an application's backend. */
+/** A live event that an application's backend publishes. */
 export interface NewEvent {
   readonly roomId: string;
   /** 1 to 64 of `a-z 0-9 _ . -`. */
   readonly name: string;
-  /** Any JSON of at most 4 KiB; null takes a kept value away. */
+  /** Any JSON value of at most 4 KiB; null removes a retained value. */
   readonly data: unknown;
   readonly keep?: "last" | undefined;
 }

@@ -3,19 +3,19 @@ import { RefusedError } from "../errors.js";
 
 export type ContentLimits = Pick<Welcome, "maxContent" | "maxContentOther">;
 
-/** What the server takes until a welcome says otherwise. */
+/** The limits that apply until a welcome reports the server's. */
 export const DEFAULT_LIMITS: ContentLimits = { maxContent: 4_000 };
 
 /**
- * Whether a server would take this as a message.
+ * Validates a message against the server's rules.
  *
- * @throws RefusedError
+ * @throws RefusedError if the server would reject it
  */
 export function checkContent(content: string, messageType: string, limits: ContentLimits): void {
   if (content === "") {
     throw new RefusedError("bad_request", "content is empty");
   }
-  // A lone surrogate cannot be sent as UTF-8, a NUL cannot be stored.
+  // A lone surrogate cannot be encoded as UTF-8, and the server cannot store a NUL.
   if (content.includes("\0") || /\p{Surrogate}/u.test(content)) {
     throw new RefusedError("bad_request", "content has a NUL or a lone surrogate");
   }
@@ -24,7 +24,7 @@ export function checkContent(content: string, messageType: string, limits: Conte
     if (new TextEncoder().encode(content).length > maxContentOther) {
       throw new RefusedError("too_large", `content exceeds ${maxContentOther} bytes`);
     }
-    // A code point has one or two UTF-16 units; count only where the units do not decide.
+    // A code point has one or two UTF-16 units, so count only if the length exceeds the limit.
   } else if (content.length > maxContent && countCodePoints(content) > maxContent) {
     throw new RefusedError("too_large", `content exceeds ${maxContent} characters`);
   }

@@ -1,15 +1,16 @@
 import { KodamaError } from "../errors.js";
 import type { OutboxStore, StoredItem } from "./types.js";
 
-/** Where an owner's entries are kept. */
+/** The store and the owner that entries are written for. */
 interface Target<Item extends StoredItem> {
   readonly store: OutboxStore<Item>;
   readonly owner: string;
 }
 
 /**
- * Writes an outbox down, one write after the other, beginning when it is known where. A write that
- * fails is told and does not stop the next: the message is sent all the same, only unkept.
+ * Serializes the writes to an outbox store. Writes are queued until `open` is called. A failed
+ * write is reported and does not block later ones; the message is then sent without being
+ * persisted.
  */
 export class OutboxJournal<Item extends StoredItem> {
   readonly #target: Promise<Target<Item>>;
@@ -25,12 +26,12 @@ export class OutboxJournal<Item extends StoredItem> {
     });
   }
 
-  /** Resolves when everything that was to be written is. */
+  /** Resolves when all queued writes are complete. */
   get settled(): Promise<void> {
     return this.#last;
   }
 
-  /** What that owner has; writes begin after it. Called once. */
+  /** Loads the owner's entries and then starts the queued writes. Call it once. */
   async open(store: OutboxStore<Item>, owner: string): Promise<readonly Item[]> {
     let stored: readonly Item[] = [];
     try {
@@ -44,8 +45,8 @@ export class OutboxJournal<Item extends StoredItem> {
   }
 
   /**
-   * Keeps what something is when its turn comes; nothing when there is none any more. Resolves when
-   * that is done, or cannot be.
+   * Queues a write. `item` is evaluated when the write runs, and undefined skips it. Resolves when
+   * the write has completed or failed.
    */
   put(item: () => Omit<Item, "owner" | "order"> | undefined): Promise<void> {
     return this.#write(async ({ store, owner }) => {
@@ -60,7 +61,7 @@ export class OutboxJournal<Item extends StoredItem> {
     void this.#write(({ store }) => store.remove(clientId));
   }
 
-  /** Takes over what another owner has left, after everything that was kept before. */
+  /** Takes over another owner's entries, ordering them after the existing ones. */
   async adopt(from: string): Promise<readonly Item[]> {
     let adopted: readonly Item[] = [];
     await this.#write(async ({ store, owner }) => {

@@ -7,38 +7,44 @@ import type { OutboxEntry } from "./types.js";
 /** A message in the outbox. */
 export interface OutboxItem {
   entry: OutboxEntry;
-  /** Kept, or given up keeping: may be sent. */
+  /** Whether the message can be sent: it is persisted, or the write failed or timed out. */
   isStored: boolean;
-  /** An earlier page may have sent it: its final form may have come before this page began. */
+  /**
+   * Whether the message came from the store, so that its confirmation may predate this page load.
+   */
   readonly isInherited: boolean;
   readonly backoff: Backoff;
-  /** Runs while an answer is awaited. */
+  /** Runs while waiting for the server's response. */
   readonly timer: Timer;
 }
 
 export interface LanesOptions {
   readonly timing: Timing;
-  /** It is on its way. */
+  /** Called when a message has been sent. */
   readonly onSent: (item: OutboxItem) => void;
-  /** It is not on its way any more, and waits again: no answer came, or the connection ended. */
+  /**
+   * Called when an in-flight message is queued again, for example after a timeout or a disconnect.
+   */
   readonly onRequeued: (item: OutboxItem) => void;
 }
 
-/** Most messages without an answer at once, in all rooms. */
+/** The maximum number of unacknowledged messages across all rooms. */
 const MAX_IN_FLIGHT = 32;
 
-/** What waits in one room. Only the first is ever on its way, so that none overtakes another. */
+/**
+ * The send queue of one room. Only the first message can be in flight, which preserves the order.
+ */
 interface Lane {
   readonly waiting: OutboxItem[];
   isInFlight: boolean;
-  /** Monotonic; nothing is sent before. */
+  /** The monotonic time before which nothing is sent. */
   pausedUntilMs: number;
   readonly timer: Timer;
 }
 
 /**
- * The order in which messages are sent: one lane per room, and in each the first alone is on its way
- * until it is answered. A lane, or all of them, can be held back for a while.
+ * Schedules outgoing messages in one lane per room. Each lane has at most one message in flight.
+ * One lane or all lanes can be paused.
  */
 export class OutboxLanes {
   readonly #options: LanesOptions;
@@ -57,14 +63,14 @@ export class OutboxLanes {
     return this.#lanes.size === 0;
   }
 
-  /** What is on its way. */
+  /** The messages that are sent but not acknowledged. */
   get inFlight(): readonly OutboxItem[] {
     return [...this.#lanes.values()].flatMap((lane) =>
       lane.isInFlight ? lane.waiting.slice(0, 1) : [],
     );
   }
 
-  /** Whether one message at a time is sent, in all rooms. */
+  /** If true, only one message is in flight across all rooms. */
   set isSerial(value: boolean) {
     this.#maxInFlight = value ? 1 : MAX_IN_FLIGHT;
   }
@@ -74,7 +80,7 @@ export class OutboxLanes {
     this.pump();
   }
 
-  /** Sends nothing any more until it is opened again. */
+  /** Stops sending until the next `open`, and requeues the in-flight messages. */
   close(): void {
     this.#link = undefined;
     this.#pauseTimer.stop();
@@ -97,7 +103,7 @@ export class OutboxLanes {
     lane.waiting.push(item);
   }
 
-  /** It need not be sent any more. Nothing if it is in no lane. */
+  /** Removes a message from its lane. Does nothing if it is not in one. */
   remove(item: OutboxItem): void {
     const { roomId } = item.entry;
     const lane = this.#lanes.get(roomId);
@@ -118,7 +124,7 @@ export class OutboxLanes {
     this.#lanes.clear();
   }
 
-  /** It is to be sent once more, and nothing else of its room before, after that time. */
+  /** Requeues a message and pauses its lane for `waitMs`. */
   pause(item: OutboxItem, waitMs: number): void {
     const lane = this.#lanes.get(item.entry.roomId);
     if (lane) {
@@ -127,17 +133,17 @@ export class OutboxLanes {
     }
   }
 
-  /** Nothing is sent for that time; what is on its way is answered all the same. */
+  /** Pauses all lanes for `waitMs`. In-flight messages can still be acknowledged. */
   pauseAll(waitMs: number): void {
     this.#pausedUntilMs = Math.max(this.#pausedUntilMs, monotonicMs() + waitMs);
     this.pump();
   }
 
-  /** Sends what may be sent. */
+  /** Sends the next message of each lane that is ready. */
   pump(): void {
     const pauseMs = this.#pausedUntilMs - monotonicMs();
     if (pauseMs > 0 && this.#link) {
-      // Set again when it fires early, as timers do by the fraction of a millisecond.
+      // Timers can fire a fraction of a millisecond early; `pump` then sets the timer again.
       this.#pauseTimer.set(pauseMs, () => this.pump());
       return;
     }
@@ -160,7 +166,7 @@ export class OutboxLanes {
       return;
     }
     if (!this.#send(first.entry)) {
-      // The network takes nothing at the moment; if it never does, the connection ends.
+      // The socket's buffer is full. If it never drains, the connection closes.
       lane.timer.set(this.#options.timing.signalIntervalMs, () => this.#pump(roomId));
       return;
     }
@@ -186,7 +192,6 @@ export class OutboxLanes {
     this.pump();
   }
 
-  /** It is not on its way any more. */
   #clearInFlight(item: OutboxItem): void {
     const lane = this.#lanes.get(item.entry.roomId);
     if (lane?.isInFlight && lane.waiting[0] === item) {

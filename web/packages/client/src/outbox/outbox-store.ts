@@ -1,7 +1,7 @@
 import { type Database, OUTBOX_BY_OWNER, promisifyRequest } from "../storage/database.js";
 import type { OutboxStore, StoredEntry, StoredItem } from "./types.js";
 
-/** Forgets with the process. */
+/** An in-memory outbox store. Its entries are lost when the process exits. */
 export class MemoryOutboxStore<Item extends StoredItem = StoredEntry> implements OutboxStore<Item> {
   readonly #entries = new Map<string, Item>();
 
@@ -40,7 +40,7 @@ export class MemoryOutboxStore<Item extends StoredItem = StoredEntry> implements
   }
 }
 
-/** One user's messages in IndexedDB, shared by the tabs; each owner's are its own. */
+/** One user's outbox in IndexedDB. All tabs share it, and each entry belongs to one owner. */
 export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
   implements OutboxStore<Item>
 {
@@ -100,7 +100,7 @@ export class IndexedDbOutboxStore<Item extends StoredItem = StoredEntry>
     return { ...entry, userId: this.userId };
   }
 
-  /** Every key that begins with these: an array sorts after every number and string. */
+  /** Returns the range of all keys with a prefix. An array sorts after every number and string. */
   #range(prefix: string[]): IDBKeyRange {
     return IDBKeyRange.bound(prefix, [...prefix, []]);
   }

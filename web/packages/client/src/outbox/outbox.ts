@@ -21,10 +21,10 @@ export interface OutboxOptions {
   readonly onError: (error: Error) => void;
 }
 
-/** The server says `internal` this often for one message before it counts as refused. */
+/** The number of retries after `internal` errors before a message counts as rejected. */
 const MAX_INTERNAL_ERRORS = 5;
 
-/** Most acked messages that wait for their final form; past it the oldest is not waited for. */
+/** The maximum number of acked messages that wait for confirmation. The oldest is dropped. */
 const MAX_ACKED = 1_000;
 
 interface Waiter {
@@ -33,9 +33,9 @@ interface Waiter {
 }
 
 /**
- * Every message sent from here, until it has its place in the room. Each is kept in the store first,
- * then sent, and sent again until the server has it; one room's go one after the other, and a room
- * whose first message must wait waits as a whole. The server takes repetitions for one message.
+ * Tracks each outgoing message until the server has assigned its `seq`. A message is persisted,
+ * then sent, and resent until the server acknowledges it; the server deduplicates resends. The
+ * messages of a room are sent one at a time, so a delayed message also delays the later ones.
  */
 export class Outbox {
   readonly #options: OutboxOptions;
@@ -65,10 +65,10 @@ export class Outbox {
     return this.#entries;
   }
 
-  /** Begins to keep entries, after taking in what that owner has. Called once, before connecting. */
+  /** Loads the owner's stored entries and starts persisting. Call it once, before connecting. */
   async open(store: OutboxStore, owner: string): Promise<void> {
     const kept = await this.#journal.open(store, owner);
-    // What was kept goes before what was sent while it was being read.
+    // Stored entries go before messages that were added while the store was loading.
     const later = [...this.#items.values()];
     this.#items.clear();
     this.#lanes.clear();
@@ -80,7 +80,7 @@ export class Outbox {
     }
   }
 
-  /** Takes over what another owner has left. */
+  /** Takes over the stored entries of another owner. */
   async adopt(from: string): Promise<void> {
     this.#restore(await this.#journal.adopt(from));
     this.#lanes.pump();
@@ -137,7 +137,7 @@ export class Outbox {
     if (!item?.entry.refusal || this.#isClosed) {
       return;
     }
-    // To the end: it is sent after what waits already.
+    // Move the message to the end of the queue.
     this.#items.delete(clientId);
     const { refusal: _, ...message } = item.entry;
     const retried = this.#createItem({ ...message, state: "queued" }, false, item.isInherited);
@@ -156,7 +156,7 @@ export class Outbox {
     return true;
   }
 
-  /** Sends nothing any more; resolves when everything is written. */
+  /** Stops sending. Resolves when all pending writes are complete. */
   close(): Promise<void> {
     this.#isClosed = true;
     this.#lanes.close();
@@ -167,13 +167,13 @@ export class Outbox {
     return this.settled;
   }
 
-  /** Resolves when everything that was sent is written. */
+  /** Resolves when all messages added so far are persisted. */
   get settled(): Promise<void> {
     return this.#journal.settled;
   }
 
   // -------------------------------------------------------------------------------------------
-  // The connection
+  // Connection events
 
   connected(link: FrameSender): void {
     this.#lanes.open(link);
@@ -184,8 +184,8 @@ export class Outbox {
   }
 
   /**
-   * The connection is about to be lost because a frame was too large. When one message was on its way
-   * alone it was that one; else the next connection sends one at a time.
+   * Handles a close caused by an oversized frame. If only one message was in flight, rejects it.
+   * Otherwise the next connection sends one message at a time to find the cause.
    */
   frameTooLarge(): void {
     const [suspect, ...others] = this.#lanes.inFlight;
@@ -203,7 +203,7 @@ export class Outbox {
     }
   }
 
-  /** A message of this user came: the final form of one of these, perhaps even before its ack. */
+  /** Confirms the entry that matches a received message of this user. This can precede the ack. */
   confirm(message: Message): void {
     const item = this.#items.get(message.clientId);
     if (item && item.entry.roomId === message.roomId) {
@@ -214,7 +214,7 @@ export class Outbox {
     }
   }
 
-  /** The final forms of what is acked in that room will not be heard: do not wait for them. */
+  /** Drops a room's acked messages, whose confirmations will not be delivered. */
   forgetAcked(roomId: string): void {
     for (const item of [...this.#items.values()]) {
       if (item.entry.roomId === roomId && item.entry.state === "acked") {
@@ -233,11 +233,11 @@ export class Outbox {
     }
     const { code, message, retryAfterMs } = frame;
     const isTransient = isRetryable(frame, item.backoff.failures);
-    // After the ack, `internal` says that the message could not be stored, and was set aside.
+    // After the ack, `internal` means that the server could not store the message and parked it.
     if (!isTransient || (item.entry.state === "acked" && code === "internal")) {
       this.#reject(item, { code, message: message ?? "" });
     } else if (item.entry.state === "sent") {
-      // The server names the least; a little more spreads those who were refused together.
+      // `retryAfterMs` is a minimum. Jitter spreads out clients that were rejected together.
       const backoffMs = item.backoff.next();
       const jitter = 1 + this.#options.random() / 5;
       const waitMs = retryAfterMs === undefined ? backoffMs : retryAfterMs * jitter;
@@ -246,7 +246,7 @@ export class Outbox {
       }
       this.#lanes.pause(item, waitMs);
     }
-    // Otherwise it answers an earlier attempt; the one under way has its own answer.
+    // Otherwise the error is for an earlier attempt, and the current attempt gets another response.
   }
 
   // -------------------------------------------------------------------------------------------
@@ -281,14 +281,14 @@ export class Outbox {
     this.#lanes.push(item);
   }
 
-  /** Keeps it, and lets it go on its way then. */
+  /** Persists a message, and then releases it for sending. */
   #persist(item: OutboxItem): void {
     const { clientId } = item.entry;
     const release = () => {
       item.isStored = true;
       this.#lanes.pump();
     };
-    // A store that hangs must not hold the message back for good.
+    // A store that hangs must not block the message forever.
     const timeout = new Timer();
     timeout.set(this.#options.timing.storeWaitMs, release);
     const kept = this.#journal.put(() => {
@@ -336,7 +336,7 @@ export class Outbox {
     this.#lanes.pump();
   }
 
-  /** Out of the outbox. */
+  /** Removes a message from the outbox. `last` is the final state to report, if any. */
   #remove(item: OutboxItem, last?: OutboxEntry): void {
     const { clientId, state } = item.entry;
     this.#lanes.remove(item);
@@ -377,7 +377,7 @@ export class Outbox {
   }
 }
 
-/** What is kept of an entry. */
+/** Returns the persisted form of an entry. */
 function toStored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
   const { clientId, roomId, content, messageType, createdAtMs, files, refusal } = entry;
   return {
@@ -388,7 +388,7 @@ function toStored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
   };
 }
 
-/** Whether the same message may be taken later. */
+/** Returns whether resending the same message may succeed. */
 function isRetryable({ code, retryAfterMs }: ErrorFrame, internalFailures: number): boolean {
   switch (code) {
     case "busy":
@@ -397,7 +397,7 @@ function isRetryable({ code, retryAfterMs }: ErrorFrame, internalFailures: numbe
     case "internal":
       return internalFailures < MAX_INTERNAL_ERRORS;
     default:
-      // A code of a later version says with a time that it is not for good.
+      // An unknown code from a later server is retryable if it has a retry delay.
       return retryAfterMs !== undefined;
   }
 }

@@ -2,20 +2,20 @@ import type { Attachment } from "../api/attachments/types.js";
 import type { Placement } from "../api/messages/types.js";
 import type { Refusal } from "../connection/types.js";
 
-/** What became of a message that was sent from here. */
+/** The state of an outgoing message. */
 export type OutboxState =
-  /** Waits for its turn or for a connection. */
+  /** Waiting for earlier messages or for a connection. */
   | "queued"
-  /** On its way; the answer is not there yet. */
+  /** Sent, but not yet acknowledged. */
   | "sent"
-  /** Cannot be lost any more; its `seq` is not known yet. */
+  /** Durably accepted by the server. The `seq` is not known yet. */
   | "acked"
-  /** Has its place in the room; leaves the outbox. */
+  /** The `seq` is assigned, and the entry leaves the outbox. */
   | "confirmed"
-  /** The server does not take it; stays until `retry` or `discard`. */
+  /** Rejected by the server. The entry stays until `retry` or `discard`. */
   | "refused";
 
-/** A message that was sent from here and has no place in its room yet. */
+/** An outgoing message that has not been assigned a `seq` yet. */
 export interface OutboxEntry extends Placement {
   readonly clientId: string;
   readonly roomId: string;
@@ -25,56 +25,58 @@ export interface OutboxEntry extends Placement {
   /** When `send` was called, in milliseconds since the epoch. */
   readonly createdAtMs: number;
   readonly state: OutboxState;
-  /** With `confirmed`. */
+  /** Present in the state `confirmed`. */
   readonly seq?: number;
-  /** With `refused`. */
+  /** Present in the state `refused`. */
   readonly refusal?: Refusal;
 }
 
 export interface SendOptions extends Placement {
   /** Default `text`; 1 to 32 of `a-z 0-9 _ . -`. */
   readonly messageType?: string | undefined;
-  /** Sent to the room before, by `KodamaApi.files`; at most ten. The content may be empty then. */
+  /**
+   * At most 10 files uploaded to the room with `KodamaApi.files`. The content may then be empty.
+   */
   readonly files?: readonly Attachment[] | undefined;
-  /** A UUID made by the caller; by default the client makes one. */
+  /** The UUID of the message. By default the client generates one. */
   readonly clientId?: string | undefined;
 }
 
-/** Something that is kept until the server has it. */
+/** An item that is persisted until the server has accepted it. */
 export interface StoredItem {
   readonly clientId: string;
   /** The device that may send it. */
   readonly owner: string;
-  /** Ascending in the order sent, per owner. */
+  /** The position in the owner's send order. */
   readonly order: number;
 }
 
-/** A message as it is kept until the server has it. */
+/** The persisted form of an outgoing message. */
 export interface StoredEntry extends StoredItem, Placement {
   readonly roomId: string;
   readonly content: string;
   readonly messageType: string;
   readonly files?: readonly Attachment[] | undefined;
   readonly createdAtMs: number;
-  /** Present when it was refused and waits for a decision. */
+  /** Present if the message was rejected and is waiting for `retry` or `discard`. */
   readonly refusal?: Refusal;
 }
 
-/** Where messages, or changes of them, wait until the server has them; one store per user. */
+/** Persists one user's outgoing messages or message changes until the server has accepted them. */
 export interface OutboxStore<Item extends StoredItem = StoredEntry> {
-  /** What that owner has, in order. */
+  /** Returns an owner's entries in order. */
   load(owner: string): Promise<readonly Item[]>;
-  /** Resolves when it is kept, as well as this store keeps anything. Replaces by `clientId`. */
+  /** Inserts or replaces an entry by `clientId`. Resolves when the store has persisted it. */
   put(entry: Item): Promise<void>;
-  /** An unknown id is nothing. */
+  /** Removes an entry. Ignores an unknown id. */
   remove(clientId: string): Promise<void>;
-  /** Every owner that has entries. */
+  /** Returns all owners that have entries. */
   owners(): Promise<readonly string[]>;
   /**
-   * Gives all entries of an owner that is gone to another, after that one's own, in order; returns
-   * them. One transaction.
+   * Transfers all entries of a departed owner to another in one transaction, and returns them. The
+   * entries keep their order and are renumbered from `firstOrder`.
    */
   adopt(from: string, to: string, firstOrder: number): Promise<readonly Item[]>;
-  /** Removes everything of this user. */
+  /** Removes all entries of the user. */
   clear(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 /**
- * Full-jitter exponential backoff: each wait is random between zero and a cap that doubles. Source:
- * Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015.
+ * Full-jitter exponential backoff: each delay is random between zero and a ceiling that doubles.
+ * Source: Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015.
  */
 export class Backoff {
   readonly #baseMs: number;
@@ -18,14 +18,14 @@ export class Backoff {
     return this.#failures;
   }
 
-  /** The wait before the next attempt; at least one millisecond. */
+  /** Counts a failure and returns the delay before the next attempt, at least one millisecond. */
   next(): number {
     const ceiling = Math.min(this.#capMs, this.#baseMs * 2 ** Math.min(this.#failures, 20));
     this.#failures++;
     return 1 + Math.floor(this.#random() * ceiling);
   }
 
-  /** Success: the next failure starts from the beginning. */
+  /** Resets the delay after a success. */
   reset(): void {
     this.#failures = 0;
   }

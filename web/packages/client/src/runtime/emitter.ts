@@ -2,8 +2,8 @@ import { toError } from "../errors.js";
 import { reportUnhandled } from "./readable.js";
 
 /**
- * Calls listeners by event, in the order they were added, at once. What a listener throws becomes an
- * `error` event; an error that no listener takes is shown where the platform shows its own.
+ * Calls an event's listeners synchronously, in registration order. An exception from a listener is
+ * emitted as an `error` event. An `error` event without listeners is reported as an uncaught error.
  */
 export class Emitter<Events extends { error: Error }> {
   readonly #listeners = new Map<keyof Events, Set<{ call(value: never): void }>>();

@@ -1,11 +1,11 @@
 import type { Readable } from "./types.js";
 
-/** Tells whoever watches a value that it changed. A listener that throws does not stop the others. */
+/** A set of change listeners. A listener that throws does not affect the others. */
 export class Listeners {
   readonly #listeners = new Set<() => void>();
 
   readonly subscribe = (listener: () => void): (() => void) => {
-    // A wrapper of its own, so that one function subscribed twice is called and ended twice.
+    // Wrap the listener, so that subscribing one function twice creates two subscriptions.
     const entry = () => listener();
     this.#listeners.add(entry);
     return () => {
@@ -24,7 +24,7 @@ export class Listeners {
   }
 }
 
-/** A value that is set. */
+/** A mutable observable value. */
 export class Cell<T> implements Readable<T> {
   #value: T;
   readonly #listeners = new Listeners();
@@ -43,7 +43,7 @@ export class Cell<T> implements Readable<T> {
   }
 }
 
-/** A value that is computed when somebody looks, and kept until it is said to have changed. */
+/** An observable value that is computed lazily and cached until `changed` is called. */
 export class Computed<T> implements Readable<T> {
   readonly #compute: () => T;
   #cached: { readonly value: T } | undefined;
@@ -64,12 +64,12 @@ export class Computed<T> implements Readable<T> {
   }
 }
 
-/** An error that nobody handles: shown where the platform shows those of event listeners. */
+/** Reports an unhandled error in the same way as an exception from a DOM event listener. */
 export function reportUnhandled(error: unknown): void {
   if (typeof reportError === "function") {
     reportError(error);
   } else {
-    // biome-ignore lint/suspicious/noConsole: Node has no reportError, and silence would be worse.
+    // biome-ignore lint/suspicious/noConsole: Node has no reportError
     console.error(error);
   }
 }

@@ -1,31 +1,31 @@
-/** Every duration of the live client, in milliseconds. The defaults are right outside of tests. */
+/** The client's timeouts and intervals, in milliseconds. Only tests should need to change them. */
 export interface Timing {
-  /** Longest first wait between two attempts to connect; it doubles with each failure. */
+  /** The maximum delay before the first reconnect. It doubles with each failure. */
   readonly backoffBaseMs: number;
   readonly backoffCapMs: number;
-  /** A connection that lived this long was a success, and the waits start from the beginning. */
+  /** A connection that lasts this long resets the backoff. */
   readonly stableAfterMs: number;
-  /** From opening a socket to the welcome. */
+  /** The timeout from opening the socket to the welcome. */
   readonly welcomeTimeoutMs: number;
-  /** After a ping: silence for this long means that the connection is dead. */
+  /** The timeout for a response to a ping, after which the connection is closed. */
   readonly silenceGraceMs: number;
-  /** A `send` without an answer is repeated after this. */
+  /** An unacknowledged `send` is resent after this time. */
   readonly ackTimeoutMs: number;
-  /** How long a message that an earlier page may have sent already waits for its final form. */
+  /** How long an acked message from an earlier page load waits for its confirmation. */
   readonly confirmTimeoutMs: number;
-  /** A `sync` without an answer is repeated after this. */
+  /** An unanswered `sync` is retried after this time. */
   readonly syncTimeoutMs: number;
-  /** Least time between two bursts of read marks, and between two lists of watched users. */
+  /** The minimum time between two batches of read markers, or two presence subscriptions. */
   readonly signalIntervalMs: number;
-  /** While somebody types, others are told this often. */
+  /** The interval between typing frames while the user is typing. */
   readonly typingRepeatMs: number;
-  /** Who typed and was not heard of for this long has stopped. */
+  /** Another user's typing indicator expires after this time without an update. */
   readonly typingExpiryMs: number;
-  /** How often a tab looks for messages that closed tabs have left. */
+  /** How often a tab checks for unsent messages from closed tabs. */
   readonly adoptEveryMs: number;
-  /** How long a reloaded tab waits for its former self to let go of the device id. */
+  /** How long a reloaded tab waits for the previous page to release the device id. */
   readonly deviceWaitMs: number;
-  /** A store that does not answer for this long is not waited for: the message is sent unkept. */
+  /** The timeout for the outbox store, after which a message is sent without being persisted. */
   readonly storeWaitMs: number;
 }
 
@@ -46,10 +46,10 @@ export const DEFAULT_TIMING: Timing = {
   storeWaitMs: 2_000,
 };
 
-/** Longer than this a timer cannot wait: it would fire at once. */
+/** The maximum delay of `setTimeout`. A larger value would fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** A timer that can be set again and stopped; at most one is pending. */
+/** A restartable timer with at most one pending task. */
 export class Timer {
   #pending: ReturnType<typeof setTimeout> | undefined;
 
@@ -57,7 +57,7 @@ export class Timer {
     return this.#pending !== undefined;
   }
 
-  /** Replaces what was pending. */
+  /** Schedules a task, replacing the pending one. */
   set(delayMs: number, task: () => void): void {
     this.stop();
     this.#pending = setTimeout(
@@ -75,7 +75,7 @@ export class Timer {
   }
 }
 
-/** Milliseconds that never go back; only differences mean something. */
+/** Returns a monotonic time in milliseconds. Only differences are meaningful. */
 export function monotonicMs(): number {
   return performance.now();
 }

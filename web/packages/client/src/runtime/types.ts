@@ -1,10 +1,9 @@
 /**
- * A value that changes over time. `get` returns the same object until something changed, and both
- * functions may be passed around unbound:
- * `useSyncExternalStore(readable.subscribe, readable.get)`.
+ * An observable value. `get` returns the same object until the value changes. Both functions can be
+ * passed unbound: `useSyncExternalStore(readable.subscribe, readable.get)`.
  */
 export interface Readable<T> {
   readonly get: () => T;
-  /** Calls the listener after each change; returns what ends that. */
+  /** Calls the listener after each change. Returns a function that unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;
 }

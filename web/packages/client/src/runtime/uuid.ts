@@ -1,6 +1,6 @@
 /**
- * A random UUID (RFC 9562, version 4) in its canonical form. `crypto.randomUUID` exists in secure
- * contexts only, and a server in a home network is often reached without TLS.
+ * Returns a random UUID (RFC 9562, version 4) in canonical form. `crypto.randomUUID` requires a
+ * secure context, and servers in home networks often run without TLS.
  */
 export function randomUuid(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));

@@ -11,27 +11,25 @@ export const OUTBOX_BY_OWNER = "by_owner";
 
 const VERSION = 1;
 
-// As the browser has them; its own names are unknown to programs without a page.
+// Copies of DOM types, so that the package's declarations compile without the DOM library.
 type Mode = "readonly" | "readwrite";
 type Durability = "default" | "relaxed" | "strict";
 
 /**
- * One IndexedDB database. Opened when first used, and again when the browser has closed it (which
- * some do in the background).
+ * An IndexedDB database. It opens on first use, and reopens if the browser has closed it, which
+ * some browsers do in the background.
  */
 export class Database {
   #opened: Promise<IDBDatabase> | undefined;
 
-  /**
-   * @param create makes the stores of a new database
-   */
+  /** @param create creates the object stores of a new database */
   constructor(
     private readonly factory: IDBFactory,
     private readonly name = "kodama",
     private readonly create: (database: IDBDatabase) => void = createSchema,
   ) {}
 
-  /** Whether it can be opened at all: private windows may not allow it. */
+  /** Returns whether the database can be opened. Private windows may not allow it. */
   async isAvailable(): Promise<boolean> {
     try {
       await this.#open();
@@ -41,7 +39,7 @@ export class Database {
     }
   }
 
-  /** Runs one transaction on one store; resolves when it is complete. */
+  /** Runs a transaction on one object store, and resolves when the transaction has completed. */
   async run<T>(
     store: StoreName,
     mode: Mode,
@@ -53,7 +51,7 @@ export class Database {
       transaction.oncomplete = () => resolve();
       transaction.onabort = () => reject(transaction.error ?? new Error("transaction aborted"));
     });
-    // Who fails first tells why; the other must not count as unhandled.
+    // Only the first failure is thrown. Prevent an unhandled rejection from the second.
     complete.catch(() => {});
     try {
       const result = await work(transaction.objectStore(store));
@@ -63,13 +61,13 @@ export class Database {
       try {
         transaction.abort();
       } catch {
-        // Over already.
+        // The transaction has already finished.
       }
       throw error;
     }
   }
 
-  /** A transaction on some stores; to be used at once. */
+  /** Starts a transaction on several object stores. The caller must use it immediately. */
   async begin(
     stores: string[],
     mode: Mode,
@@ -93,7 +91,7 @@ export class Database {
         database.onclose = () => {
           this.#opened = undefined;
         };
-        // A newer version of the page wants to upgrade: do not stand in its way.
+        // Do not block a newer version of the page from upgrading the database.
         database.onversionchange = () => {
           database.close();
           this.#opened = undefined;
@@ -116,7 +114,7 @@ function createSchema(database: IDBDatabase): void {
     .createIndex(OUTBOX_BY_OWNER, ["userId", "owner", "order"]);
 }
 
-/** The outcome of one request. */
+/** Returns a promise for the result of an IndexedDB request. */
 export function promisifyRequest<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);

@@ -7,19 +7,19 @@ import { Database } from "./database.js";
 import { LeaseLocks, LocalLocks, WebLocks } from "./locks.js";
 import type { Locks } from "./types.js";
 
-/** What this place has to keep things in. */
+/** The stores and locks that are available in this environment. */
 export interface Storage {
   readonly tokens: TokenStore;
   readonly locks: Locks;
   outbox(userId: string): OutboxStore;
-  /** Changes of messages. */
+  /** Returns the store for unsent message changes. */
   changes(userId: string): OutboxStore<StoredChange>;
 }
 
 /**
- * The best there is: IndexedDB, or memory where it is absent or not allowed; Web Locks, or leases in
- * IndexedDB, or (then every tab is alone) locks in this process. Each is tried, not only looked for:
- * a browser that is set to block cookies has them all and refuses their use.
+ * Selects the best available storage: IndexedDB, or else memory. For locks it selects Web Locks,
+ * IndexedDB leases or in-process locks, in that order; the last do not coordinate tabs. Each API is
+ * probed, because a browser that blocks cookies exposes the APIs but rejects their use.
  */
 export async function detectStorage(): Promise<Storage> {
   const [database, webLocks] = await Promise.all([usableDatabase(), usableWebLocks()]);
@@ -35,7 +35,7 @@ export async function detectStorage(): Promise<Storage> {
     tokens: new IndexedDbTokenStore(database),
     locks: webLocks ?? new LeaseLocks(database),
     outbox: (userId) => new IndexedDbOutboxStore(database, userId),
-    // Beside the messages, and apart from them: pages of earlier versions would send these as such.
+    // Use a separate key, because older versions of the page would send these entries as messages.
     changes: (userId) => new IndexedDbOutboxStore<StoredChange>(database, `${userId}/changes`),
   };
 }
@@ -45,7 +45,7 @@ async function usableDatabase(): Promise<Database | undefined> {
     const database = globalThis.indexedDB && new Database(globalThis.indexedDB);
     return (await database?.isAvailable()) ? database : undefined;
   } catch {
-    return undefined; // To ask for it is refused already.
+    return undefined; // Even reading `indexedDB` can throw.
   }
 }
 

@@ -1,7 +1,7 @@
 import { randomUuid } from "../runtime/uuid.js";
 import type { Locks } from "./types.js";
 
-/** A device id that is this client's alone, of all clients in this browser. */
+/** A device id that no other client in this browser uses. */
 export interface Device {
   readonly id: string;
   readonly release: () => void;
@@ -10,9 +10,9 @@ export interface Device {
 const STORAGE_KEY = "kodama:device";
 
 /**
- * Claims the tab's device id. It is kept in `sessionStorage`, so that a reload keeps it; but browsers
- * copy that when a tab is duplicated, and two connections of one device would push each other out
- * for ever. So the id belongs to whoever holds its lock, and who cannot get that takes a new id.
+ * Claims the tab's device id. The id is stored in `sessionStorage` to survive reloads. Browsers
+ * copy that storage to a duplicated tab, and two connections with one id would keep replacing each
+ * other. A tab therefore has to hold the id's lock, and generates a new id if it cannot acquire it.
  */
 export async function claimDevice(locks: Locks, userId: string, waitMs: number): Promise<Device> {
   const storedId = loadDeviceId();
@@ -36,7 +36,7 @@ export function newDeviceId(): string {
   return `web-${randomUuid()}`;
 }
 
-/** Who holds it owns the device's messages in the outbox. */
+/** Returns the name of the lock whose holder owns the device's outbox entries. */
 export function deviceLock(userId: string, deviceId: string): string {
   return `kodama:device:${userId}:${deviceId}`;
 }
@@ -45,7 +45,7 @@ function loadDeviceId(): string | undefined {
   try {
     return globalThis.sessionStorage?.getItem(STORAGE_KEY) ?? undefined;
   } catch {
-    // Not allowed here, or not there: the id lives as long as the page.
+    // `sessionStorage` is unavailable, so the id lasts only as long as the page.
     return undefined;
   }
 }
@@ -54,6 +54,6 @@ function saveDeviceId(id: string): void {
   try {
     globalThis.sessionStorage?.setItem(STORAGE_KEY, id);
   } catch {
-    // As above.
+    // `sessionStorage` is unavailable, so the id lasts only as long as the page.
   }
 }

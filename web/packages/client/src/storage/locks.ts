@@ -3,7 +3,7 @@ import { randomUuid } from "../runtime/uuid.js";
 import { type Database, promisifyRequest } from "./database.js";
 import type { Locks } from "./types.js";
 
-/** The Web Locks API: across tabs, and free by itself when a tab is gone. */
+/** Cross-tab locks based on the Web Locks API. The browser releases them when a tab closes. */
 export class WebLocks implements Locks {
   constructor(private readonly manager: LockManager) {}
 
@@ -34,7 +34,7 @@ export class WebLocks implements Locks {
   }
 }
 
-/** Within this process: for Node, and for tests that play several tabs. */
+/** In-process locks, for Node and for tests that simulate several tabs. */
 export class LocalLocks implements Locks {
   readonly #waiting = new Map<string, (() => void)[]>();
 
@@ -94,18 +94,23 @@ interface Lease {
   readonly untilMs: number;
 }
 
-/** Short tasks end well within this; see `hold`. */
+/** The lease duration for `hold`, whose tasks must finish well within it. */
 const TASK_LEASE_MS = 30_000;
-/** Browsers run a hidden tab's timers once a minute, so that renewals may be that far apart. */
+/**
+ * The lease duration for `take`. Browsers run a hidden tab's timers, and so renewals, once a
+ * minute.
+ */
 const LONG_LEASE_MS = 100_000;
 const RENEWAL_INTERVAL_MS = 20_000;
 const POLL_INTERVAL_MS = 100;
 
 /**
- * Leases in IndexedDB, for pages without the Web Locks API (which needs a secure context; a server
- * in a home network is often reached without TLS). Transactions make taking one atomic across tabs.
- * A page that is left has no time for one any more, and leaves a note in `localStorage` instead. The
- * lease of a tab that crashed is free after 100 s; one held for a task, which must end within 20 s,
+ * Cross-tab locks based on leases in IndexedDB, for pages without the Web Locks API. That API
+ * requires a secure context, and servers in home networks often run without TLS.
+ *
+ * A transaction makes acquisition atomic across tabs. An unloading page has no time for a
+ * transaction, so it marks its lease as released in `localStorage`. If a tab crashes, a lease from
+ * `take` expires after 100 s. A lease from `hold`, whose task must finish within 20 s, expires
  * after 30 s.
  */
 export class LeaseLocks implements Locks {
@@ -127,14 +132,14 @@ export class LeaseLocks implements Locks {
     if (lease === undefined) {
       return undefined;
     }
-    // Housekeeping, which can wait for the next time.
+    // A failed cleanup is retried on the next call.
     this.#sweep().catch(() => {});
     const renewal = setInterval(() => {
-      // A renewal that fails leaves the lease to run out; the next one may succeed.
+      // Ignore a failed renewal. The next one may succeed before the lease expires.
       this.#tryAcquire(name, lease, LONG_LEASE_MS).catch(() => {});
     }, RENEWAL_INTERVAL_MS);
     const onPageHide = (event: Event) => {
-      // A page that is only put away may be shown again.
+      // A page in the back/forward cache can be shown again.
       if (!(event as PageTransitionEvent).persisted) {
         markReleased(name, lease);
       }
@@ -147,7 +152,7 @@ export class LeaseLocks implements Locks {
     };
   }
 
-  /** The holder's name once it has the lease; undefined after the wait. */
+  /** Returns the holder id once the lease is acquired, or undefined after `waitMs`. */
   async #acquire(name: string, leaseMs: number, waitMs: number): Promise<string | undefined> {
     const holder = `${this.#holder}:${randomUuid()}`;
     const deadline = Date.now() + waitMs;
@@ -160,7 +165,7 @@ export class LeaseLocks implements Locks {
     return holder;
   }
 
-  /** Takes or renews; false when somebody else has it. */
+  /** Acquires or renews a lease. Returns false if another holder has it. */
   #tryAcquire(name: string, holder: string, leaseMs: number): Promise<boolean> {
     return this.database.run("leases", "readwrite", async (store) => {
       const lease = await promisifyRequest<Lease | undefined>(store.get(name));
@@ -177,7 +182,7 @@ export class LeaseLocks implements Locks {
     });
   }
 
-  /** Removes what dead tabs have left, or it would be there for ever. */
+  /** Deletes the expired and released leases of closed tabs, which would otherwise accumulate. */
   #sweep(): Promise<void> {
     return this.database.run("leases", "readwrite", async (store) => {
       const [names, leases] = await Promise.all([
@@ -203,7 +208,7 @@ export class LeaseLocks implements Locks {
         }
       });
     } catch {
-      // It runs out by itself.
+      // The lease expires anyway.
     }
   }
 }
@@ -214,16 +219,16 @@ function isHeld(name: string, lease: Lease): boolean {
 
 const RELEASED_KEY_PREFIX = "kodama:left:";
 
-/** Says that the page which holds this lease is gone. */
+/** Records that the page that holds a lease has unloaded. */
 function markReleased(name: string, holder: string): void {
   try {
     globalThis.localStorage?.setItem(RELEASED_KEY_PREFIX + name, holder);
   } catch {
-    // Not allowed here: the lease runs out by itself.
+    // `localStorage` is unavailable. The lease expires anyway.
   }
 }
 
-/** Who has left, and it was the last holder if the lease still bears that name. */
+/** Returns the holder that last marked this lock as released. It may not be the current holder. */
 function releasedHolder(name: string): string | undefined {
   try {
     return globalThis.localStorage?.getItem(RELEASED_KEY_PREFIX + name) ?? undefined;

@@ -9,9 +9,9 @@ import type { Locks } from "./types.js";
 
 export interface TabOptions {
   readonly userId: string;
-  /** Default: one per tab, kept over reloads. */
+  /** Default: one id per tab that survives reloads. */
   readonly deviceId: string | undefined;
-  /** Default: the best that this place has. */
+  /** Default: the best available storage. */
   readonly store: OutboxStore | undefined;
   readonly changeStore: OutboxStore<StoredChange> | undefined;
   readonly locks: Locks | undefined;
@@ -20,19 +20,19 @@ export interface TabOptions {
   readonly onError: (error: Error) => void;
 }
 
-/** What the tabs of a user share. */
+/** The storage that all tabs of a user share. */
 interface SharedStorage {
-  /** Messages that wait. */
+  /** Unsent messages. */
   readonly store: OutboxStore;
-  /** Changes of messages that wait. */
+  /** Unsent message changes. */
   readonly changes: OutboxStore<StoredChange>;
   readonly locks: Locks;
 }
 
 /**
- * One of perhaps several tabs of a user: its device, which no other tab has, and with that what is
- * its own in the outbox that all of them share. What closed tabs have left goes to whoever takes
- * their device's lock first.
+ * One of a user's browser tabs. Each tab has a unique device id, which determines the entries that
+ * it owns in the shared outbox. The first tab to acquire a closed tab's device lock adopts that
+ * tab's entries.
  */
 export class Tab {
   readonly #options: TabOptions;
@@ -45,18 +45,18 @@ export class Tab {
     this.#options = options;
   }
 
-  /** Where this user's messages and changes are kept. */
+  /** Returns the stores for the user's unsent messages and changes. */
   stores(): Promise<Pick<SharedStorage, "store" | "changes">> {
     return this.#storage();
   }
 
-  /** The device id, once it is this tab's; undefined when one that was asked for is in use. */
+  /** Claims and returns the device id. Returns undefined if the configured id is in use. */
   async open(): Promise<string | undefined> {
     this.#device ??= await this.#claim((await this.#storage()).locks);
     return this.#device?.id;
   }
 
-  /** Takes over, now and from time to time, what owners have left that nobody holds any more. */
+  /** Adopts the entries of owners whose device lock is free, immediately and then periodically. */
   adoptOrphans(adopt: (owner: string) => Promise<void>): void {
     this.#adoptTimer.set(0, async () => {
       try {
@@ -73,7 +73,7 @@ export class Tab {
     });
   }
 
-  /** Lets go of the device; what it has in the outbox is an orphan from then on. */
+  /** Releases the device id, so that other tabs can adopt this tab's entries. */
   close(): void {
     this.#isClosed = true;
     this.#adoptTimer.stop();
@@ -119,7 +119,7 @@ export class Tab {
       const release = await locks.take(deviceLock(userId, deviceId), timing.deviceWaitMs);
       return release && { id: deviceId, release };
     } catch (cause) {
-      // A new device is nobody else's, locked or not.
+      // A newly generated id is unique even without a lock.
       this.#options.onError(new KodamaError("cannot lock device", { cause }));
       return { id: deviceId ?? newDeviceId(), release: () => {} };
     }

@@ -1,10 +1,10 @@
-/** Locks by name, shared by all tabs of the origin. */
+/** Named locks that all tabs of the origin share. */
 export interface Locks {
-  /** Runs the task, which must end within 20 s, while holding the lock; waits for it. */
+  /** Waits for the lock and runs the task while holding it. The task must finish within 20 s. */
   hold<T>(name: string, task: () => Promise<T>): Promise<T>;
   /**
-   * Takes the lock if it comes free within that time, and keeps it until the returned function is
-   * called or the tab is gone; `undefined` when it did not.
+   * Acquires the lock and holds it until the returned function is called or the tab closes. Returns
+   * `undefined` if the lock is not available within `waitMs`.
    */
   take(name: string, waitMs: number): Promise<(() => void) | undefined>;
 }

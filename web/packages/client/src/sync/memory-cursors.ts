@@ -1,6 +1,6 @@
 import type { CursorStore } from "./types.js";
 
-/** Forgets with the process. */
+/** An in-memory cursor store. Its cursors are lost when the process exits. */
 export class MemoryCursors implements CursorStore {
   readonly #cursors: Map<string, number>;
 

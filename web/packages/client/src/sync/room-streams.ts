@@ -17,28 +17,29 @@ export interface RoomStreamsOptions {
   readonly onMessage: (message: Message) => void;
   readonly onGap: (gap: Gap) => void;
   readonly onRestored: (room: RestoredRoom) => void;
-  /** A room's history cannot be had: find out whether it is still this user's. */
+  /**
+   * Called if a room cannot be synced, so that the client can check whether it still has access.
+   */
   readonly onStuck: (roomId: string) => void;
   readonly onError: (error: Error) => void;
 }
 
-/** Most syncs without an answer at once. */
 const MAX_CONCURRENT_SYNCS = 4;
 
-/** The largest page there is. */
+/** The server's maximum page size. */
 const PAGE_SIZE = 200;
 
-/** Most messages of one room that wait for those before them; what is dropped is synced again. */
+/** The maximum number of buffered out-of-order messages per room. Dropped ones are synced later. */
 const MAX_AHEAD = 200;
 
-/** So many failed syncs of a room in a row are more than bad luck. */
+/** After this many consecutive failed syncs, a room counts as stuck. */
 const STUCK_AFTER_FAILURES = 3;
 
 interface Stream {
   readonly roomId: string;
-  /** What was handed on. */
+  /** The position up to which messages have been delivered. */
   readonly cursor: SeqCursor;
-  /** Beyond a gap, by `seq`. */
+  /** The messages received after a gap, by `seq`. */
   readonly ahead: Map<number, Message>;
   sync: "none" | "queued" | "sent" | "backoff";
   readonly timer: Timer;
@@ -46,8 +47,8 @@ interface Stream {
 }
 
 /**
- * Hands on the messages of each room strictly by `seq`, each once, none left out: whatever is missing
- * between what was handed on and what is known to exist is asked for with `sync`, until it is there.
+ * Delivers the messages of each room exactly once, in `seq` order and without gaps. Missing
+ * messages are requested with `sync` until they arrive.
  */
 export class RoomStreams {
   readonly #options: RoomStreamsOptions;
@@ -63,7 +64,7 @@ export class RoomStreams {
     this.#options = options;
   }
 
-  /** Reads the cursors; called once, before the first connection. */
+  /** Loads the stored cursors. Call it once, before the first connection. */
   async open(): Promise<void> {
     try {
       for (const [roomId, seq] of await this.#options.cursors.load()) {
@@ -74,7 +75,7 @@ export class RoomStreams {
     }
   }
 
-  /** The rooms that are known by now, those with a kept cursor too. */
+  /** Returns the ids of all known rooms, including those that only have a stored cursor. */
   rooms(): readonly string[] {
     return [...new Set([...this.#storedCursors.keys(), ...this.#streams.keys()])];
   }
@@ -98,8 +99,8 @@ export class RoomStreams {
   }
 
   /**
-   * Where rooms stood when a connection began: after all that came before, unless the server was
-   * restored from a backup. Then they go on after what that has.
+   * Applies the room positions of a new connection. A position below the local cursor means that
+   * the server was restored from a backup, and the stream restarts from that position.
    */
   resumed(positions: readonly Pick<RoomPosition, "roomId" | "lastSeq">[]): void {
     for (const { roomId, lastSeq } of positions) {
@@ -113,7 +114,7 @@ export class RoomStreams {
     this.positions(positions);
   }
 
-  /** Where rooms stand on the server, or did a moment ago. */
+  /** Applies room positions from the server, which may be slightly stale. */
   positions(positions: readonly Pick<RoomPosition, "roomId" | "lastSeq">[]): void {
     for (const { roomId, lastSeq } of positions) {
       const stream = this.#stream(roomId, lastSeq);
@@ -129,7 +130,7 @@ export class RoomStreams {
     this.#catchUp(stream);
   }
 
-  /** A page of history, asked for or not. */
+  /** Handles a page of history, whether or not it was requested. */
   page(roomId: string, messages: readonly Message[], hasMore: boolean): void {
     const stream = this.#streams.get(roomId);
     if (!stream) {
@@ -150,7 +151,7 @@ export class RoomStreams {
     }
   }
 
-  /** What waits here of these is not what they are now: it is synced again. */
+  /** Drops the buffered copies of changed messages, so that their current state is synced. */
   changed(roomId: string, messages: readonly Message[]): void {
     const ahead = this.#streams.get(roomId)?.ahead;
     for (const { seq } of messages) {
@@ -158,7 +159,9 @@ export class RoomStreams {
     }
   }
 
-  /** The server refused something, perhaps a sync; of every room when it does not say of which. */
+  /**
+   * Handles an error frame that may refer to a sync. A transient error without a room affects all.
+   */
   onError(frame: ErrorFrame): void {
     const isTransient = frame.code === "busy" || frame.code === "rate_limited";
     if (isTransient) {
@@ -211,7 +214,7 @@ export class RoomStreams {
     return stream;
   }
 
-  /** Hands it on if it is the next, and what waited for it; keeps it if it comes too early. */
+  /** Delivers a message and its buffered successors if it is next. Buffers it if it is early. */
   #accept(stream: Stream, message: Message): void {
     const order = stream.cursor.accept(message.seq);
     if (order === "next") {
@@ -222,7 +225,7 @@ export class RoomStreams {
     }
   }
 
-  /** Hands on what had come too early and is next now. */
+  /** Delivers the buffered messages that now follow the cursor. */
   #drain(stream: Stream): void {
     const { ahead, cursor } = stream;
     for (let next = ahead.get(cursor.position + 1); next; next = ahead.get(cursor.position + 1)) {
@@ -237,7 +240,7 @@ export class RoomStreams {
     this.#options.cursors.put(stream.roomId, message.seq);
   }
 
-  /** Moves the cursor to `seq` without handing on what is between. */
+  /** Moves the cursor to `seq`, and reports the skipped messages as a gap. */
   #skip(stream: Stream, seq: number): void {
     const { position } = stream.cursor;
     if (seq > position) {
@@ -296,7 +299,7 @@ export class RoomStreams {
       afterSeq: stream.cursor.position,
       limit: PAGE_SIZE,
     });
-    // Not sent, or not answered, is the same: it is asked for again.
+    // The timeout covers both a failed send and a missing response.
     stream.timer.set(this.#options.timing.syncTimeoutMs, () => {
       this.#finishSync(stream);
       this.#onSyncFailure(stream, undefined);
@@ -315,9 +318,9 @@ export class RoomStreams {
   }
 
   /**
-   * A sync brought nothing that could be handed on.
+   * Handles a sync that produced no deliverable message.
    *
-   * @param nextSeq where the page begins, if there was one with anything in it
+   * @param nextSeq the first `seq` of the page, if a non-empty page arrived
    */
   #onSyncFailure(stream: Stream, nextSeq: number | undefined): void {
     if (stream.sync !== "none") {
@@ -326,7 +329,8 @@ export class RoomStreams {
     const waitMs = stream.backoff.next();
     if (stream.backoff.failures % STUCK_AFTER_FAILURES === 0) {
       if (nextSeq !== undefined && nextSeq > stream.cursor.position + 1) {
-        // It has a hole, which it promises not to have. Better told than waited at for ever.
+        // The history has a gap, despite the server's guarantee. Report it rather than wait
+        // forever.
         this.#skip(stream, nextSeq - 1);
       } else {
         this.#options.onStuck(stream.roomId);

@@ -1,22 +1,22 @@
-/** Where a message stands to a reader's position: had, the next, or with something missing before. */
+/** How a message relates to a cursor: already received, next in order, or after a gap. */
 export type SeqOrder = "past" | "next" | "ahead";
 
 /**
- * How far one reader has the messages of one room: up to its position it has every one, and of each
- * further message the cursor tells whether it is the next. Whoever shows messages asks it, so that a
- * room comes once, in order and without a gap, whatever brings the messages.
+ * A reader's position in a room. The reader has every message up to the position, and the cursor
+ * classifies each new message. Readers use it to get messages once, in order and without gaps,
+ * regardless of their source.
  */
 export class SeqCursor {
   #position: number;
   #newest: number;
 
-  /** @param position the `seq` up to which the reader has, or wants to leave out, everything */
+  /** @param position the `seq` up to which the reader has or skips all messages */
   constructor(position: number) {
     this.#position = position;
     this.#newest = position;
   }
 
-  /** The last `seq` that was taken. */
+  /** The last accepted `seq`. */
   get position(): number {
     return this.#position;
   }
@@ -30,7 +30,7 @@ export class SeqCursor {
     return this.#newest > this.#position;
   }
 
-  /** Takes a message if it is the next, and remembers that it exists. */
+  /** Records that a message exists, and advances the position if it is the next one. */
   accept(seq: number): SeqOrder {
     this.observe(seq);
     if (seq <= this.#position) {
@@ -43,18 +43,18 @@ export class SeqCursor {
     return "next";
   }
 
-  /** The room has messages up to there. */
+  /** Records that the room has messages up to `seq`. */
   observe(seq: number): void {
     this.#newest = Math.max(this.#newest, seq);
   }
 
-  /** Goes on after a later place, without what is between. */
+  /** Moves the position forward, skipping the messages in between. */
   skipTo(seq: number): void {
     this.#position = seq;
     this.observe(seq);
   }
 
-  /** Goes on after an earlier place: what was after it exists no more. */
+  /** Moves the position back, because the later messages no longer exist. */
   restart(seq: number): void {
     this.#position = seq;
     this.#newest = seq;

@@ -1,6 +1,6 @@
 /**
- * Messages `fromSeq` to `toSeq` of a room, both included, are left out of the stream of `message`
- * events: there were more than `maxCatchUp`. They can be read with `api.messages`.
+ * The messages `fromSeq` to `toSeq`, inclusive, were skipped in the `message` events because there
+ * were more than `maxCatchUp`. Fetch them with `api.messages`.
  */
 export interface Gap {
   readonly roomId: string;
@@ -8,23 +8,25 @@ export interface Gap {
   readonly toSeq: number;
 }
 
-/** A room that ends before what was heard of it, because the server was restored from a backup. */
+/** A room that lost its newest messages because the server was restored from a backup. */
 export interface RestoredRoom {
   readonly roomId: string;
   readonly lastSeq: number;
 }
 
-/** Where the delivery of rooms that have no cursor begins. */
+/** Where delivery starts for a room without a stored cursor. */
 export type StartAt =
-  /** After what exists when the client first hears of the room; the past is read with the API. */
+  /**
+   * After the newest message when the client first sees the room. Fetch older ones with the API.
+   */
   | "live"
   /** At the first message. */
   | "beginning";
 
-/** How far the listeners have come in each room. */
+/** Stores the `seq` of the last delivered message of each room. */
 export interface CursorStore {
   load(): Promise<ReadonlyMap<string, number>>;
-  /** Called after the listeners have returned, often; may be lazy. */
+  /** Called frequently, after the listeners have returned. The store may defer the write. */
   put(roomId: string, seq: number): void;
   remove(roomId: string): void;
 }

@@ -3,46 +3,49 @@ import type { ChangeFeed, ChangeListener, ChangesFrame } from "../changes/change
 import { ProblemError } from "../errors.js";
 import { Timer } from "../runtime/timing.js";
 
-/** Messages of a room that are kept as they are now. */
+/** The loaded messages that a `MessageChangeTracker` keeps up to date. */
 export interface TrackedMessages {
-  /** The `seq` of the oldest; undefined while there is none. */
+  /** Returns the `seq` of the oldest message, or undefined if there is none. */
   first(): number | undefined;
-  /** Takes in those states that are newer than what is kept. */
+  /** Applies the states that are newer than the loaded ones. */
   replace(states: readonly Message[]): void;
-  /** Reads everything anew: the server was restored from a backup. */
+  /** Reloads all messages, because the server was restored from a backup. */
   reload(): void;
-  /** Reads changes from the history. */
+  /** Fetches a page of changes. */
   since(range: ChangeRange): Promise<ChangePage>;
 }
 
-/** The largest page there is. */
+/** The server's maximum page size. */
 const PAGE_SIZE = 200;
 
-/** Between two reads of which the first brought nothing; it doubles up to the second. */
+/** The delay after a fetch that made no progress. It doubles up to `MAX_BACKOFF_MS`. */
 const BACKOFF_BASE_MS = 200;
 const MAX_BACKOFF_MS = 10_000;
 
 /**
- * Keeps messages of a room as they are now. All of them are at least as they were at one `rev`, the
- * lowest at which a page of them was read; from there each change in turn leads on. Where one is
- * missing, changes are read from the history, and only those of messages that are here. That is done
- * by HTTP: an answer on the live connection looks like what comes unasked, and would not tell which
- * messages it leaves out.
+ * Keeps a room's loaded messages up to date with edits, deletions, reactions and pins.
+ *
+ * All messages are current as of one `rev`: the lowest at which any of their pages was fetched.
+ * Changes are applied in order from there. If one is missing, the tracker fetches the changes to
+ * the loaded messages. It uses HTTP, because a WebSocket response looks like a pushed frame and
+ * does not indicate which messages it omits.
  */
 export class MessageChangeTracker implements ChangeListener {
   readonly #messages: TrackedMessages;
   readonly #unsubscribe: () => void;
   readonly #retryTimer = new Timer();
-  /** Undefined until the first page is there. */
+  /**
+   * The revision up to which the messages are current; undefined until the first page is loaded.
+   */
   #rev: number | undefined;
-  /** Where the room stands, as far as is known. */
+  /** The room's newest known revision. */
   #latestRev = 0;
   /**
-   * The last page ended before the newest change. A message that had changed again was left for the
-   * next one, and with it which reactions to it are one's own.
+   * Whether the last page ended before the newest change. A message that changed again is then
+   * deferred to the next page, together with the `mine` flags of its reactions.
    */
   #isTruncated = false;
-  /** The room may stand elsewhere than is known. */
+  /** Whether the room's revision may differ from the known one. */
   #mayBeStale = false;
   #isReading = false;
   #failures = 0;
@@ -52,13 +55,13 @@ export class MessageChangeTracker implements ChangeListener {
     this.#unsubscribe = feed.listen(roomId, this);
   }
 
-  /** What is kept now was all read when the room stood there. */
+  /** Starts tracking after all messages were replaced with a page fetched at `rev`. */
   reset(rev = 0): void {
     this.#rev = rev;
     void this.#catchUp();
   }
 
-  /** Messages are added that were read when the room stood there. */
+  /** Records that messages fetched at `rev` are being added. */
   joined(rev = 0): void {
     if (this.#rev !== undefined) {
       this.reset(Math.min(this.#rev, rev));
@@ -98,7 +101,7 @@ export class MessageChangeTracker implements ChangeListener {
     }
   }
 
-  /** Reads what is missing, one page at a time. */
+  /** Fetches the missing changes, one page at a time. */
   async #catchUp(): Promise<void> {
     const from = this.#rev;
     const isBehind = from !== undefined && (this.#mayBeStale || from < this.#latestRev);
@@ -110,7 +113,7 @@ export class MessageChangeTracker implements ChangeListener {
     const minSeq = this.#messages.first();
     try {
       const page = await this.#messages.since({ afterRev: from, minSeq, limit: PAGE_SIZE });
-      // Older messages may have come in meanwhile.
+      // Older messages may have been loaded during the request.
       if (this.#rev !== undefined && this.#rev >= from && this.#messages.first() === minSeq) {
         this.#apply(page.rev, page.messages, page.hasMore);
         this.#latestRev = Math.max(this.#latestRev, page.hasMore ? page.rev + 1 : page.rev);
@@ -131,7 +134,7 @@ export class MessageChangeTracker implements ChangeListener {
     this.#scheduleCatchUp();
   }
 
-  /** At once, unless nothing came of it: then the history is behind, or cannot be reached. */
+  /** Continues immediately, or with backoff if the server is lagging or unreachable. */
   #scheduleCatchUp(): void {
     if (this.#failures === 0) {
       void this.#catchUp();
@@ -143,8 +146,8 @@ export class MessageChangeTracker implements ChangeListener {
 }
 
 /**
- * The newer of two states of a message. Whether a reaction is one's own may be left out of the second
- * where that is as it was.
+ * Returns the newer of two states of a message. The server may omit an unchanged `mine` flag of a
+ * reaction, so it is copied from the current state.
  */
 export function mergeNewer(current: Message, state: Message): Message {
   if ((state.rev ?? 0) <= (current.rev ?? 0)) {

@@ -3,33 +3,30 @@ import type { Message, MessagePage } from "../api/messages/types.js";
 import { SeqCursor } from "../sync/seq-cursor.js";
 import { mergeNewer } from "./message-change-tracker.js";
 
-/** Past this many messages those farthest from the reader are let go; they can be loaded again. */
+/** Above this size, the messages farthest from the reading position are evicted. */
 const MAX_MESSAGES = 2_000;
 
-/** How many are let go at once. */
+/** The number of messages evicted at a time. */
 const TRIM_SIZE = 500;
 
-/**
- * The messages of a room that are here: in their order, without gaps, and of a bounded number, those
- * around what is being read.
- */
+/** A bounded, ordered and gapless range of a room's messages around the reading position. */
 export class MessageWindow {
   #messages: readonly Message[] = [];
   #hasBefore = false;
   #hasAfter = false;
-  /** What is being read; past all messages for their end. */
+  /** The reading position. A value beyond all messages means the end. */
   #readingSeq = Number.POSITIVE_INFINITY;
 
   get messages(): readonly Message[] {
     return this.#messages;
   }
 
-  /** Whether there are older ones than the first. */
+  /** Whether the room has messages before the window. */
   get hasBefore(): boolean {
     return this.#hasBefore;
   }
 
-  /** Whether there are newer ones than the last which are not taken in. */
+  /** Whether the room has messages after the window. Live messages are then not appended. */
   get hasAfter(): boolean {
     return this.#hasAfter;
   }
@@ -42,7 +39,7 @@ export class MessageWindow {
     return this.#messages.at(-1);
   }
 
-  /** 0 while there are none. */
+  /** 0 if the window is empty. */
   get lastSeq(): number {
     return this.last?.seq ?? 0;
   }
@@ -55,7 +52,7 @@ export class MessageWindow {
     this.#readingSeq = seq;
   }
 
-  /** The newest page, instead of what is here. */
+  /** Replaces the content with the newest page. */
   reset({ messages, hasMore }: MessagePage): void {
     this.#messages = messages;
     this.#hasBefore = hasMore;
@@ -63,7 +60,7 @@ export class MessageWindow {
     this.#readingSeq = Number.POSITIVE_INFINITY;
   }
 
-  /** A page that begins before a message and has it in it, instead of what is here. */
+  /** Replaces the content with a page that contains `seq`. */
   move({ messages, hasMore }: MessagePage, seq: number): void {
     this.#messages = messages;
     this.#hasBefore = (messages[0]?.seq ?? 1) > 1;
@@ -71,21 +68,21 @@ export class MessageWindow {
     this.#readingSeq = seq;
   }
 
-  /** The page before the first message. */
+  /** Adds the page before the first message. */
   prepend({ messages, hasMore }: MessagePage): void {
     this.#readingSeq = this.first?.seq ?? this.#readingSeq;
     this.#messages = [...messages, ...this.#messages];
     this.#hasBefore = hasMore && messages.length > 0;
   }
 
-  /** The page after the last message, where `hasAfter`. */
+  /** Adds the page after the last message. Call it only if `hasAfter` is true. */
   extend({ messages, hasMore }: MessagePage): void {
     this.#hasAfter = hasMore && messages.length > 0;
     this.#readingSeq = this.#hasAfter ? this.lastSeq : Number.POSITIVE_INFINITY;
     this.append(messages);
   }
 
-  /** Those that follow without a gap; false when none does. */
+  /** Appends the messages that follow without a gap. Returns whether any were appended. */
   append(messages: readonly Message[]): boolean {
     const cursor = new SeqCursor(this.lastSeq);
     const added = messages.filter((message) => cursor.accept(message.seq) === "next");
@@ -95,12 +92,12 @@ export class MessageWindow {
     return added.length > 0;
   }
 
-  /** Puts newer states in the place of what is here; false when none is newer. */
+  /** Replaces messages with newer states. Returns whether any were replaced. */
   replace(states: readonly Message[]): boolean {
     const messages = [...this.#messages];
     let isChanged = false;
     for (const state of states) {
-      // There are no gaps.
+      // The window has no gaps, so the index follows from the `seq`.
       const index = state.seq - (this.first?.seq ?? 0);
       const current = messages[index];
       const next = current && mergeNewer(current, state);
@@ -115,12 +112,12 @@ export class MessageWindow {
     return isChanged;
   }
 
-  /** What follows is not taken in any more. */
+  /** Detaches the window from the end of the room, so that live messages are not appended. */
   detach(): void {
     this.#hasAfter = true;
   }
 
-  /** Lets go of what is farthest from the reader, where there is too much. */
+  /** Evicts the messages farthest from the reading position if the window is too large. */
   trim(): void {
     const { first } = this;
     // Thread replies do not count: a long thread would push out every message that the room shows.

@@ -1,22 +1,22 @@
 import type { HistoryRange } from "../api/messages/types.js";
 
-/** Messages in the newest page, which somebody waits for. */
+/** The size of the newest page, which the user is waiting for. */
 export const FIRST_PAGE_SIZE = 50;
 
-/** Messages in every other page. */
+/** The size of all other pages. */
 export const PAGE_SIZE = 100;
 
-/** Messages before the one that was asked for. */
+/** The number of messages to load before a requested message. */
 const CONTEXT_SIZE = 25;
 
-/** The page in which that message is, with some before it. */
+/** Returns the range of the page that contains a message and some context before it. */
 function around(seq: number): HistoryRange {
   return { afterSeq: Math.max(0, seq - 1 - CONTEXT_SIZE), limit: PAGE_SIZE };
 }
 
 /**
- * What a `Timeline` that begins there asks for first: for a page that asks for it before its other
- * scripts have come.
+ * Returns the range that a `Timeline` starting at `from` requests first. An application can use it
+ * to prefetch that page before its other scripts have loaded.
  */
 export function firstPage(from?: number): HistoryRange {
   return from === undefined ? { limit: FIRST_PAGE_SIZE } : around(from);

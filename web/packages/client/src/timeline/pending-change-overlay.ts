@@ -3,18 +3,20 @@ import { withChanges } from "../changes/pending-change.js";
 import type { PendingChange } from "../changes/types.js";
 import type { Readable } from "../runtime/types.js";
 
-/** A message with changes, and what that looks like. */
+/** A cache entry: a message, its pending changes and the result of applying them. */
 interface OverlaidMessage {
   readonly of: Message;
   readonly changes: readonly PendingChange[];
   readonly message: Message;
 }
 
-/** Messages of one room with the changes that were made here. One that looks as before is the same object. */
+/**
+ * Applies pending local changes to a room's messages. Unchanged results keep their object identity.
+ */
 export class PendingChangeOverlay {
   readonly #selfId: string;
   readonly #unsubscribe: () => void;
-  /** By `seq`, in the order made. */
+  /** The pending changes by `seq`, in creation order. */
   #changes: ReadonlyMap<number, readonly PendingChange[]> = new Map();
   #cache: ReadonlyMap<number, OverlaidMessage> = new Map();
 
@@ -67,7 +69,7 @@ export class PendingChangeOverlay {
   }
 }
 
-/** Whether they are the same to look at: that one is on its way does not matter. */
+/** Returns whether two lists of changes render identically. Only the state `refused` matters. */
 function isSameChanges(some: readonly PendingChange[], others: readonly PendingChange[]): boolean {
   return (
     some.length === others.length &&

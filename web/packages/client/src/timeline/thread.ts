@@ -9,14 +9,13 @@ import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { TimelineSource } from "./timeline.js";
 import type { ThreadView } from "./types.js";
 
-/** Replies in a page. */
 const PAGE_SIZE = 100;
 
-/** Between two loads of what is told of live and not in the history yet; and how many there are. */
+/** The base delay and the limit for refetching live replies that are not in the history yet. */
 const RELOAD_DELAY_MS = 200;
 const MAX_RELOADS = 5;
 
-/** What a thread needs of the client in whose room it is. */
+/** The client dependencies of a thread. */
 export type ThreadSource = Omit<TimelineSource, "api"> & {
   readonly api: TimelineSource["api"] & {
     readonly changes: { message(roomId: string, seq: number): Promise<Message> };
@@ -105,7 +104,10 @@ export class Thread implements Readable<ThreadView> {
     void this.#loadWindow(aroundSeq);
   }
 
-  /** Loads the replies before the oldest one here. Does nothing while it does so, or none is there. */
+  /**
+   * Loads the previous page of replies. Does nothing unless `hasBefore`, or while it is loading
+   * one.
+   */
   async loadBefore(): Promise<void> {
     const first = this.#replies[0];
     if (!first || !this.#hasBefore || this.#isLoadingBefore) {
@@ -167,7 +169,7 @@ export class Thread implements Readable<ThreadView> {
     }
   }
 
-  /** After `failed`: tries again. (It also does so by itself after each reconnect.) */
+  /** Retries after the status `failed`. This also happens automatically after each reconnect. */
   retry(): void {
     if (this.#status === "failed") {
       this.#status = "loading";
@@ -209,7 +211,7 @@ export class Thread implements Readable<ThreadView> {
     };
   }
 
-  /** What is on its way, without what is here already. */
+  /** Returns the thread's outbox entries, except those that are already among the replies. */
   #pending(): readonly OutboxEntry[] {
     const { outbox, userId } = this.#client;
     const own = this.#replies.filter((message) => message.userId === userId);
@@ -255,7 +257,7 @@ export class Thread implements Readable<ThreadView> {
     this.#replies = [...this.#replies, ...messages.filter((message) => message.seq > last)];
   }
 
-  /** The server was restored from a backup: what is known of the thread may be wrong. */
+  /** Reloads the thread after the server was restored from a backup. */
   #reload(): void {
     this.#knownSeq = 0;
     void this.#loadWindow(this.#hasAfter ? this.#lastSeq : undefined);
@@ -271,7 +273,7 @@ export class Thread implements Readable<ThreadView> {
         aroundSeq === undefined
           ? undefined
           : await this.#fetchPage({ aroundSeq }).catch(ignoreNotFound);
-      // The replies first: what changes until the root is read is then a change of both.
+      // Fetch the replies first, so that changes after their `rev` also cover the root.
       const page = around ?? (await this.#fetchPage({}));
       // The root may have expired before its replies.
       const root = await this.#client.api.changes
@@ -299,7 +301,7 @@ export class Thread implements Readable<ThreadView> {
     await this.#catchUp();
   }
 
-  /** Loads the replies after the newest one here, as long as there may be some. */
+  /** Loads the replies after the last loaded one until the window is up to date. */
   async #catchUp(): Promise<void> {
     if (this.#isLoading || this.#status !== "ready" || !this.#isBehind) {
       return;

@@ -15,14 +15,14 @@ import { FIRST_PAGE_SIZE, firstPage, PAGE_SIZE } from "./pages.js";
 import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { TimelineView } from "./types.js";
 
-/** What a timeline needs of the client whose room it shows. */
+/** The client dependencies of a timeline. */
 export interface TimelineSource {
   readonly api: Pick<KodamaApi, "messages"> & {
     readonly changes: Pick<MessageChangesApi, "since">;
   };
   readonly userId: string;
   readonly changes: ChangeFeed;
-  /** Changes that were made here. */
+  /** The local changes that the server has not confirmed. */
   readonly pendingChanges: Readable<readonly PendingChange[]>;
   readonly outbox: Readable<readonly OutboxEntry[]>;
   on<K extends keyof KodamaEvents>(
@@ -31,20 +31,19 @@ export interface TimelineSource {
   ): () => void;
 }
 
-/** Between two loads that brought nothing; and how many of them before that is an error. */
+/** The base delay after a fetch that made no progress, and the number of such fetches allowed. */
 const RELOAD_DELAY_MS = 200;
 const MAX_IDLE_LOADS = 5;
 
 /**
- * One room as a page shows it. It loads by itself the newest page, or the one around the message where
- * reading begins, takes live messages in without a gap, closes gaps from history, and drops each pending
- * message when its final form arrives. Each message is as it is now: edited, reacted to, deleted, also
- * where the server does not know that yet.
+ * An observable view of one room. It loads the newest page, or the page around a starting message,
+ * appends live messages, and fills gaps from the history. A pending message is replaced when its
+ * confirmation arrives. Messages reflect edits, reactions and deletions, including local changes
+ * that the server has not confirmed.
  *
- * However long the room and however far somebody reads, it keeps at most 2,000 messages, so that a
- * page costs the same in the depth of a room as at its end: a window that moves with the reader. Once
- * the newest messages are outside of it (`hasAfter`), live ones are not taken in until the window is
- * moved back, page by page with `loadAfter` or at once with `loadNewest`.
+ * The timeline holds a window of at most 2,000 messages that follows the reading position, so its
+ * cost does not depend on the size of the room. While `hasAfter` is true, live messages are not
+ * appended. Return to the end with `loadAfter`, page by page, or with `loadNewest`.
  */
 export class Timeline implements Readable<TimelineView> {
   readonly roomId: string;
@@ -58,7 +57,7 @@ export class Timeline implements Readable<TimelineView> {
   readonly #changeTracker: MessageChangeTracker;
   readonly #overlay: PendingChangeOverlay;
   #pending: readonly OutboxEntry[] = [];
-  /** Where it begins, until it has begun; undefined for the newest page. */
+  /** The starting message until the first page is loaded; undefined for the newest page. */
   #from: number | undefined;
   /** The highest `seq` that is known to exist. */
   #knownSeq = 0;
@@ -67,7 +66,7 @@ export class Timeline implements Readable<TimelineView> {
   #isLoadingBefore = false;
   #isLoadingAfter = false;
   #isFilling = false;
-  /** A newest page replaces everything, because what is between is not loaded. */
+  /** Whether the window must be replaced, because it is not contiguous with the newest messages. */
   #isStale = true;
   #isClosed = false;
 
@@ -118,7 +117,7 @@ export class Timeline implements Readable<TimelineView> {
     void this.#fill();
   }
 
-  /** Loads the page before the oldest message. Does nothing while one is loading or none is there. */
+  /** Loads the previous page. Does nothing unless `hasBefore`, or while it is loading one. */
   async loadBefore(): Promise<void> {
     const { first, hasBefore } = this.#window;
     if (!first || !hasBefore || this.#isLoadingBefore || this.#isClosed) {
@@ -127,7 +126,7 @@ export class Timeline implements Readable<TimelineView> {
     this.#isLoadingBefore = true;
     this.#view.changed();
     const page = await this.#tryFetchPage({ beforeSeq: first.seq, limit: PAGE_SIZE });
-    // A newest page may have replaced everything meanwhile.
+    // The window may have been replaced during the request.
     if (page && this.#window.first?.seq === first.seq) {
       this.#window.prepend(page);
       this.#changeTracker.joined(page.rev);
@@ -137,7 +136,7 @@ export class Timeline implements Readable<TimelineView> {
     this.#changed();
   }
 
-  /** Loads the page after the newest message here, where `hasAfter`; else does nothing. */
+  /** Loads the next page. Does nothing unless `hasAfter`, or while it is loading one. */
   async loadAfter(): Promise<void> {
     const { last, hasAfter } = this.#window;
     if (!last || !hasAfter || this.#isLoadingAfter || this.#isClosed) {
@@ -154,12 +153,12 @@ export class Timeline implements Readable<TimelineView> {
     this.#trim();
     this.#changed();
     if (page) {
-      // What came live meanwhile.
+      // Fetch the live messages that arrived during the request.
       await this.#fill();
     }
   }
 
-  /** Goes back to the newest page, where `hasAfter`; else does nothing. */
+  /** Replaces the window with the newest page. Does nothing unless `hasAfter`. */
   async loadNewest(): Promise<void> {
     if (this.#window.hasAfter) {
       this.#isStale = true;
@@ -167,7 +166,10 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** Moves to the messages around one, instead of those that are here; does nothing where it does not exist. */
+  /**
+   * Replaces the window with the messages around `seq`. Does nothing if that message does not
+   * exist.
+   */
   async loadAround(seq: number): Promise<void> {
     const page = await this.#tryFetchPage({ aroundSeq: seq, limit: PAGE_SIZE });
     if (!page) {
@@ -184,14 +186,14 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   /**
-   * Says which message is being read: when there are too many, those farthest from it are let go.
-   * Without a word, it is where the last page came in.
+   * Sets the reading position. The messages farthest from it are evicted first. By default it is
+   * where the last page was added.
    */
   reading(seq: number): void {
     this.#window.reading(seq);
   }
 
-  /** After `failed`: tries again. (It also does so by itself after each reconnect.) */
+  /** Retries after the status `failed`. This also happens automatically after each reconnect. */
   retry(): void {
     if (this.#status === "failed") {
       this.#status = "loading";
@@ -209,7 +211,7 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** Whether there is something to load that somebody wants to see. */
+  /** Whether the window is stale, or should end with the newest message but does not. */
   get #isBehind(): boolean {
     const { hasAfter, lastSeq } = this.#window;
     return this.#isStale || (!hasAfter && lastSeq < this.#knownSeq);
@@ -245,7 +247,7 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** Without those that are among the messages already. */
+  /** Returns the entries that are not among the loaded messages yet. */
   #withoutConfirmed(pending: readonly OutboxEntry[]): readonly OutboxEntry[] {
     if (pending.length === 0) {
       return pending;
@@ -270,14 +272,16 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** Not while a page is on its way to either end: it would come too late. */
+  /** Trims the window, unless a page is loading: that page would no longer be adjacent. */
   #trim(): void {
     if (!this.#isLoadingBefore && !this.#isLoadingAfter) {
       this.#window.trim();
     }
   }
 
-  /** What follows is too much to be loaded: whoever reads the end gets the new one, others go on. */
+  /**
+   * Handles a gap. A reader at the end moves to the newest page; any other reader stays in place.
+   */
   #onGap(): void {
     if (this.#window.isReadAtEnd) {
       this.#isStale = true;
@@ -288,7 +292,7 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** A page of history, or nothing, with the reason in `#error`. */
+  /** Returns a page of history, or undefined after storing the failure in `#error`. */
   async #tryFetchPage(range: HistoryRange): Promise<MessagePage | undefined> {
     try {
       const page = await this.#fetchPage(range);
@@ -300,7 +304,7 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** Loads until everything up to the newest known message is there; one load at a time. */
+  /** Loads pages, one at a time, until the window includes the newest known message. */
   async #fill(): Promise<void> {
     if (this.#isFilling || this.#isClosed) {
       return;
@@ -312,7 +316,7 @@ export class Timeline implements Readable<TimelineView> {
         await this.#load();
         idle = this.#window.lastSeq > before ? 0 : idle + 1;
         if (idle > 1) {
-          // Told of live, and not in history: the two are not one moment. It will be there.
+          // A live message can arrive before it is visible in the history.
           await sleep(RELOAD_DELAY_MS * idle);
         }
         if (idle > MAX_IDLE_LOADS) {
@@ -345,7 +349,7 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
-  /** Where the first thing to be seen is, else with the newest page. */
+  /** Loads the page around the starting message, or else the newest page. */
   async #loadFirstPage(): Promise<void> {
     const from = this.#from;
     let page = await this.#fetchPage(firstPage(from));

@@ -11,7 +11,7 @@ interface RecordedRequest {
   authorization: string | undefined;
 }
 
-/** A server that answers every call the same, and what it heard. */
+/** Starts a server that handles all requests with one listener and records them. */
 async function startStubServer(listener: RequestListener, timeoutMs = 2_000) {
   const requests: RecordedRequest[] = [];
   const http = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
@@ -44,8 +44,8 @@ const json = (status: number, body: object, headers = {}): RequestListener => {
       .end(JSON.stringify(body));
 };
 
-describe("the HTTP API", () => {
-  it("should say everything in the wire's names and answer in its own", async () => {
+describe("KodamaApi", () => {
+  it("should send snake_case fields and return camelCase fields", async () => {
     const { api, requests } = await startStubServer(
       json(200, {
         rooms: [{ room_id: "r/1", last_message: { message_id: "5", content: "a_b" }, role: null }],
@@ -74,7 +74,7 @@ describe("the HTTP API", () => {
     expect(requests[0]?.authorization).toBe("Bearer a+");
   });
 
-  it("should say where one is signed in, and end that", async () => {
+  it("should list and revoke sessions, and change the password", async () => {
     const { api, requests } = await startStubServer(json(200, { sign_ins: [{ sign_in_id: "5" }] }));
     expect(await api.signIns()).toEqual([{ signInId: "5" }]);
     await api.endSignIn("5");
@@ -88,7 +88,7 @@ describe("the HTTP API", () => {
     ]);
   });
 
-  it("should have programs do something, and look after them", async () => {
+  it("should run bot commands and manage bots", async () => {
     const bot = { user_id: "7", display_name: "Tanuki", rights: ["read"], commands: [] };
     const { api, requests } = await startStubServer(
       json(200, { text: "Done", token: "t", ...bot }),
@@ -115,7 +115,7 @@ describe("the HTTP API", () => {
     ]);
   });
 
-  it("should tell what the server does, with its words for refusals as they are", async () => {
+  it("should return metrics without converting error code keys", async () => {
     const hop = { count: 2, p50_ms: 0.5, p95_ms: 1, p99_ms: 1.5 };
     const { api, requests } = await startStubServer(
       json(200, {
@@ -142,7 +142,7 @@ describe("the HTTP API", () => {
     ]);
   });
 
-  it("should tell what the server refuses", async () => {
+  it("should reject with a ProblemError for a problem document", async () => {
     const problem = { status: 429, title: "Too fast", detail: "Slow down", code: "rate_limited" };
     const headers = { "Content-Type": "application/problem+json", "Retry-After": "3" };
     const { api, requests } = await startStubServer(json(429, problem, headers));
@@ -158,7 +158,7 @@ describe("the HTTP API", () => {
     expect(requests).toHaveLength(1);
   });
 
-  it("should make an error of a proxy's page too", async () => {
+  it("should reject with a ProblemError for a proxy's error page", async () => {
     const { api } = await startStubServer((_, response) => response.writeHead(502).end("<html>"));
     await expect(api.me()).rejects.toMatchObject({
       status: 502,
@@ -167,7 +167,7 @@ describe("the HTTP API", () => {
     });
   });
 
-  it("should try once more with another token after 401", async () => {
+  it("should retry once with a new token after a 401", async () => {
     let calls = 0;
     const { api, requests } = await startStubServer((request, response) =>
       json(calls++ === 0 ? 401 : 200, { user_id: "7" })(request, response),
@@ -177,13 +177,13 @@ describe("the HTTP API", () => {
     calls = Number.NEGATIVE_INFINITY;
   });
 
-  it("should not try a third time", async () => {
+  it("should not retry after a second 401", async () => {
     const { api, requests } = await startStubServer(json(401, { code: "token_expired" }));
     await expect(api.me()).rejects.toMatchObject({ status: 401, code: "token_expired" });
     expect(requests).toHaveLength(2);
   });
 
-  it("should end a call without an answer, and one that is given up", async () => {
+  it("should reject on timeout and on abort", async () => {
     const { api } = await startStubServer(() => {}, 60);
     await expect(api.me()).rejects.toMatchObject({ name: "NetworkError" });
     const abort = new AbortController();
@@ -192,14 +192,14 @@ describe("the HTTP API", () => {
     await expect(call).rejects.toThrow("typed on");
   });
 
-  it("should tell when nobody is there or the answer is no answer", async () => {
+  it("should reject with a NetworkError if the server is unreachable or the response is not JSON", async () => {
     const { api } = await startStubServer((_, response) => response.writeHead(200).end("hello"));
     await expect(api.me()).rejects.toMatchObject({ name: "NetworkError" });
     const nowhere = new KodamaApi({ baseUrl: "http://127.0.0.1:1" });
     await expect(nowhere.me()).rejects.toMatchObject({ name: "NetworkError" });
   });
 
-  it("should take an answer without a body", async () => {
+  it("should accept an empty response body", async () => {
     const { api } = await startStubServer((_, response) => response.writeHead(204).end());
     expect(await api.join("r1")).toBeUndefined();
   });

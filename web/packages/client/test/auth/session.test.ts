@@ -20,7 +20,7 @@ beforeEach(async () => {
   server = await startServer();
 });
 
-/** What the tabs of one browser share. */
+/** The storage that the tabs of one browser share. */
 interface Browser {
   tab(fetchFunction?: typeof fetch): Session;
   readonly store: TokenStore;
@@ -49,7 +49,7 @@ const browsers: Record<string, () => Browser> = {
   },
   "IndexedDB and leases": () => {
     const factory = new IDBFactory();
-    // Of its own, or the channels of other tests would be heard.
+    // Use a unique key to avoid receiving broadcasts from other tests.
     const key = crypto.randomUUID();
     return browser(
       () => new IndexedDbTokenStore(new Database(factory), key),
@@ -58,8 +58,8 @@ const browsers: Record<string, () => Browser> = {
   },
 };
 
-describe.each(Object.entries(browsers))("a session in %s", (_, make) => {
-  it("should be restored after a reload, without the network", async () => {
+describe.each(Object.entries(browsers))("Session in %s", (_, make) => {
+  it("should restore after a reload without a network request", async () => {
     const here = make();
     const first = here.tab();
     expect(first.state.get()).toEqual({ status: "restoring" });
@@ -75,14 +75,14 @@ describe.each(Object.entries(browsers))("a session in %s", (_, make) => {
     expect(await second.api.me()).toMatchObject({ userId: "ann" });
   });
 
-  it("should begin with a new password", async () => {
+  it("should sign in after a password reset", async () => {
     const session = make().tab();
     const user = await session.resetPassword({ code: "ann", password: "another horse" });
     expect(session.state.get()).toEqual({ status: "signed_in", user });
     expect(await session.api.me()).toMatchObject({ userId: "ann" });
   });
 
-  it("should be refreshed once when many tabs need it at the same time", async () => {
+  it("should refresh only once for concurrent tabs", async () => {
     const here = make();
     const tabs = Array.from({ length: 5 }, () => here.tab());
     await tabs[0]?.login(credentials);
@@ -96,7 +96,7 @@ describe.each(Object.entries(browsers))("a session in %s", (_, make) => {
     expect(server.accounts.revocations).toBe(0);
   });
 
-  it("should be ended in every tab when the server has ended it", async () => {
+  it("should sign out all tabs when the server revokes the session", async () => {
     const here = make();
     const [a, b] = [here.tab(), here.tab()];
     await a.login(credentials);
@@ -110,7 +110,7 @@ describe.each(Object.entries(browsers))("a session in %s", (_, make) => {
     expect(await here.store.load()).toBeUndefined();
   });
 
-  it("should be seen in other tabs when it begins and when it ends", async () => {
+  it("should propagate sign-in and sign-out to other tabs", async () => {
     const here = make();
     const [a, b] = [here.tab(), here.tab()];
     await Promise.all([a.restore(), b.restore()]);
@@ -119,7 +119,7 @@ describe.each(Object.entries(browsers))("a session in %s", (_, make) => {
     const stored = await here.store.load();
     await b.logout();
     await until(() => expect(a.state.get()).toEqual({ status: "signed_out" }));
-    // The server knows it too.
+    // The server has revoked the session too.
     await expect(b.api.refresh(stored?.refreshToken ?? "")).rejects.toMatchObject({
       name: "UnauthenticatedError",
     });
@@ -127,7 +127,7 @@ describe.each(Object.entries(browsers))("a session in %s", (_, make) => {
   });
 });
 
-describe("a session", () => {
+describe("Session", () => {
   const make = () => {
     const here = browsers["memory and local locks"]?.();
     if (!here) {
@@ -136,7 +136,7 @@ describe("a session", () => {
     return here;
   };
 
-  it("should be refreshed before the token dies", async () => {
+  it("should refresh before the token expires", async () => {
     server.accounts.lifeMs = 500;
     const tab = make().tab();
     await tab.login(credentials);
@@ -147,7 +147,7 @@ describe("a session", () => {
     expect(server.accounts.refreshes).toBe(1);
   });
 
-  it("should use up a token that is still good while it cannot be refreshed", async () => {
+  it("should keep using an unexpired token while the refresh fails", async () => {
     server.accounts.lifeMs = 1_000;
     const tab = make().tab();
     await tab.login(credentials);
@@ -158,7 +158,7 @@ describe("a session", () => {
       expect(server.calls).toContain("POST /auth/refresh");
     });
     await until(() => expect(tab.accessToken()).rejects.toMatchObject({ status: 503 }));
-    // Which is not the end of it.
+    // The failure does not end the session.
     expect(tab.state.get().status).toBe("signed_in");
     server.faults.http = () => undefined;
     expect((await tab.accessToken()).value).not.toBe(first.value);
@@ -175,7 +175,7 @@ describe("a session", () => {
     ["a page with 200", { status: 200, ...page }],
     ["nothing with 200", { status: 200, type: "text/plain", body: "" }],
     ["a JSON document with 200", { status: 200, type: "application/json", body: '{"ok":true}' }],
-  ])("should outlive %s at the refresh", async (_, foreign) => {
+  ])("should survive %s during a refresh", async (_, foreign) => {
     const here = make();
     const tab = here.tab();
     await tab.login(credentials);
@@ -192,7 +192,7 @@ describe("a session", () => {
     expect(server.accounts.revocations).toBe(0);
   });
 
-  it("should not ask for another token because of a proxy's 401", async () => {
+  it("should not refresh after a 401 from a proxy", async () => {
     const tab = make().tab();
     await tab.login(credentials);
     server.faults.http = () => ({ status: 401, ...page });
@@ -200,7 +200,7 @@ describe("a session", () => {
     expect(server.calls).not.toContain("POST /auth/refresh");
   });
 
-  it("should repeat a refresh whose answer was lost, with the same token", async () => {
+  it("should retry a refresh with the same token if the response was lost", async () => {
     server.accounts.allowsReuse = true;
     const here = make();
     const tabs = [here.tab(), here.tab(), here.tab()];
@@ -214,7 +214,7 @@ describe("a session", () => {
     expect(server.accounts).toMatchObject({ refreshes: 2, revocations: 0 });
   });
 
-  it("should repeat it later when no answer comes through", async () => {
+  it("should retry the refresh later if no response arrives", async () => {
     server.accounts.allowsReuse = true;
     const tab = make().tab();
     await tab.login(credentials);
@@ -226,10 +226,10 @@ describe("a session", () => {
     expect(await tab.api.me()).toMatchObject({ userId: "ann" });
   });
 
-  it("should not end what another tab has begun while this one slept", async () => {
+  it("should not end a session that another tab started while this one was suspended", async () => {
     const store = new MemoryTokenStore();
     const tab = (fetchFunction: typeof fetch) => {
-      // Locks of their own, as leases that have run out: nobody waits for anybody.
+      // Separate locks simulate expired leases: neither tab waits for the other.
       const options = { store, locks: new LocalLocks(), fetch: fetchFunction };
       const session = new Session({ baseUrl: server.baseUrl, ...options });
       atEnd(() => session.close());
@@ -250,7 +250,7 @@ describe("a session", () => {
     expect(asleep.state.get().status).toBe("signed_in");
   });
 
-  it("should not be begun by wrong credentials", async () => {
+  it("should not sign in with wrong credentials", async () => {
     const tab = make().tab();
     await expect(tab.login({ ...credentials, password: "wrong" })).rejects.toMatchObject({
       name: "ProblemError",
@@ -260,7 +260,7 @@ describe("a session", () => {
     expect((await tab.register(credentials)).userId).toBe("ann");
   });
 
-  it("should be forgotten here even when the server cannot be told", async () => {
+  it("should sign out locally if the server is unreachable", async () => {
     const here = make();
     const tab = here.tab();
     await tab.login(credentials);
@@ -271,7 +271,7 @@ describe("a session", () => {
     await expect(tab.accessToken()).rejects.toMatchObject({ name: "UnauthenticatedError" });
   });
 
-  it("should not change its state when only its tokens did", async () => {
+  it("should not change its state on a token refresh", async () => {
     const tab = make().tab();
     await tab.login(credentials);
     const before = tab.state.get();
@@ -280,7 +280,7 @@ describe("a session", () => {
     expect(tab.state.get()).toBe(before);
   });
 
-  it("should find a store by itself", async () => {
+  it("should detect a store automatically", async () => {
     const tab = new Session({ baseUrl: server.baseUrl });
     expect(await tab.restore()).toBeUndefined();
     await tab.login(credentials);

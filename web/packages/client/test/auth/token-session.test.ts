@@ -3,7 +3,7 @@ import { KodamaClient, KodamaError, TokenSession, UnauthenticatedError } from ".
 
 const ANN = { user_id: "1", username: "ann", display_name: "Ann", admin: false };
 
-/** A server that takes one token at a time. */
+/** A fake server that accepts one token at a time. */
 function server() {
   const state = { good: "t1", asked: 0 };
   const answer = async (_url: unknown, init?: RequestInit) => {
@@ -22,7 +22,7 @@ function server() {
   return { state, fetch: answer as typeof fetch, token };
 }
 
-test("asks the application for a token, and for the next one when that is refused", async () => {
+test("should fetch a token from the application, and a new one after a rejection", async () => {
   const { state, fetch, token } = server();
   const session = await TokenSession.open({ baseUrl: "http://chat", token, fetch });
   expect(session.user?.username).toBe("ann");
@@ -34,7 +34,7 @@ test("asks the application for a token, and for the next one when that is refuse
   expect(state.asked).toBe(2);
 });
 
-test("says at once when nobody is signed in, and when there is no WebSocket", async () => {
+test("should fail immediately without a signed-in user or without WebSocket", async () => {
   const { fetch, token } = server();
   const session = await TokenSession.open({ baseUrl: "http://chat", token, fetch });
   const { WebSocket } = globalThis;

@@ -57,8 +57,8 @@ const changing = () => server.calls.filter((call) => !/^(GET|POST)/.test(call));
 const drained = (testClient: TestClient) =>
   until(() => expect(testClient.client.changes.pending.get()).toEqual([]));
 
-describe("changes made without a connection", () => {
-  it("should show at once, and be sent in the order made", async () => {
+describe("offline changes", () => {
+  it("should be shown immediately and sent in order", async () => {
     const { ann, timeline } = await open();
     await offline(ann);
     const { changes } = ann.client;
@@ -88,7 +88,7 @@ describe("changes made without a connection", () => {
     expect(messages[0]?.content).toBe("ONE");
   });
 
-  it("should outlast a reload", async () => {
+  it("should survive a reload", async () => {
     const stores = {
       outbox: new MemoryOutboxStore(),
       changes: new MemoryOutboxStore<StoredChange>(),
@@ -109,7 +109,7 @@ describe("changes made without a connection", () => {
     expect(server.messages(ROOM)[1]?.reactions).toHaveLength(1);
   });
 
-  it("should keep for oneself what nobody else is told of", async () => {
+  it("should send private actions without changing the message", async () => {
     const { ann, timeline, refused } = await open();
     server.faults.http = (method, path) =>
       /saved|follow|unread/.test(path) && method !== "GET"
@@ -141,7 +141,7 @@ describe("changes made without a connection", () => {
     expect(refused).toEqual([]);
   });
 
-  it("should leave read what was read again", async () => {
+  it("should cancel a queued markUnread when the room is read again", async () => {
     const { ann } = await open();
     await offline(ann);
     ann.client.changes.markUnread({ roomId: ROOM, seq: 2 }, 2);
@@ -149,7 +149,7 @@ describe("changes made without a connection", () => {
     expect(ann.client.changes.pending.get()).toEqual([]);
   });
 
-  it("should reach messages that are not here yet", async () => {
+  it("should apply to messages that are not loaded yet", async () => {
     const { ann, timeline } = await open();
     await offline(ann);
     ann.client.changes.react({ roomId: ROOM, seq: 4 }, "👍");
@@ -160,7 +160,7 @@ describe("changes made without a connection", () => {
     expect(mine(at(timeline, 4))).toEqual(["👍"]);
   });
 
-  it("should come to what was wanted last", async () => {
+  it("should collapse to the latest action", async () => {
     const { ann, timeline } = await open();
     await offline(ann);
     const { changes } = ann.client;
@@ -176,8 +176,8 @@ describe("changes made without a connection", () => {
   });
 });
 
-describe("a change", () => {
-  it("should never be seen to go back and forth", async () => {
+describe("a pending change", () => {
+  it("should not flicker while waiting for confirmation", async () => {
     const { ann, timeline } = await open();
     const seen: string[] = [];
     timeline.subscribe(() => seen.push(mine(at(timeline, 2)).join()));
@@ -188,7 +188,7 @@ describe("a change", () => {
     expect(new Set(seen)).toEqual(new Set(["👍"]));
   });
 
-  it("should be sent again while there is no good answer", async () => {
+  it("should be retried after transient failures", async () => {
     const { ann } = await open();
     const answers = ["lost", 500, { status: 404, type: "text/html", body: "a proxy" }] as const;
     let attempts = 0;
@@ -199,7 +199,7 @@ describe("a change", () => {
     expect(server.messages(ROOM)[1]?.reactions).toMatchObject([{ count: 1 }]);
   });
 
-  it("should be taken back when it is refused, and others go on", async () => {
+  it("should be rolled back on rejection without blocking other changes", async () => {
     const { ann, timeline, refused } = await open();
     await offline(ann);
     server.rooms.get(ROOM)?.delete(2);
@@ -212,7 +212,7 @@ describe("a change", () => {
     expect(mine(at(timeline, 1))).toEqual(["👍"]);
   });
 
-  it("should wait as long as it can be taken back", async () => {
+  it("should not be sent during the undo period", async () => {
     const { ann, timeline } = await open();
     const { changes } = ann.client;
     const { clientId } = changes.delete(at(timeline, 1), 60_000);
@@ -231,7 +231,7 @@ describe("a change", () => {
 });
 
 describe("an edit", () => {
-  it("should not mind reactions that came meanwhile", async () => {
+  it("should not conflict with concurrent reactions", async () => {
     const { ann, timeline } = await open();
     await offline(ann);
     ann.client.changes.edit(at(timeline, 1), "mine");
@@ -241,7 +241,7 @@ describe("an edit", () => {
     expect(server.messages(ROOM)[0]?.content).toBe("mine");
   });
 
-  it("should not overwrite another one, and keep what was written", async () => {
+  it("should not overwrite a concurrent edit, and should keep its text", async () => {
     const { ann, timeline, refused } = await open();
     await offline(ann);
     ann.client.changes.edit(at(timeline, 1), "mine");
@@ -257,7 +257,7 @@ describe("an edit", () => {
     expect(server.messages(ROOM)[0]?.content).toBe("mine after all");
   });
 
-  it("should follow on the one before it", async () => {
+  it("should be rebased on the previous local edit", async () => {
     const { ann, timeline, refused } = await open();
     const before = at(timeline, 1);
     ann.client.changes.edit(before, "first");

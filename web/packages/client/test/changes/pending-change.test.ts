@@ -15,7 +15,7 @@ const edited = (before: Message, content: string) => {
   return withChanges(before, [change], "ann");
 };
 
-it("should show the files alone where the text is taken away", () => {
+it("should show only the attachments after an edit removes the text", () => {
   const bare = edited(message, "");
 
   expect(bare).toMatchObject({ messageType: "file", content: "plan.txt", files });

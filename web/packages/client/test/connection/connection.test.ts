@@ -11,7 +11,7 @@ beforeEach(async () => {
   server.room("r1", "ann", "bob");
 });
 
-/** Every state from now on, without what changes from run to run. */
+/** Records all future connection states, without their nondeterministic fields. */
 function states(client: KodamaClient): string[] {
   const seen: string[] = [];
   client.connection.subscribe(() => {
@@ -25,7 +25,7 @@ const waitMs = (state: ConnectionState) =>
   state.status === "waiting" ? state.retryAtMs - Date.now() : Number.NaN;
 
 describe("connecting", () => {
-  it("should say hello first, with the subprotocol, and be online after the welcome", async () => {
+  it("should send hello with the subprotocol, and be online after the welcome", async () => {
     const ann = await new TestClient(server, "ann", { deviceId: "phone" }).online();
     const connection = server.only;
     expect(connection.socket.protocol).toBe("kodama.v1");
@@ -41,12 +41,12 @@ describe("connecting", () => {
     });
   });
 
-  it("should need somebody to be signed in", () => {
+  it("should require a signed-in user", () => {
     const session = { ...identity(server, "ann"), user: undefined };
     expect(() => new KodamaClient({ session })).toThrow(UnauthenticatedError);
   });
 
-  it("should come back when the server is away, and later when it has been for longer", async () => {
+  it("should reconnect with exponential backoff while the server is down", async () => {
     let refused = 0;
     server.faults.refuseUpgrade = () => ++refused <= 6;
     const waits: number[] = [];
@@ -65,7 +65,7 @@ describe("connecting", () => {
     }
   });
 
-  it("should spread its attempts over the whole wait", async () => {
+  it("should apply full jitter to the backoff", async () => {
     server.faults.refuseUpgrade = () => true;
     const ann = new TestClient(server, "ann", { random: () => 0 });
     const waits: number[] = [];
@@ -79,7 +79,7 @@ describe("connecting", () => {
     expect(Math.max(...waits)).toBeLessThanOrEqual(1);
   });
 
-  it("should give up a connection that is not welcomed", async () => {
+  it("should abandon a connection after the welcome timeout", async () => {
     let isFirst = true;
     server.faults.incoming = (frame) => {
       const verdict = frame.type === "hello" && isFirst ? "ignore" : "take";
@@ -90,7 +90,7 @@ describe("connecting", () => {
     expect(server.history).toHaveLength(2);
   });
 
-  it("should not come back after it is closed", async () => {
+  it("should not reconnect after close", async () => {
     const ann = await new TestClient(server, "ann").online();
     ann.client.close();
     ann.client.start();
@@ -99,7 +99,7 @@ describe("connecting", () => {
     expect(server.history).toHaveLength(1);
   });
 
-  it("should connect at once when told to", async () => {
+  it("should skip the backoff on reconnectNow", async () => {
     server.faults.refuseUpgrade = () => true;
     const timing = { ...FAST, backoffBaseMs: 60_000, backoffCapMs: 60_000 };
     const ann = new TestClient(server, "ann", { timing, random: () => 0.9 });
@@ -109,7 +109,7 @@ describe("connecting", () => {
     await ann.online();
   });
 
-  it("should connect soon after the network is back", async () => {
+  it("should reconnect soon after an online event", async () => {
     server.faults.refuseUpgrade = () => true;
     const wakeUps = new EventTarget();
     const timing = { ...FAST, backoffBaseMs: 60_000, backoffCapMs: 60_000 };
@@ -123,9 +123,9 @@ describe("connecting", () => {
   });
 });
 
-describe("the end of a connection", () => {
+describe("disconnecting", () => {
   for (const code of [1000, 1001, 1011, 1012, 1013, 4408, 4429, 4999]) {
-    it(`should come back after ${code}`, async () => {
+    it(`should reconnect after close code ${code}`, async () => {
       const ann = await new TestClient(server, "ann").online();
       const seen = states(ann.client);
       server.closeAll(code);
@@ -133,25 +133,25 @@ describe("the end of a connection", () => {
     });
   }
 
-  it("should come back when the socket is cut without a word", async () => {
+  it("should reconnect after the socket drops without a close frame", async () => {
     const ann = await new TestClient(server, "ann").online();
     const seen = states(ann.client);
     server.only.socket.terminate();
     await until(() => expect(seen).toEqual(["waiting 1006", "connecting", "online"]));
   });
 
-  it("should not come back when a newer connection of the device took over", async () => {
+  it("should not reconnect after a newer connection replaces the device", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.closeAll(4409);
     await until(() =>
       expect(ann.client.connection.get()).toEqual({ status: "stopped", reason: "replaced" }),
     );
-    // Unless it is asked to.
+    // An explicit start reconnects.
     ann.client.start();
     await ann.online();
   });
 
-  it("should say that one device too many is connected, until another has gone", async () => {
+  it("should report the device limit until another device disconnects", async () => {
     server.maxDevices = 1;
     const first = await new TestClient(server, "ann").online();
     const second = new TestClient(server, "ann");
@@ -171,7 +171,7 @@ describe("the end of a connection", () => {
     expect(seen[0]).not.toHaveProperty("reason");
   });
 
-  it("should come back with another token after 4401", async () => {
+  it("should reconnect with a new token after 4401", async () => {
     const ann = await new TestClient(server, "ann").online();
     const first = server.only.received[0]?.["token"];
     server.accounts.expireAll();
@@ -181,7 +181,7 @@ describe("the end of a connection", () => {
     expect(server.only.received[0]?.["token"]).not.toBe(first);
   });
 
-  it("should stop when no token is taken", async () => {
+  it("should stop if the server rejects every token", async () => {
     server.faults.incoming = () => ({ close: 4401 });
     const ann = new TestClient(server, "ann");
     await until(() =>
@@ -191,7 +191,7 @@ describe("the end of a connection", () => {
     expect(new Set(tokens).size).toBe(3);
   });
 
-  it("should stop when there is no token any more", async () => {
+  it("should stop if the token source is signed out", async () => {
     const session = identity(server, "ann");
     const accessToken = async (refused?: string) => {
       if (refused !== undefined) {
@@ -206,7 +206,7 @@ describe("the end of a connection", () => {
     await until(() => expect(ann.status).toBe("stopped"));
   });
 
-  it("should try again when tokens cannot be had at the moment", async () => {
+  it("should retry if the token source fails temporarily", async () => {
     const session = identity(server, "ann");
     let failures = 2;
     const accessToken = async () => {
@@ -219,11 +219,11 @@ describe("the end of a connection", () => {
     expect(failures).toBe(-1);
   });
 
-  it("should stop when the tokens have become somebody else's", async () => {
+  it("should stop if the tokens belong to another user", async () => {
     const session = { ...identity(server, "bob"), user: identity(server, "ann").user };
     server.faults.outgoing = (frame, connection) => {
       if (frame.type === "welcome") {
-        // In one WebSocket message with the welcome: it is not for ann.
+        // Send a message for bob in the same WebSocket message as the welcome.
         const secret = server.append("r1", "bob", crypto.randomUUID(), "secret");
         const both = [frame, { type: "message", ...secret }].map((f) => JSON.stringify(f));
         connection.socket.send(both.join("\n"));
@@ -239,8 +239,8 @@ describe("the end of a connection", () => {
   });
 });
 
-describe("moving", () => {
-  it("should leave when the server said, and come back without a wait of its own", async () => {
+describe("server-requested reconnects", () => {
+  it("should disconnect at the requested time and reconnect without backoff", async () => {
     const ann = await new TestClient(server, "ann", { random: () => 0.999 }).online();
     const seen = states(ann.client);
     const from = performance.now();
@@ -249,7 +249,7 @@ describe("moving", () => {
     expect(performance.now() - from).toBeGreaterThan(115);
   });
 
-  it("should wait as long as the server said when that closes first", async () => {
+  it("should wait for the requested time if the server closes first", async () => {
     const ann = await new TestClient(server, "ann", { random: () => 0 }).online();
     const from = performance.now();
     server.only.send({ type: "reconnect", after_ms: 120 });
@@ -259,7 +259,7 @@ describe("moving", () => {
     expect(performance.now() - from).toBeGreaterThan(115);
   });
 
-  it("should wait as usual when every server sends it on", async () => {
+  it("should use normal backoff after repeated redirects", async () => {
     server.faults.outgoing = (frame, connection) => {
       if (frame.type === "welcome") {
         setTimeout(() => connection.send({ type: "reconnect", after_ms: 0 }));
@@ -274,7 +274,7 @@ describe("moving", () => {
 });
 
 describe("heartbeat", () => {
-  it("should ask when nothing was heard, and stay when there is an answer", async () => {
+  it("should ping an idle connection and stay connected on a pong", async () => {
     server.heartbeatMs = 30;
     const ann = await new TestClient(server, "ann").online();
     await until(() => expect(server.only.of("ping").length).toBeGreaterThan(2));
@@ -282,7 +282,7 @@ describe("heartbeat", () => {
     expect(server.history).toHaveLength(1);
   });
 
-  it("should not ask while something is heard", async () => {
+  it("should not ping while frames arrive", async () => {
     server.heartbeatMs = 120;
     await new TestClient(server, "ann").online();
     for (let i = 0; i < 10; i++) {
@@ -292,19 +292,19 @@ describe("heartbeat", () => {
     expect(server.only.of("ping")).toEqual([]);
   });
 
-  it("should leave a connection whose other end is dead", async () => {
+  it("should close a half-open connection", async () => {
     server.heartbeatMs = 60;
     const ann = await new TestClient(server, "ann").online();
     const seen = states(ann.client);
     const from = performance.now();
     server.only.isDead = true;
     await until(() => expect(seen).toEqual(["waiting 4408", "connecting", "online"]));
-    // The heartbeat and the grace, and not much more.
+    // The timeout is about the heartbeat interval plus the grace period.
     expect(performance.now() - from).toBeGreaterThan(150);
     expect(performance.now() - from).toBeLessThan(2_000);
   });
 
-  it("should ask at once when the network has changed", async () => {
+  it("should ping immediately after a network change", async () => {
     const wakeUps = new EventTarget();
     const ann = await new TestClient(server, "ann", { wakeUps }).online();
     const seen = states(ann.client);
@@ -315,7 +315,7 @@ describe("heartbeat", () => {
 });
 
 describe("tokens", () => {
-  it("should renew the token on the same connection before it dies", async () => {
+  it("should renew the token on the open connection before it expires", async () => {
     const session = identity(server, "ann", 1_300);
     const ann = await new TestClient(server, "ann", { session }).online();
     await until(() => expect(server.only.of("hello")).toHaveLength(2));
@@ -327,7 +327,7 @@ describe("tokens", () => {
 });
 
 describe("listeners", () => {
-  it("should hear of errors of others, and go on", async () => {
+  it("should emit a listener's exception as an error and call the other listeners", async () => {
     const ann = await new TestClient(server, "ann").online();
     ann.client.on("message", () => {
       throw new Error("a bug in the page");
@@ -343,7 +343,7 @@ describe("listeners", () => {
     expect(later).toEqual([1]);
   });
 
-  it("should ignore what this version does not know, and tell what is no frame", async () => {
+  it("should ignore unknown frames and report malformed ones", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.only.send({ type: "hologram", size: 3 });
     server.only.socket.send("not json");

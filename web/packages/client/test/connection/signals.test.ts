@@ -12,8 +12,8 @@ beforeEach(async () => {
   server.room("r2", "ann", "bob");
 });
 
-describe("the feature state", () => {
-  it("should be requested only by a program that asks for it", async () => {
+describe("the state feature", () => {
+  it("should be requested only if the application enables it", async () => {
     await new TestClient(server, "ann").online();
     expect(server.only.of("hello")[0]).not.toHaveProperty("features");
   });
@@ -28,8 +28,8 @@ describe("the feature state", () => {
   });
 });
 
-describe("read marks", () => {
-  it("should be sent at once, then merged", async () => {
+describe("read markers", () => {
+  it("should be sent immediately and then coalesced", async () => {
     const ann = await new TestClient(server, "ann").online();
     for (const seq of upTo(50)) {
       ann.client.read("r1", seq);
@@ -39,11 +39,11 @@ describe("read marks", () => {
     expect(server.only.of("read").map((read) => read["seq"])).toEqual([1, 50]);
   });
 
-  it("should be repeated after a reconnect only where the server does not know them", async () => {
+  it("should be resent after a reconnect only if the server lacks them", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame) =>
       frame.type === "read" && frame["room_id"] === "r2" ? "ignore" : "take";
-    // The first is known to the server, and the client learns that from the next welcome only.
+    // The server stores the first marker, but the client learns that only from the next welcome.
     server.faults.outgoing = (frame) => (frame.type === "read" ? "lose" : "pass");
     ann.client.read("r1", 5);
     ann.client.read("r2", 7);
@@ -55,7 +55,7 @@ describe("read marks", () => {
     expect(server.only.of("read").map((read) => read["room_id"])).toEqual(["r2"]);
   });
 
-  it("should wait until there is a connection", async () => {
+  it("should be queued while offline", async () => {
     server.faults.refuseUpgrade = () => true;
     const ann = new TestClient(server, "ann");
     ann.client.read("r1", 5);
@@ -63,7 +63,7 @@ describe("read marks", () => {
     await until(() => expect(server.reads.get("r1 ann")).toBe(5));
   });
 
-  it("should not be repeated for a room that is not the user's any more", async () => {
+  it("should not be resent for a room that the user has left", async () => {
     const ann = await new TestClient(server, "ann").online();
     ann.client.read("gone", 5);
     await until(() => expect(ann.errors).toHaveLength(1));
@@ -75,11 +75,11 @@ describe("read marks", () => {
     expect(server.only.of("read")).toEqual([]);
   });
 
-  it("should not undo that messages were marked unread elsewhere", async () => {
+  it("should not undo a markUnread from another device", async () => {
     const ann = await new TestClient(server, "ann").online();
     const marks: unknown[] = [];
     ann.client.on("unread", (mark) => marks.push(mark));
-    // The server knows it already, and hence has nothing to tell.
+    // The server already has the marker, so it sends no `read` frame.
     server.faults.outgoing = (frame) => (frame.type === "read" ? "lose" : "pass");
     ann.client.read("r1", 5);
     await until(() => expect(server.reads.get("r1 ann")).toBe(5));
@@ -93,7 +93,7 @@ describe("read marks", () => {
     expect(server.only.of("read")).toEqual([]);
   });
 
-  it("should keep what was read offline before a message that is marked unread", async () => {
+  it("should keep messages read offline that precede a message marked unread", async () => {
     server.faults.refuseUpgrade = () => true;
     const ann = new TestClient(server, "ann");
     ann.client.read("r1", 5);
@@ -102,7 +102,7 @@ describe("read marks", () => {
     await until(() => expect(server.only.of("read").map((read) => read["seq"])).toEqual([3]));
   });
 
-  it("should be repeated after the time that the server names", async () => {
+  it("should be resent after the server's retry delay", async () => {
     const ann = await new TestClient(server, "ann").online();
     let isFirst = true;
     server.faults.incoming = (frame) => {
@@ -120,8 +120,8 @@ describe("read marks", () => {
   });
 });
 
-describe("receipts", () => {
-  it("should be given for what others wrote, the newest of a room", async () => {
+describe("delivery receipts", () => {
+  it("should be sent for the newest message from another user in each room", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.post("r1", "ann", "mine");
     server.post("r1", "bob", "one");
@@ -133,7 +133,7 @@ describe("receipts", () => {
     ann.client.close();
   });
 
-  it("should not be given while nobody looks", async () => {
+  it("should not be sent while the client is hidden", async () => {
     let isShown = false;
     const ann = await new TestClient(server, "ann", { isShown: () => isShown }).online();
     server.post("r1", "bob", "one");
@@ -146,7 +146,7 @@ describe("receipts", () => {
 });
 
 describe("typing", () => {
-  it("should be told now and then while it lasts, and end by itself", async () => {
+  it("should be throttled and expire automatically", async () => {
     const ann = await new TestClient(server, "ann").online();
     const from = performance.now();
     for (let i = 0; i < 15; i++) {
@@ -159,7 +159,7 @@ describe("typing", () => {
     expect(sent.length).toBeLessThan(4 + (performance.now() - from) / FAST.typingRepeatMs);
   });
 
-  it("should end with the message", async () => {
+  it("should stop when the message is sent", async () => {
     const ann = await new TestClient(server, "ann").online();
     ann.client.typing("r1");
     ann.client.send("r1", "done");
@@ -196,7 +196,7 @@ describe("typing", () => {
 });
 
 describe("presence", () => {
-  it("should be watched again after a reconnect, and not again for the same list", async () => {
+  it("should resubscribe after a reconnect, but not for an unchanged list", async () => {
     const ann = await new TestClient(server, "ann").online();
     const received: UserPresence[] = [];
     ann.client.on("presence", (presence) => received.push(presence));
@@ -212,7 +212,7 @@ describe("presence", () => {
     await until(() => expect(server.only.watched).toEqual([]));
   });
 
-  it("should merge lists that change quickly, and send the last", async () => {
+  it("should coalesce rapid changes and send the last list", async () => {
     const ann = await new TestClient(server, "ann").online();
     for (const i of upTo(20)) {
       ann.client.watchPresence(upTo(i).map((n) => `u${n}`));
@@ -221,7 +221,7 @@ describe("presence", () => {
     expect(server.only.of("watch_presence").length).toBeLessThan(4);
   });
 
-  it("should be watched for no more users than the server takes", async () => {
+  it("should limit the number of watched users", async () => {
     const ann = await new TestClient(server, "ann").online();
     ann.client.watchPresence(upTo(1_500).map((n) => `u${n}`));
     await until(() => expect(server.only.watched).toHaveLength(1_000));

@@ -1,17 +1,17 @@
 interface Family {
   readonly userId: string;
   readonly deviceId: string;
-  /** The one refresh token that is good; undefined when the family is revoked. */
+  /** The only valid refresh token; undefined if the family is revoked. */
   live: string | undefined;
-  /** The one before it. */
+  /** The previous refresh token. */
   replaced?: string;
 }
 
-/** Access tokens that die, and refresh tokens that are good once: a second use revokes the family. */
+/** Issues expiring access tokens and single-use refresh tokens. Reuse revokes the token family. */
 export class FakeAccounts {
-  /** How long new access tokens live. */
+  /** The lifetime of new access tokens. */
   lifeMs = 3_600_000;
-  /** Whether the refresh token that was replaced last can be exchanged again. */
+  /** Whether the previous refresh token can be exchanged again. */
   allowsReuse = false;
   refreshes = 0;
   revocations = 0;
@@ -19,7 +19,7 @@ export class FakeAccounts {
   readonly #families = new Map<string, Family>();
   #next = 1;
 
-  /** An access token for somebody who has not signed in. */
+  /** Issues an access token without a sign-in. */
   issue(userId: string, lifeMs = this.lifeMs): string {
     const token = `access-${this.#next++}`;
     this.#access.set(token, { userId, untilMs: Date.now() + lifeMs });
@@ -31,7 +31,7 @@ export class FakeAccounts {
     return access && access.untilMs > Date.now() ? access.userId : undefined;
   }
 
-  /** Every access token there is dies. */
+  /** Expires all access tokens. */
   expireAll(): void {
     this.#access.clear();
   }

@@ -46,7 +46,7 @@ function isNetworkBusy(): boolean {
  * Replaces timers, `Date` and `performance` with a simulated clock, and returns a function that
  * restores them.
  *
- * The clock advances by itself, but only while no data is in flight between the sockets of this
+ * The clock advances automatically, but only while no data is in flight between the sockets of this
  * process. The network therefore takes no simulated time, a stalled process cannot cause a timeout,
  * and a wait takes almost no real time.
  */

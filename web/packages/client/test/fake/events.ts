@@ -12,7 +12,7 @@ interface FakeServer {
   readonly rooms: ReadonlyMap<string, { readonly members: ReadonlySet<string> }>;
 }
 
-/** The live events of the fake server, with what its rooms keep of them. */
+/** The live events of the fake server, including retained values. */
 export class FakeEvents {
   readonly #server: FakeServer;
   readonly #retained = new Map<string, Frame>();
@@ -21,7 +21,7 @@ export class FakeEvents {
     this.#server = server;
   }
 
-  /** Says how each of the rooms stands, also of those that were watched before. */
+  /** Sends the retained values and watcher count of each room, including already watched ones. */
   watch(connection: FakeConnection, userId: string, roomIds: string[]): void {
     connection.watchedRooms = roomIds.filter((room_id) => {
       const isMember = this.#server.rooms.get(room_id)?.members.has(userId) === true;
@@ -42,7 +42,7 @@ export class FakeEvents {
     }
   }
 
-  /** What a client says, or, without one, the application's backend. */
+  /** Publishes an event from a client or, without `connection`, from the application's backend. */
   publish({ room_id, name, data, keep }: Partial<Frame>, connection?: FakeConnection): void {
     const sender = connection && { user_id: connection.userId, from: connection.sessionId };
     const timestamp = new Date().toISOString();
@@ -59,7 +59,7 @@ export class FakeEvents {
     }
   }
 
-  /** A day has passed, say: nobody is told. */
+  /** Expires all retained values without notifying watchers. */
   expireAll(): void {
     this.#retained.clear();
   }

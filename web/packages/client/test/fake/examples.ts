@@ -21,7 +21,7 @@ export interface Exchange {
   readonly means?: Fields;
 }
 
-/** What a client hears of a room, and what its user then sees. */
+/** One step of an ordering scenario: an input to the client, or an expected result. */
 export interface Step {
   readonly welcome?: number;
   readonly renewed?: number;
@@ -35,20 +35,20 @@ export interface Step {
   readonly asks?: number;
 }
 
-/** The cases of a file in `docs/wire`, which every client passes. */
+/** Returns the cases of a file in `docs/wire`. Every client must pass them. */
 export function examples<T>(file: string): T[] {
   const url = new URL(`../../../../../docs/wire/${file}`, import.meta.url);
   return JSON.parse(readFileSync(url, "utf8"));
 }
 
-/** The frame, or frames, that an example means. */
+/** Returns the frames that an example must parse to. */
 export function expectedFrames({ frame, means = frame }: FrameExample): Fields[] {
   return [means ?? []].flat();
 }
 
 /**
- * What is wrong with the fields of something that a fake server says, nested ones too: those that no
- * example has, and those that every example has and it has not.
+ * Compares a value with the examples, recursively. Returns the fields that no example has, and the
+ * missing fields that every example has.
  */
 export function schemaViolations(value: unknown, known: readonly unknown[], path = ""): string[] {
   if (Array.isArray(value)) {

@@ -52,7 +52,7 @@ export async function until(
 
 const cleanups: (() => unknown)[] = [];
 
-/** Runs after the test, last first. */
+/** Registers a cleanup function. They run after the test, in reverse order. */
 export function atEnd(cleanup: () => unknown): void {
   cleanups.push(cleanup);
 }
@@ -70,7 +70,7 @@ export async function startServer(): Promise<FakeServer> {
   return server;
 }
 
-/** Somebody with tokens that the fake server takes. */
+/** Returns a session whose tokens the fake server accepts. */
 export function identity(server: FakeServer, userId: string, lifeMs?: number) {
   let token: string | undefined;
   const tokens: TokenSource = {
@@ -90,7 +90,7 @@ export function identity(server: FakeServer, userId: string, lifeMs?: number) {
   };
 }
 
-/** A client, started, with everything that its listeners heard. */
+/** A started client that records its events. */
 export class TestClient {
   readonly client: KodamaClient;
   readonly messages: Message[] = [];
@@ -123,18 +123,18 @@ export class TestClient {
     return this.client.connection.get().status;
   }
 
-  /** The contents heard from a room, in the order heard. */
+  /** Returns the contents of the messages received in a room, in order. */
   contents(roomId: string): string[] {
     return this.messages.filter((m) => m.roomId === roomId).map((m) => m.content);
   }
 
-  /** The states that an entry went through. */
+  /** Returns the states that an outbox entry went through. */
   states(clientId: string): string[] {
     return this.outbox.filter((entry) => entry.clientId === clientId).map((entry) => entry.state);
   }
 }
 
-/** 1 to n. */
+/** Returns the numbers 1 to n. */
 export function upTo(n: number): number[] {
   return Array.from({ length: n }, (_, i) => i + 1);
 }

@@ -1,6 +1,6 @@
 type Task = (lock: object | null) => unknown;
 
-/** As much of the Web Locks API as the SDK uses; one is shared by all tabs of a browser. */
+/** The subset of the Web Locks API that the SDK uses. All tabs of a browser share one instance. */
 export class FakeLockManager {
   readonly #queues = new Map<string, (() => void)[]>();
 

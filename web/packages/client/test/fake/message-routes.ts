@@ -1,6 +1,6 @@
 import type { FakeRoom } from "./room.js";
 
-/** A call that changes a message, or reads one. */
+/** Matches the requests that read or change a message. */
 const ROUTE =
   /^(GET|PATCH|DELETE|PUT) \/rooms\/([^/]+)\/messages\/(\d+)(?:\/(pin|reactions)(?:\/(.+))?)?$/;
 
@@ -11,7 +11,7 @@ export interface MessageCall {
 
 type Body = { readonly content?: string; readonly rev?: number };
 
-/** A code stands for a refusal. */
+/** A response with a `code` is an error. */
 export type MessageResponse =
   | { readonly status: number; readonly code: string }
   | { readonly status: 200; readonly body: object }

@@ -1,4 +1,4 @@
-/** A seeded source of randomness (mulberry32), so that a failure can be played again. */
+/** A seeded random number generator (mulberry32), which makes failures reproducible. */
 export class Random {
   #state: number;
 

@@ -25,14 +25,14 @@ export interface FakeMessage {
   replies?: { count: number; last_seq: number; last_at: string; user_ids: string[] };
 }
 
-/** One change: whose reactions it concerns, if it is one of those. */
+/** A message change. `reactor` is the reacting user if the change is a reaction. */
 interface Change {
   readonly rev: number;
   readonly seq: number;
   readonly reactor: string | undefined;
 }
 
-/** A room with its messages as they are now, and how they came to be so. */
+/** A room with its current messages and their change log. */
 export class FakeRoom {
   readonly messages: FakeMessage[] = [];
   readonly members: Set<string>;
@@ -46,7 +46,7 @@ export class FakeRoom {
     return this.#changes.length;
   }
 
-  /** Goes back to how a backup has it: nothing was changed since. */
+  /** Simulates a restore from backup: truncates the messages and clears the change log. */
   restore(lastSeq: number): void {
     this.messages.splice(lastSeq);
     this.#changes.length = 0;
@@ -67,13 +67,13 @@ export class FakeRoom {
     this.#change(seq, undefined, { content: "—", message_type: "deleted" });
   }
 
-  /** A program has its message say something else, with these buttons. */
+  /** Simulates a bot that replaces the text and buttons of its message. */
   botUpdate(seq: number, content: string, ...labels: readonly string[]): void {
     const buttons = labels.map((label) => ({ id: label, label }));
     this.#change(seq, undefined, { content, buttons });
   }
 
-  /** Adds somebody's reaction, or takes it back. */
+  /** Toggles a user's reaction. */
   react(seq: number, userId: string, reaction: string): void {
     const before = this.messages[seq - 1]?.reactions ?? [];
     const known = before.find((one) => one.reaction === reaction)?.user_ids ?? [];
@@ -96,7 +96,7 @@ export class FakeRoom {
     }
   }
 
-  /** A thread has one more reply, which is a change of the message that begins it. */
+  /** Updates the thread summary of the root message for a new reply. */
   addReply({ thread_seq = 0, seq, timestamp, user_id }: FakeMessage): void {
     const replies = this.messages.filter((message) => message.thread_seq === thread_seq);
     const user_ids = [...new Set([user_id, ...replies.map((one) => one.user_id).reverse()])];
@@ -108,12 +108,12 @@ export class FakeRoom {
     });
   }
 
-  /** A message as a read answers it to somebody. */
+  /** Returns a message as the server would return it to a user. */
   seenBy(userId: string, message: FakeMessage): FakeMessage {
     return this.#seen(message, userId, () => true);
   }
 
-  /** Messages that were changed after a `rev` up to another, as a frame that comes unasked has them. */
+  /** Returns the messages changed after a `rev`, as they appear in a pushed `changes` frame. */
   pushedChanges(userId: string, afterRev: number): FakeMessage[] {
     const changes = this.#changes.slice(afterRev);
     return this.since(afterRev, 0).map((message) =>
@@ -123,7 +123,7 @@ export class FakeRoom {
     );
   }
 
-  /** The answer to who asks for changes. */
+  /** Returns the response to a request for changes. */
   page(userId: string, afterRev: number, minSeq = 0, limit = 50): object {
     const all = this.since(afterRev, minSeq);
     const messages = all.slice(0, limit);
@@ -132,7 +132,7 @@ export class FakeRoom {
     return { messages: messages.map((message) => this.seenBy(userId, message)), rev, has_more };
   }
 
-  /** Messages whose last change came after a `rev`, in the order of those. */
+  /** Returns the messages changed after a `rev`, ordered by their last change. */
   since(afterRev: number, minSeq: number): FakeMessage[] {
     return this.messages
       .filter(({ rev = 0, seq }) => rev > afterRev && seq >= minSeq)

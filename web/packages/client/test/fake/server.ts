@@ -8,45 +8,45 @@ import { type FakeMessage, FakeRoom } from "./room.js";
 
 export type Frame = Record<string, unknown> & { type: string };
 
-/** When everybody and every room came to be. */
+/** The creation time of all users and rooms. */
 const CREATED = "2026-05-01T12:00:00.123Z";
 
 /** Fields of a message that its sender chooses. */
 const PLACEMENT = ["quote_seq", "thread_seq", "in_room"] as const;
 type Placement = Pick<FakeMessage, (typeof PLACEMENT)[number]>;
 
-/** What the server does with a frame that it got. */
+/** How the server handles an incoming frame. */
 export type InboundFault =
   | "take"
-  /** As if it had never come. */
+  /** Drops the frame. */
   | "ignore"
-  /** Taken, but nobody hears of it now: neither ack nor live message. */
+  /** Stores the message, but sends neither the ack nor the live message. */
   | "mute"
   | { error: string; retryAfterMs?: number }
   | { close: number };
 
-/** What becomes of a frame that the server sends. */
+/** How an outgoing frame is delivered. */
 export type OutboundFault = "pass" | "lose" | "twice" | { delayMs: number };
 
-/** What an HTTP call gets instead of the server's answer. */
+/** The failure to inject for an HTTP request. */
 export type HttpFault =
-  /** A problem of the server, with this status; the call is not done. */
+  /** A problem document with this status. The request is not processed. */
   | number
-  /** From somebody in between; the call is not done. */
+  /** A response from a proxy. The request is not processed. */
   | { status: number; type: string; body: string }
-  /** The call is done, and the connection cut before the answer. */
+  /** The request is processed, but the connection drops before the response. */
   | "lost";
 
-/** Failures to be played; none by default. */
+/** The faults to inject; none by default. */
 export class Faults {
   incoming: (frame: Frame, connection: FakeConnection) => InboundFault = () => "take";
   outgoing: (frame: Frame, connection: FakeConnection) => OutboundFault = () => "pass";
-  /** Whether a new socket is refused before it is one. */
+  /** Whether to reject a WebSocket upgrade. */
   refuseUpgrade: () => boolean = () => false;
   http: (method: string, path: string) => HttpFault | undefined = () => undefined;
 }
 
-/** One WebSocket, as the server sees it. */
+/** The server side of one WebSocket connection. */
 export class FakeConnection {
   userId: string | undefined;
   deviceId = "";
@@ -54,9 +54,9 @@ export class FakeConnection {
   changes = false;
   readonly received: Frame[] = [];
   watched: string[] = [];
-  /** Whose live events it wants. */
+  /** The rooms whose live events the connection watches. */
   watchedRooms: string[] = [];
-  /** It takes and sends nothing any more, but stays open. */
+  /** Simulates a half-open connection that neither receives nor sends. */
   isDead = false;
 
   constructor(
@@ -92,23 +92,23 @@ export class FakeConnection {
   }
 }
 
-/** The server of the protocol in memory, honest but for its faults; on a free port of 127.0.0.1. */
+/** An in-memory Kodama server with fault injection, on a free port of 127.0.0.1. */
 export class FakeServer {
   readonly accounts = new FakeAccounts();
   readonly rooms = new Map<string, FakeRoom>();
   readonly connections = new Set<FakeConnection>();
-  /** Every connection there ever was. */
+  /** All connections, including closed ones. */
   readonly history: FakeConnection[] = [];
   faults = new Faults();
   heartbeatMs = 5_000;
-  /** Whether errors name the room. Version 1 does not promise it. */
+  /** Whether error frames include the room id. Protocol version 1 does not guarantee it. */
   errorsIncludeRoom = true;
-  /** Devices of one user that can be connected at once. */
+  /** The maximum number of connected devices per user. */
   maxDevices = Number.POSITIVE_INFINITY;
-  /** Rooms in a welcome. */
+  /** The maximum number of rooms in a welcome. */
   maxListed = 1_000;
   readonly calls: string[] = [];
-  /** The same with what follows the path. */
+  /** The URLs of `calls`, including the query string. */
   readonly queries: string[] = [];
   readonly events = new FakeEvents(this);
   readonly reads = new Map<string, number>();
@@ -121,7 +121,7 @@ export class FakeServer {
     this.#sockets = new WebSocketServer({ noServer: true });
     http.on("request", (request, response) => void this.#handleRequest(request, response));
     http.on("upgrade", (request, socket, head) => {
-      // Cut sockets are what these tests are about.
+      // The tests drop sockets on purpose.
       socket.on("error", () => {});
       if (this.faults.refuseUpgrade()) {
         socket.end("HTTP/1.1 503 Service Unavailable\r\n\r\n");
@@ -159,7 +159,7 @@ export class FakeServer {
     return this.rooms.get(roomId)?.messages ?? [];
   }
 
-  /** Appends once; true when it is new. */
+  /** Appends a message and returns it, or returns undefined for a duplicate. */
   append(
     roomId: string,
     userId: string,
@@ -186,7 +186,7 @@ export class FakeServer {
     return message;
   }
 
-  /** A message of somebody whose client is not in the test. */
+  /** Posts a message from a user without a client in the test. */
   post(roomId: string, userId: string, content: string, placement?: Placement): FakeMessage {
     const message = this.append(roomId, userId, crypto.randomUUID(), content, placement);
     if (!message) {
@@ -196,7 +196,7 @@ export class FakeServer {
     return message;
   }
 
-  /** To the room, and then, where it stands in a thread, that there is one more. */
+  /** Publishes a message to the room and, for a reply, the change to its root message. */
   #publish(message: FakeMessage): void {
     this.toRoom(message.room_id, { type: "message", ...message });
     if (message.thread_seq !== undefined) {
@@ -204,12 +204,12 @@ export class FakeServer {
     }
   }
 
-  /** A backup is restored: what came after a place is gone. */
+  /** Simulates a restore from backup that loses the messages after `lastSeq`. */
   restore(roomId: string, lastSeq: number): void {
     this.rooms.get(roomId)?.restore(lastSeq);
   }
 
-  /** Changes messages, and tells who wants to know. */
+  /** Changes messages and notifies the connections that subscribed to changes. */
   change(roomId: string, change: (room: FakeRoom) => void): void {
     const room = this.rooms.get(roomId);
     if (room) {
@@ -235,7 +235,7 @@ export class FakeServer {
     }
   }
 
-  /** The only connection there is. */
+  /** The only open connection. Throws unless there is exactly one. */
   get only(): FakeConnection {
     const [connection, ...others] = this.connections;
     if (!connection || others.length > 0) {
@@ -297,7 +297,7 @@ export class FakeServer {
     }
   }
 
-  /** What an error is about, as far as the frame said it. */
+  /** Returns the fields of a frame that its error frame echoes. */
   #subject({ client_id, room_id, name }: Frame): object {
     return {
       ...(client_id !== undefined && { client_id }),
@@ -452,7 +452,7 @@ export class FakeServer {
       return;
     }
     if (fault === "lost") {
-      // Whatever is written from here on goes nowhere.
+      // The response written below is lost.
       request.socket.destroy();
     }
     const body = text === "" ? {} : JSON.parse(text);

@@ -5,7 +5,7 @@ import { cleanUp } from "./harness.js";
 import { Random } from "./random.js";
 import { FakeServer } from "./server.js";
 
-// Browsers have it beside `indexedDB`, which the tests make themselves, one for each browser.
+// Browsers define this global. Each test creates a separate `indexedDB` per simulated browser.
 globalThis.IDBKeyRange = IDBKeyRange;
 
 // The first `fetch` compiles its HTTP parser on another thread, which the clock cannot observe.

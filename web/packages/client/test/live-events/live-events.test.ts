@@ -21,7 +21,7 @@ async function join(userId: string) {
   };
 }
 
-/** What a listener hears, in short, without the number of who watches. */
+/** Returns a listener that records a short form of each event, except watcher counts. */
 function listener() {
   const received: string[] = [];
   const onEvent = ({ name, data, missed }: LiveEvent) => {
@@ -32,7 +32,7 @@ function listener() {
   return { received, onEvent };
 }
 
-/** Lists of rooms that the newest connection of a client has sent. */
+/** Returns the room lists that the client's newest connection has sent. */
 const lists = () =>
   server.history
     .at(-1)
@@ -41,8 +41,8 @@ const lists = () =>
 const isWatched = (...roomIds: string[]) =>
   until(() => expect(server.history.at(-1)?.watchedRooms).toEqual(roomIds));
 
-describe("watching", () => {
-  it("should bring what others and oneself send, in order, with who sent it", async () => {
+describe("watching live events", () => {
+  it("should deliver own and other users' events in order, with the sender", async () => {
     const ann = await join("ann");
     const bob = await join("bob");
     const received: LiveEvent[] = [];
@@ -68,7 +68,7 @@ describe("watching", () => {
     expect(received[3]).toMatchObject({ data: null, keep: "last", userId: "ann" });
   });
 
-  it("should be one list of the connection, which parts of a page share", async () => {
+  it("should share one room list among all listeners of a connection", async () => {
     const ann = await join("ann");
     expect(liveEvents(ann.client)).toBe(ann.events);
     const one = listener();
@@ -89,7 +89,7 @@ describe("watching", () => {
     await isWatched("r2");
   });
 
-  it("should tell a later listener what is kept, and nothing that has passed", async () => {
+  it("should replay only retained values to a later listener", async () => {
     const ann = await join("ann");
     const bob = await join("bob");
     const first = listener();
@@ -114,7 +114,7 @@ describe("watching", () => {
     await until(() => expect(last.received.toSorted()).toEqual(["cursor 8", "price 2"]));
   });
 
-  it("should keep what is known when one watch ends as another begins", async () => {
+  it("should keep retained values when one watch replaces another", async () => {
     const ann = await join("ann");
     const first = listener();
     const watch = ann.events.watch("r1", first.onEvent);
@@ -132,7 +132,7 @@ describe("watching", () => {
     await until(() => expect(next.received).toEqual(["price 1", "end 0"]));
   });
 
-  it("should go on after a reconnect, and tell what went meanwhile", async () => {
+  it("should resume after a reconnect and report removed values", async () => {
     const ann = await join("ann");
     const { received, onEvent } = listener();
     ann.events.watch("r1", onEvent);
@@ -151,7 +151,7 @@ describe("watching", () => {
     await until(() => expect(received.slice(2)).toEqual(["price 2", "score null"]));
   });
 
-  it("should tell how many events were left out, once", async () => {
+  it("should report the number of dropped events once", async () => {
     const ann = await join("ann");
     const { received, onEvent } = listener();
     ann.events.watch("r1", onEvent);
@@ -172,7 +172,7 @@ describe("watching", () => {
     await until(() => expect(later.received).toEqual(["price 3"]));
   });
 
-  it("should say why not, to who asked, and try again when the user is in the room", async () => {
+  it("should report a rejection to the watcher, and retry when the user joins the room", async () => {
     const ann = await join("ann");
     const { onEvent } = listener();
     const refusals: unknown[] = [];
@@ -193,7 +193,7 @@ describe("watching", () => {
     await isWatched("r1", "r3");
   });
 
-  it("should have a limit, and go on when a listener throws", async () => {
+  it("should limit the number of rooms, and survive a listener that throws", async () => {
     const ann = await join("ann");
     for (const i of upTo(99)) {
       ann.events.watch(
@@ -216,7 +216,7 @@ describe("watching", () => {
 });
 
 describe("sending an event", () => {
-  it("should be in vain without a connection, but for what is here", async () => {
+  it("should drop events while offline, except `here` values", async () => {
     const ann = await join("ann");
     const bob = await join("bob");
     const { received, onEvent } = listener();
@@ -244,7 +244,7 @@ describe("sending an event", () => {
     await until(() => expect(received.slice(5)).toEqual(["cursor 3", "end 0"]));
   });
 
-  it("should say why it was refused, and repeat only what is here and refused for now", async () => {
+  it("should report rejections, and resend only transiently rejected `here` values", async () => {
     const ann = await join("ann");
     const refusals: unknown[] = [];
     const { received, onEvent } = listener();
@@ -272,7 +272,7 @@ describe("sending an event", () => {
     expect(server.only.of("event")).toHaveLength(1);
   });
 
-  it("should refuse by itself what would end the connection", async () => {
+  it("should reject oversized data locally", async () => {
     const ann = await join("ann");
     expect(() => ann.events.send("r1", "cursor", "a".repeat(70_000), { keep: "here" })).toThrow(
       "too_large",

@@ -25,7 +25,7 @@ describe("sending", () => {
     expect(ann.messages[0]).toMatchObject({ clientId, seq: 1, userId: "ann" });
   });
 
-  it("should keep what is sent before there is a connection", async () => {
+  it("should queue messages while offline", async () => {
     server.faults.refuseUpgrade = () => true;
     const ann = new TestClient(server, "ann");
     for (const text of ["a", "b", "c"]) {
@@ -37,7 +37,7 @@ describe("sending", () => {
     await until(() => expect(contents("r1")).toEqual(["a", "b", "c"]));
   });
 
-  it("should send again what has no answer, and appear once", async () => {
+  it("should resend an unacknowledged message without duplicating it", async () => {
     const ann = await new TestClient(server, "ann").online();
     let attempts = 0;
     server.faults.incoming = (frame) => (frame.type === "send" && attempts++ < 2 ? "mute" : "take");
@@ -47,7 +47,7 @@ describe("sending", () => {
     expect(contents("r1")).toEqual(["hello"]);
   });
 
-  it("should send again on the next connection what was on its way on the last", async () => {
+  it("should resend in-flight messages after a reconnect", async () => {
     const ann = await new TestClient(server, "ann").online();
     let isFirst = true;
     server.faults.incoming = (frame) => {
@@ -63,7 +63,7 @@ describe("sending", () => {
     expect(ann.states(entry.clientId).slice(0, 3)).toEqual(["queued", "sent", "queued"]);
   });
 
-  it("should take the same client id for the same message", async () => {
+  it("should deduplicate by client id", async () => {
     const ann = await new TestClient(server, "ann").online();
     const clientId = "0190D3A1-0000-4000-8000-000000000001";
     const first = ann.client.send("r1", "once", { clientId });
@@ -72,7 +72,7 @@ describe("sending", () => {
     expect(first.clientId).toBe(clientId.toLowerCase());
   });
 
-  it("should not send what no server takes", async () => {
+  it("should reject invalid messages locally", async () => {
     const ann = await new TestClient(server, "ann").online();
     for (const [content, code] of [
       ["", "bad_request"],
@@ -84,10 +84,10 @@ describe("sending", () => {
         expect.objectContaining({ name: "RefusedError", code }),
       );
     }
-    // 4,000 code points are allowed, however many units they have.
+    // The limit is 4,000 code points, regardless of the number of UTF-16 units.
     ann.client.send("r1", "😀".repeat(4_000));
     expect(() => ann.client.send("r1", "x", { messageType: "No" })).toThrow(RefusedError);
-    // Of other types the server counts bytes.
+    // For other message types the limit is in bytes.
     ann.client.send("r1", "木".repeat(10_922), { messageType: "doc" });
     expect(() => ann.client.send("r1", "木".repeat(10_923), { messageType: "doc" })).toThrow(
       expect.objectContaining({ code: "too_large" }),
@@ -95,7 +95,7 @@ describe("sending", () => {
     await until(() => expect(contents("r1")).toHaveLength(2));
   });
 
-  it("should say when the outbox is full, and take more when it is not", async () => {
+  it("should throw while the outbox is full, and accept messages once it drains", async () => {
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
     const ann = await new TestClient(server, "ann", { maxOutbox: 2 }).online();
     ann.client.send("r1", "a");
@@ -106,7 +106,7 @@ describe("sending", () => {
     await until(() => expect(() => ann.client.send("r1", "c")).not.toThrow());
   });
 
-  it("should have at most 32 messages on their way in all rooms", async () => {
+  it("should have at most 32 messages in flight across all rooms", async () => {
     const rooms = Array.from({ length: 50 }, (_, i) => server.room(`many-${i}`, "ann"));
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
     const ann = await new TestClient(server, "ann", { timing: { ackTimeoutMs: 60_000 } }).online();
@@ -118,8 +118,8 @@ describe("sending", () => {
   });
 });
 
-describe("refusals", () => {
-  it("should keep the order of a room when the first message is refused as busy", async () => {
+describe("rejections", () => {
+  it("should keep a room's order when the first message is rejected as busy", async () => {
     const ann = await new TestClient(server, "ann").online();
     const sentAt: number[] = [];
     let refusals = 2;
@@ -143,7 +143,7 @@ describe("refusals", () => {
     expect(Math.min(second - first, third - second)).toBeGreaterThanOrEqual(59);
   });
 
-  it("should hold every room back when it is too fast", async () => {
+  it("should pause all rooms when rate limited", async () => {
     const ann = await new TestClient(server, "ann").online();
     let isFirst = true;
     server.faults.incoming = (frame) => {
@@ -162,7 +162,7 @@ describe("refusals", () => {
     await until(() => expect(contents("r1")).toEqual(["a"]));
   });
 
-  it("should keep a refused message until it is decided on, and send what follows", async () => {
+  it("should keep a rejected message until retry or discard, and send later ones", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame) =>
       frame["content"] === "bad" ? { error: "bad_request" } : "take";
@@ -182,12 +182,12 @@ describe("refusals", () => {
     await until(() => expect(ann.client.outbox.get()).toEqual([]));
   });
 
-  it("should take a refusal that comes after the ack", async () => {
+  it("should handle a rejection that arrives after the ack", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.faults.outgoing = (frame) => (frame.type === "message" ? "lose" : "pass");
     const { clientId } = ann.client.send("r1", "poison");
     await ann.client.acked(clientId);
-    // An answer to a repetition, which does not matter any more.
+    // A late error for a resend is ignored.
     server.only.send({ type: "error", code: "busy", message: "", client_id: clientId });
     server.only.send({ type: "error", code: "internal", message: "dead", client_id: clientId });
     await until(() => expect(ann.client.outbox.get()).toMatchObject([{ state: "refused" }]));
@@ -207,7 +207,7 @@ describe("refusals", () => {
     );
   });
 
-  it("should give up on a message that the server fails at again and again", async () => {
+  it("should reject a message after repeated internal errors", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.faults.incoming = (frame) => (frame.type === "send" ? { error: "internal" } : "take");
     const { clientId } = ann.client.send("r1", "hello");
@@ -215,7 +215,7 @@ describe("refusals", () => {
     expect(server.only.of("send").length).toBeGreaterThan(3);
   });
 
-  it("should give up a queued message, and not one on its way", async () => {
+  it("should discard a queued message but not an in-flight one", async () => {
     const ann = await new TestClient(server, "ann", { timing: { ackTimeoutMs: 60_000 } }).online();
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
     const first = ann.client.send("r1", "a");
@@ -248,7 +248,7 @@ describe("refusals", () => {
 });
 
 describe("closing", () => {
-  it("should end what is awaited", async () => {
+  it("should reject pending promises", async () => {
     server.faults.incoming = (frame) => (frame.type === "send" ? "ignore" : "take");
     const ann = await new TestClient(server, "ann").online();
     const acked = ann.client.acked(ann.client.send("r1", "a").clientId);

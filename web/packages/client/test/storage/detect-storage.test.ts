@@ -22,7 +22,7 @@ const refusingDatabases = {
   },
 };
 
-/** A browser that has these; `undefined` is one that does not know the thing. */
+/** Stubs the browser's storage APIs. `undefined` means that the API is not supported. */
 function browser(locks: object | undefined, indexedDB: object | undefined): void {
   vi.stubGlobal("navigator", { locks });
   vi.stubGlobal("indexedDB", indexedDB);
@@ -36,7 +36,7 @@ it.each([
   ["everything refused", refusingLocks, refusingDatabases, MemoryTokenStore, LocalLocks],
   ["nothing", undefined, undefined, MemoryTokenStore, LocalLocks],
 ])(
-  "should keep things where it is allowed, in a browser with %s",
+  "should select the available storage in a browser with %s",
   async (_, locks, databases, tokens, expectedLocks) => {
     browser(locks, databases);
     const storage = await detectStorage();
@@ -45,7 +45,7 @@ it.each([
   },
 );
 
-it("should sign in where the browser refuses to keep anything", async () => {
+it("should sign in if the browser blocks all storage", async () => {
   const server = await startServer();
   browser(refusingLocks, refusingDatabases);
   const session = new Session({ baseUrl: server.baseUrl });

@@ -15,7 +15,7 @@ import { elapse } from "../fake/clock.js";
 import { until } from "../fake/harness.js";
 import { FakeLockManager } from "../fake/lock-manager.js";
 
-/** Each call is as another tab. */
+/** Each call simulates another tab. */
 const lockers: Record<string, () => () => Locks> = {
   LocalLocks: () => {
     const locks = new LocalLocks();
@@ -32,7 +32,7 @@ const lockers: Record<string, () => () => Locks> = {
 };
 
 describe.each(Object.entries(lockers))("%s", (_, make) => {
-  it("should run one task at a time for one name", async () => {
+  it("should run one task at a time per lock name", async () => {
     const tab = make();
     let running = 0;
     let most = 0;
@@ -47,14 +47,14 @@ describe.each(Object.entries(lockers))("%s", (_, make) => {
     expect(most).toBe(1);
   });
 
-  it("should be free after a task that failed", async () => {
+  it("should release the lock after a task fails", async () => {
     const tab = make();
     const failing = tab().hold("a", () => Promise.reject(new Error("no")));
     await expect(failing).rejects.toThrow("no");
     expect(await tab().hold("a", async () => 1)).toBe(1);
   });
 
-  it("should be taken by one until that lets go", async () => {
+  it("should have a single holder until the lock is released", async () => {
     const tab = make();
     const release = await tab().take("a", 0);
     expect(release).toBeDefined();
@@ -65,7 +65,7 @@ describe.each(Object.entries(lockers))("%s", (_, make) => {
     release?.();
     const next = await waiting;
     expect(next).toBeDefined();
-    // Idempotent: it does not let go for the next one.
+    // A second release must not free the next holder's lock.
     release?.();
     expect(await tab().take("a", 0)).toBeUndefined();
     next?.();
@@ -74,7 +74,7 @@ describe.each(Object.entries(lockers))("%s", (_, make) => {
 });
 
 describe("LeaseLocks", () => {
-  it("should be free some time after its holder died", async () => {
+  it("should expire after the holder crashes", async () => {
     const factory = new IDBFactory();
     const database = new Database(factory);
     await database.run("leases", "readwrite", async (store) => {
@@ -95,7 +95,7 @@ describe("LeaseLocks in a page", () => {
     }
   });
 
-  it("should be free at once after the page was left, and leave nothing behind", async () => {
+  it("should be released immediately on page unload, and leave no data", async () => {
     const notes = new Map<string, string>();
     const page = new EventTarget();
     Object.assign(globalThis, {
@@ -128,7 +128,7 @@ describe("LeaseLocks in a page", () => {
       });
       expect(names).toEqual(["a"]);
     });
-    // The page is gone; its timers end with it.
+    // The page has unloaded, so its timers stop.
     left?.();
     unused?.();
     expect(await new LeaseLocks(database).take("a", 0)).toBeUndefined();
@@ -184,7 +184,7 @@ describe.each(Object.entries(stores))("%s", (_, make) => {
     expect(await ids("tab-1")).toEqual(["c3", "c1"]);
   });
 
-  it("should give what one owner has to another", async () => {
+  it("should transfer entries from one owner to another", async () => {
     const store = make()("ann");
     await store.put(entry("mine", "tab-1", 7));
     await store.put(entry("a", "tab-2", 1));
@@ -203,7 +203,7 @@ describe.each(Object.entries(stores))("%s", (_, make) => {
     expect(await store.load("tab-2")).toEqual([]);
   });
 
-  it("should keep users apart, and forget one alone", async () => {
+  it("should isolate users and clear only one", async () => {
     const open = make();
     await open("ann").put(entry("a", "tab", 1));
     await open("bob").put(entry("b", "tab", 1));
@@ -214,12 +214,12 @@ describe.each(Object.entries(stores))("%s", (_, make) => {
 });
 
 describe("Database", () => {
-  it("should open again what the browser has closed", async () => {
+  it("should reopen after the browser closes it", async () => {
     const factory = new IDBFactory();
     const database = new Database(factory);
     const store = new IndexedDbOutboxStore(database, "ann");
     await store.put(entry("a", "tab", 1));
-    // Another page deletes or upgrades it: every open connection has to give way.
+    // Another page deletes or upgrades the database, so every open connection must close.
     await new Promise((resolve) => {
       factory.deleteDatabase("kodama").onsuccess = resolve;
     });
@@ -227,7 +227,7 @@ describe("Database", () => {
     expect((await store.load("tab")).map((e) => e.clientId)).toEqual(["b"]);
   });
 
-  it("should open again what was closed without a word", async () => {
+  it("should reopen after a close without an event", async () => {
     const factory = new IDBFactory();
     const opened: IDBDatabase[] = [];
     const open = factory.open.bind(factory);
@@ -243,7 +243,7 @@ describe("Database", () => {
     expect(await store.load("tab")).toHaveLength(2);
   });
 
-  it("should say that it is not available where it is not", async () => {
+  it("should report when IndexedDB is unavailable", async () => {
     const factory = {
       open: () => {
         throw new Error("not in a private window");

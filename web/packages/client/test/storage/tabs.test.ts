@@ -37,7 +37,7 @@ function browser(wrap: (store: OutboxStore) => OutboxStore = (store) => store) {
   };
 }
 
-/** What a tab has in its `sessionStorage`; a duplicated tab gets a copy. */
+/** Stubs a tab's `sessionStorage`. A duplicated tab gets a copy. */
 function tabStorage(items: Record<string, string> = {}): Record<string, string> {
   Object.defineProperty(globalThis, "sessionStorage", {
     configurable: true,
@@ -52,7 +52,7 @@ function tabStorage(items: Record<string, string> = {}): Record<string, string> 
 }
 
 describe("a tab", () => {
-  it("should send after a reload what it could not send before, in the same order", async () => {
+  it("should send unsent messages in order after a reload", async () => {
     server.faults.refuseUpgrade = () => true;
     const here = browser();
     const before = here.tab("tab-1");
@@ -71,10 +71,10 @@ describe("a tab", () => {
     });
   });
 
-  it("should lose and repeat nothing when it is reloaded in the middle of sending", async () => {
+  it("should neither lose nor duplicate messages when reloaded while sending", async () => {
     const here = browser();
     const before = await here.tab("tab-1").online();
-    // The server has it, and the tab never hears of that.
+    // The server stores the message, but the tab receives no ack.
     server.faults.incoming = (frame) => (frame.type === "send" ? "mute" : "take");
     before.client.send("r1", "a");
     before.client.send("r1", "b");
@@ -83,14 +83,14 @@ describe("a tab", () => {
     server.faults.incoming = () => "take";
     const after = here.tab("tab-1");
     await until(() => expect(contents()).toEqual(["a", "b"]));
-    // The final form of the first came before this page began; it is not waited for.
+    // The first message was confirmed before this page loaded, so the client stops waiting for it.
     await until(async () => {
       expect(after.client.outbox.get()).toEqual([]);
       expect(await here.store.load("tab-1")).toEqual([]);
     });
   });
 
-  it("should still show after a reload what was refused", async () => {
+  it("should restore rejected messages after a reload", async () => {
     const here = browser();
     server.faults.incoming = (frame) => (frame.type === "send" ? { error: "bad_request" } : "take");
     const before = await here.tab("tab-1").online();
@@ -108,7 +108,7 @@ describe("a tab", () => {
     await until(() => expect(contents()).toEqual(["a"]));
   });
 
-  it("should take over what a closed tab could not send", async () => {
+  it("should adopt the unsent messages of a closed tab", async () => {
     const here = browser();
     server.faults.refuseUpgrade = () => true;
     const closing = here.tab("tab-1");
@@ -124,7 +124,7 @@ describe("a tab", () => {
     await until(async () => expect(await here.store.owners()).toEqual([]));
   });
 
-  it("should leave alone what another open tab is sending", async () => {
+  it("should not adopt the messages of an open tab", async () => {
     const here = browser();
     server.faults.refuseUpgrade = () => true;
     const [one, two] = [here.tab("tab-1"), here.tab("tab-2")];
@@ -135,7 +135,7 @@ describe("a tab", () => {
     expect(await here.store.owners()).toEqual(["tab-1"]);
   });
 
-  it("should not take a device that another open tab has", async () => {
+  it("should not claim the device id of another open tab", async () => {
     const here = browser();
     await here.tab("tab-1").online();
     const other = here.tab("tab-1");
@@ -145,7 +145,7 @@ describe("a tab", () => {
     expect(server.history).toHaveLength(1);
   });
 
-  it("should keep its device over reloads, and get a new one when it is duplicated", async () => {
+  it("should keep its device id across reloads, and get a new one when duplicated", async () => {
     const here = browser();
     const items = tabStorage();
     const first = await here.tab().online();
@@ -162,7 +162,7 @@ describe("a tab", () => {
     expect(devices).toContain(device);
   });
 
-  it("should send nothing before it is kept", async () => {
+  it("should persist a message before sending it", async () => {
     let keep = () => {};
     const here = browser((store) => {
       const put = store.put.bind(store);
@@ -185,7 +185,7 @@ describe("a tab", () => {
     await until(() => expect(contents()).toEqual(["a"]));
   });
 
-  it("should send all the same when its store fails or hangs", async () => {
+  it("should still send if the store fails or hangs", async () => {
     const failing = browser((store) =>
       Object.assign(store, { put: () => Promise.reject(new Error("disk full")) }),
     );
@@ -202,7 +202,7 @@ describe("a tab", () => {
     await until(() => expect(contents()).toEqual(["a", "b"]));
   });
 
-  it("should leave nothing behind when it is told to forget", async () => {
+  it("should delete all stored data on forget", async () => {
     const here = browser();
     server.faults.refuseUpgrade = () => true;
     const ann = here.tab("tab-1");

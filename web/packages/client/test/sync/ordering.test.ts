@@ -13,7 +13,7 @@ import { atEnd, FAST, until } from "../fake/harness.js";
 
 const ROOM = "18236051738700";
 
-/** A room on a server, one client that hears of it as a scenario says, and the page that shows it. */
+/** Simulates a room on the server, a client that receives a scenario's frames, and its timeline. */
 class Scenario implements TimelineSource {
   readonly userId = "me";
   readonly changes = new ChangeFeed();
@@ -27,7 +27,7 @@ class Scenario implements TimelineSource {
   readonly on = this.#events.on.bind(this.#events);
   readonly asked: number[] = [];
   shown: Message[] = [];
-  /** What the server has. */
+  /** The messages on the server. */
   stored: Message[] = [];
   #backups = 0;
   readonly #streams = new RoomStreams({
@@ -104,7 +104,7 @@ class Scenario implements TimelineSource {
 }
 
 it.each(examples<{ case: string; steps: Step[] }>("ordering.json"))(
-  "should show that $case",
+  "should pass the scenario: $case",
   async ({ steps }) => {
     const scene = new Scenario();
     const timeline = new Timeline(scene, ROOM, undefined);

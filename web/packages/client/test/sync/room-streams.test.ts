@@ -16,7 +16,7 @@ function post(count: number, roomId = "r1"): void {
   }
 }
 
-/** Messages that no live connection is told of. */
+/** Stores messages without publishing them. */
 function write(count: number, roomId = "r1"): void {
   for (let i = 0; i < count; i++) {
     const content = `${server.messages(roomId).length + 1}`;
@@ -30,7 +30,7 @@ const texts = (from: number, to: number) =>
     .map(String);
 
 describe("a room's messages", () => {
-  it("should begin after what exists", async () => {
+  it("should start after the newest message by default", async () => {
     write(5);
     const ann = await new TestClient(server, "ann").online();
     post(2);
@@ -38,14 +38,14 @@ describe("a room's messages", () => {
     expect(server.only.of("sync")).toEqual([]);
   });
 
-  it("should begin at the first one when asked to", async () => {
+  it("should start at the first message with startAt beginning", async () => {
     write(450);
     const ann = await new TestClient(server, "ann", { startAt: "beginning" }).online();
     await until(() => expect(ann.contents("r1")).toEqual(texts(1, 450)));
     expect(server.only.of("sync").map((sync) => sync["after_seq"])).toEqual([0, 200, 400]);
   });
 
-  it("should go on from kept cursors", async () => {
+  it("should resume from stored cursors", async () => {
     write(10);
     const cursors = new MemoryCursors([["r1", 7]]);
     const ann = await new TestClient(server, "ann", { cursors }).online();
@@ -53,7 +53,7 @@ describe("a room's messages", () => {
     expect([...(await cursors.load())]).toEqual([["r1", 10]]);
   });
 
-  it("should be resumed where they were left after a reconnect", async () => {
+  it("should resume after a reconnect", async () => {
     const ann = await new TestClient(server, "ann").online();
     post(3);
     await until(() => expect(ann.contents("r1")).toHaveLength(3));
@@ -65,7 +65,7 @@ describe("a room's messages", () => {
     await until(() => expect(ann.contents("r1")).toEqual(texts(1, 303)));
   });
 
-  it("should go on where a restored room ends", async () => {
+  it("should continue from the end of a room restored from backup", async () => {
     const cursors = new MemoryCursors();
     const ann = await new TestClient(server, "ann", { cursors }).online();
     const restored: RestoredRoom[] = [];
@@ -80,7 +80,7 @@ describe("a room's messages", () => {
     await until(() => expect(ann.contents("r1").at(-1)).toBe("new"));
   });
 
-  it("should be handed on once and in order when they come twice and mixed up", async () => {
+  it("should be delivered once and in order despite duplicates and reordering", async () => {
     const ann = await new TestClient(server, "ann").online();
     let n = 0;
     server.faults.outgoing = (frame) =>
@@ -89,7 +89,7 @@ describe("a room's messages", () => {
     await until(() => expect(ann.contents("r1")).toEqual(texts(1, 60)));
   });
 
-  it("should be fetched when some were lost", async () => {
+  it("should be synced after frames are lost", async () => {
     const ann = await new TestClient(server, "ann").online();
     server.faults.outgoing = (frame) =>
       frame.type === "message" && Number(frame["seq"]) % 2 === 1 ? "lose" : "pass";
@@ -98,7 +98,7 @@ describe("a room's messages", () => {
   });
 
   it.each([true, false])(
-    "should be fetched again after a lost page or busy (named: %s)",
+    "should be synced again after a lost page or busy (room id in error: %s)",
     async (isNamed) => {
       server.errorsIncludeRoom = isNamed;
       write(3);
@@ -116,7 +116,7 @@ describe("a room's messages", () => {
     },
   );
 
-  it("should be fetched for few rooms at a time", async () => {
+  it("should be synced for a limited number of rooms at a time", async () => {
     const rooms = upTo(30).map((i) => server.room(`many-${i}`, "ann"));
     for (const room of rooms) {
       write(1, room);
@@ -141,7 +141,7 @@ describe("a room's messages", () => {
     expect(most).toBeLessThanOrEqual(4);
   });
 
-  it("should leave out more than was asked for, and tell which", async () => {
+  it("should report a gap for messages beyond maxCatchUp", async () => {
     write(100);
     const cursors = new MemoryCursors([["r1", 10]]);
     const ann = new TestClient(server, "ann", { cursors, maxCatchUp: 20 });
@@ -151,7 +151,7 @@ describe("a room's messages", () => {
     expect(gaps).toEqual([{ roomId: "r1", fromSeq: 11, toSeq: 80 }]);
   });
 
-  it("should not leave a message pending whose place is among those left out", async () => {
+  it("should not leave a message pending if it falls in a gap", async () => {
     const ann = await new TestClient(server, "ann", { maxCatchUp: 5 }).online();
     server.faults.outgoing = (frame) => (frame.type === "message" ? "lose" : "pass");
     await ann.client.acked(ann.client.send("r1", "mine").clientId);
@@ -162,7 +162,7 @@ describe("a room's messages", () => {
     expect(ann.client.outbox.get()).toEqual([]);
   });
 
-  it("should not wait for ever at a hole that the server says there is", async () => {
+  it("should skip a permanent gap in the server's history", async () => {
     write(6);
     server.messages("r1").splice(2, 2);
     const ann = new TestClient(server, "ann", { startAt: "beginning" });
@@ -180,7 +180,7 @@ describe("rooms", () => {
     return received;
   }
 
-  it("should be heard from when the user is added, and from then on", async () => {
+  it("should deliver messages from the time the user is added", async () => {
     const ann = await new TestClient(server, "ann").online();
     const received = changes(ann);
     server.room("r2", "ann", "bob");
@@ -192,7 +192,7 @@ describe("rooms", () => {
     expect(received).toMatchObject([{ roomId: "r2", change: "added", roomType: "group" }]);
   });
 
-  it("should be told of when they were lost while nothing was heard", async () => {
+  it("should be reported as removed if the user left while offline", async () => {
     server.room("r2", "ann");
     const ann = await new TestClient(server, "ann").online();
     const received = changes(ann);
@@ -201,7 +201,7 @@ describe("rooms", () => {
     await until(() => expect(received).toEqual([{ roomId: "r2", change: "removed" }]));
   });
 
-  it("should be caught up with beyond those that a welcome lists", async () => {
+  it("should be synced even if a truncated welcome omits them", async () => {
     server.maxListed = 2;
     for (const i of upTo(6)) {
       server.room(`more-${i}`, "ann", "bob");
@@ -223,7 +223,7 @@ describe("rooms", () => {
   });
 
   it.each([true, false])(
-    "should be given up when they are not the user's any more (named: %s)",
+    "should be removed when the user loses access (room id in error: %s)",
     async (isNamed) => {
       server.errorsIncludeRoom = isNamed;
       const ann = await new TestClient(server, "ann").online();

@@ -29,21 +29,21 @@ async function open(testClient: TestClient): Promise<Timeline> {
   return timeline;
 }
 
-/** What was asked for to catch up with changes. */
+/** Returns the query strings of the requests for changes. */
 const reads = () =>
   server.queries.filter((url) => url.includes("/changes")).map((url) => url.replace(/^[^?]*/, ""));
 
 const at = (timeline: Timeline, seq: number) =>
   timeline.get().messages.find((message) => message.seq === seq);
 
-/** What a fresh read of the same messages gives. */
+/** Fetches the timeline's messages from the server again. */
 async function fresh(testClient: TestClient, timeline: Timeline): Promise<readonly Message[]> {
   const afterSeq = (timeline.get().messages[0]?.seq ?? 1) - 1;
   return (await testClient.client.api.messages(ROOM, { afterSeq, limit: 200 })).messages;
 }
 
-describe("messages of a timeline", () => {
-  it("should be as they are now", async () => {
+describe("message changes in a timeline", () => {
+  it("should apply edits and deletions", async () => {
     write(3);
     const timeline = await open(await new TestClient(server, "ann").online());
     const [first] = timeline.get().messages;
@@ -56,7 +56,7 @@ describe("messages of a timeline", () => {
     await until(() => expect(at(timeline, 2)?.messageType).toBe("deleted"));
   });
 
-  it("should have the buttons that their program gives them now", async () => {
+  it("should apply a bot's button updates", async () => {
     write(2);
     const timeline = await open(await new TestClient(server, "ann").online());
     const labels = () => at(timeline, 1)?.buttons?.map(({ label }) => label);
@@ -72,7 +72,7 @@ describe("messages of a timeline", () => {
     expect(labels()).toBeUndefined();
   });
 
-  it("should remember which reactions are one's own", async () => {
+  it("should preserve which reactions are the user's", async () => {
     write(1);
     const timeline = await open(await new TestClient(server, "ann").online());
     const mine = () => at(timeline, 1)?.reactions?.map((one) => [one.reaction, one.mine]);
@@ -88,7 +88,7 @@ describe("messages of a timeline", () => {
     );
   });
 
-  it("should ask for changes that were lost, from the oldest message on that is here", async () => {
+  it("should fetch lost changes, starting at the oldest loaded message", async () => {
     write(60);
     const ann = await new TestClient(server, "ann").online();
     const timeline = await open(ann);
@@ -102,7 +102,7 @@ describe("messages of a timeline", () => {
     expect(reads()).toEqual(["?after_rev=0&min_seq=11&limit=200"]);
   });
 
-  it("should have what was changed during an absence, and ask for nothing else", async () => {
+  it("should fetch changes made while offline, and make no other requests", async () => {
     write(3);
     const timeline = await open(await new TestClient(server, "ann").online());
     server.closeAll(1012);
@@ -118,7 +118,7 @@ describe("messages of a timeline", () => {
     expect(reads()).toHaveLength(1);
   });
 
-  it("should be read anew after a backup was restored", async () => {
+  it("should reload after a restore from backup", async () => {
     write(3);
     const timeline = await open(await new TestClient(server, "ann").online());
     server.change(ROOM, (room) => room.edit(1, "lost"));
@@ -133,9 +133,9 @@ describe("messages of a timeline", () => {
   });
 });
 
-describe("changes in several pages", () => {
-  // They would not say which reactions are one's own, of a message that the first page left out.
-  it("should not be mixed with those that come unasked", async () => {
+describe("paged changes", () => {
+  // Pushed changes lack the `mine` flags of a message that the first page omitted.
+  it("should not be interleaved with pushed changes", async () => {
     const feed = new ChangeFeed();
     const applied: string[] = [];
     const requested: (number | undefined)[] = [];
@@ -173,9 +173,9 @@ describe("changes in several pages", () => {
   });
 });
 
-describe("an old page and all changes", () => {
+describe("a loaded page with all changes applied", () => {
   it.each(Array.from({ length: 12 }, (_, seed) => seed))(
-    "should be what a fresh page is, whatever is lost, late or repeated (seed %i)",
+    "should equal a fresh page despite lost, late and duplicate frames (seed %i)",
     async (seed) => {
       const random = new Random(seed);
       write(120);
@@ -185,7 +185,7 @@ describe("an old page and all changes", () => {
         if (frame.type === "welcome" || random.chance(0.5)) {
           return "pass";
         }
-        // A message never comes after its changes.
+        // The server never sends a message after its changes.
         const late = frame.type === "message" ? "lose" : { delayMs: random.below(30) };
         return random.pick(["lose", "twice", late]);
       };
@@ -212,7 +212,7 @@ describe("an old page and all changes", () => {
         }
       }
       server.faults.outgoing = () => "pass";
-      // Somebody writes and changes something, some time: that tells what was lost last.
+      // A final message and change reveal any frames that were lost at the end.
       server.post(ROOM, "bob", "live");
       server.change(ROOM, (room) => room.react(1, "bob", "👀"));
 

@@ -98,7 +98,7 @@ it("should not let a long thread push its root out of the room's window", () => 
 });
 
 describe("a thread", () => {
-  it("should have its root and its newest replies, and go back page by page", async () => {
+  it("should load the root and the newest replies, and page backward", async () => {
     addReplies(130);
     const thread = await open();
     expect(thread.get().root).toMatchObject({ content: "root", replies: { count: 130 } });
@@ -111,7 +111,7 @@ describe("a thread", () => {
     expect(thread.get().hasBefore).toBe(false);
   });
 
-  it("should take live replies in, and show each as it is now", async () => {
+  it("should append live replies and apply their changes", async () => {
     addReplies(1);
     const thread = await open();
     server.post(ROOM, "bob", "reply 2", { thread_seq: 1 });
@@ -125,7 +125,7 @@ describe("a thread", () => {
     expect(thread.get().messages[0]?.reactions).toMatchObject([{ reaction: "👍", mine: true }]);
   });
 
-  it("should show what is sent into it, and the room what is in both", async () => {
+  it("should show outgoing replies, and show them in the room only with inRoom", async () => {
     const thread = await open();
     const timeline = ann.client.timeline(ROOM);
     atEnd(() => timeline.close());
@@ -140,7 +140,7 @@ describe("a thread", () => {
     await until(() => expect(timeline.get().messages.at(-1)).toMatchObject(options));
   });
 
-  it("should lack nothing after an absence", async () => {
+  it("should catch up after a reconnect", async () => {
     addReplies(1);
     const thread = await open();
     server.faults.refuseUpgrade = () => true;
@@ -155,7 +155,7 @@ describe("a thread", () => {
     await until(() => expect(thread.get().root?.replies?.count).toBe(4));
   });
 
-  it("should say when it cannot be had, and try again", async () => {
+  it("should report a failed load and retry", async () => {
     server.faults.http = (method) => (method === "GET" ? 500 : undefined);
     ann = await new TestClient(server, "ann").online();
     const thread = new Thread(ann.client, ROOM, 1);

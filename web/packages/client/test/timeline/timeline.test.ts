@@ -30,7 +30,7 @@ const ready = (timeline: Timeline) =>
   until(() => expect(timeline.get().status).toBe("ready")).then(() => timeline);
 
 describe("a timeline", () => {
-  it("should begin with the newest page and go back page by page", async () => {
+  it("should start with the newest page and page backward", async () => {
     write(220);
     const timeline = await open();
     expect(timeline.get().status).toBe("loading");
@@ -48,7 +48,7 @@ describe("a timeline", () => {
     expect(server.calls.filter((call) => call.endsWith("/messages"))).toHaveLength(3);
   });
 
-  it("should be the same object until something changes", async () => {
+  it("should return the same snapshot until something changes", async () => {
     write(3);
     const timeline = await ready(await open());
     const before = timeline.get();
@@ -63,7 +63,7 @@ describe("a timeline", () => {
     end();
   });
 
-  it("should take in what comes while the first page is loading", async () => {
+  it("should include messages that arrive while the first page is loading", async () => {
     write(10);
     const timeline = await open();
     server.post("r1", "bob", "during");
@@ -72,7 +72,7 @@ describe("a timeline", () => {
     await until(() => expect(seqs(timeline)).toEqual(range(1, 12)));
   });
 
-  it("should have no gap after an absence", async () => {
+  it("should have no gap after a reconnect", async () => {
     write(5);
     const timeline = await ready(await open());
     server.faults.refuseUpgrade = () => true;
@@ -84,7 +84,7 @@ describe("a timeline", () => {
     expect(timeline.get().status).toBe("ready");
   });
 
-  it("should show what a backup has brought back, and what is new", async () => {
+  it("should show restored and new messages after a restore from backup", async () => {
     write(130);
     const timeline = await ready(await open());
     server.restore("r1", 100);
@@ -96,7 +96,7 @@ describe("a timeline", () => {
     expect(seqs(timeline)).toEqual(range(52, 102));
   });
 
-  it("should have no gap when it was opened without a connection", async () => {
+  it("should have no gap if opened while offline", async () => {
     write(5);
     server.faults.refuseUpgrade = () => true;
     ann = new TestClient(server, "ann");
@@ -108,7 +108,7 @@ describe("a timeline", () => {
     await until(() => expect(seqs(timeline)).toEqual(range(1, 8)));
   });
 
-  it("should begin anew when too much was missed", async () => {
+  it("should reload after a gap", async () => {
     write(5);
     ann = await new TestClient(server, "ann", { maxCatchUp: 10 }).online();
     const timeline = await ready(ann.client.timeline("r1"));
@@ -122,7 +122,7 @@ describe("a timeline", () => {
     expect(timeline.get().hasBefore).toBe(true);
   });
 
-  it("should show a message either as pending or in its place, never both or neither", async () => {
+  it("should show a message as either pending or confirmed, never both or neither", async () => {
     const timeline = await ready(await open());
     const seen = new Set<string>();
     timeline.subscribe(() => {
@@ -137,7 +137,7 @@ describe("a timeline", () => {
     expect([...seen]).toEqual(["1 queued", "1 sent", "1 acked", "1 "]);
   });
 
-  it("should fail, and come right by itself or when asked to", async () => {
+  it("should recover from a failed load automatically or on retry", async () => {
     write(3);
     server.faults.http = () => 503;
     const timeline = await open();
@@ -153,7 +153,7 @@ describe("a timeline", () => {
     expect(timeline.get().error).toBeUndefined();
   });
 
-  it("should let go of the oldest messages as new ones come at the end", async () => {
+  it("should evict the oldest messages as new ones arrive", async () => {
     write(2_000);
     const timeline = await ready(await open());
     while (timeline.get().hasBefore) {
@@ -170,7 +170,7 @@ describe("a timeline", () => {
     expect(seqs(timeline)).toEqual(range(401, 2_001));
   });
 
-  it("should move with its reader through a long room, and keep a bounded number", async () => {
+  it("should keep a bounded window that follows the reading position", async () => {
     write(6_000);
     const timeline = await ready(await open());
     const check = () => {
@@ -185,7 +185,7 @@ describe("a timeline", () => {
     expect(seqs(timeline)[0]).toBe(1);
     expect(timeline.get().hasAfter).toBe(true);
 
-    // What comes live, or was sent from here, is far away from here.
+    // Live and outgoing messages are outside the window.
     const { length } = timeline.get().messages;
     server.post("r1", "bob", "live");
     await until(() => expect(ann.messages).toHaveLength(1));
@@ -201,7 +201,7 @@ describe("a timeline", () => {
     check();
   });
 
-  it("should leave who reads at the top alone while new messages come", async () => {
+  it("should not move a reader at the top when new messages arrive", async () => {
     write(2_000);
     const timeline = await ready(await open());
     while (timeline.get().hasBefore) {
@@ -215,7 +215,7 @@ describe("a timeline", () => {
     expect(seqs(timeline)).toEqual(range(1, 1_601));
   });
 
-  it("should go back to the newest messages at once", async () => {
+  it("should jump to the newest messages", async () => {
     write(2_600);
     const timeline = await ready(await open());
     while (!timeline.get().hasAfter) {
@@ -232,7 +232,7 @@ describe("a timeline", () => {
     expect(calls).toHaveLength(count);
   });
 
-  it("should go to a message in the depth of a room at once", async () => {
+  it("should jump to an old message", async () => {
     write(3_000);
     const timeline = await ready(await open());
     await timeline.loadAround(1_000);
@@ -252,7 +252,7 @@ describe("a timeline", () => {
     expect(timeline.get().error).toBeUndefined();
   });
 
-  it("should begin where it is told to, with one page", async () => {
+  it("should start at a given message with one request", async () => {
     write(3_000);
     ann = await new TestClient(server, "ann").online();
     const far = await ready(ann.client.timeline("r1", 1_000));
@@ -274,7 +274,7 @@ describe("a timeline", () => {
     gone.close();
   });
 
-  it("should stay where it is read when a page after it cannot be had", async () => {
+  it("should keep its position if the next page fails to load", async () => {
     write(2_600);
     const timeline = await ready(await open());
     while (!timeline.get().hasAfter) {
@@ -291,7 +291,7 @@ describe("a timeline", () => {
     expect(seqs(timeline).length).toBeGreaterThan(before.length);
   });
 
-  it("should leave who reads further up alone when too much was missed", async () => {
+  it("should not move a reader who has scrolled up when a gap occurs", async () => {
     write(300);
     ann = await new TestClient(server, "ann", { maxCatchUp: 10 }).online();
     const timeline = await ready(ann.client.timeline("r1"));
@@ -306,7 +306,7 @@ describe("a timeline", () => {
     expect(seqs(timeline)).toEqual(range(251, 300));
   });
 
-  it("should hear nothing any more after it is closed", async () => {
+  it("should stop updating after close", async () => {
     const timeline = await ready(await open());
     timeline.close();
     server.post("r1", "bob", "new");

@@ -21,11 +21,11 @@ export interface AdminApi
     AdminInvitationMethods,
     AdminComplianceMethods {}
 
-/** The calls for an application's own backend that embeds chat, and for administrators. */
+/** The HTTP API for administrators, and for the backend of an application that embeds the chat. */
 export class AdminApi extends ApiBase {
-  /** Channels and groups, whoever is in them. */
+  /** Manages all channels and groups, regardless of membership. */
   readonly rooms: AdminRoomsApi;
-  /** Accounts of programs. */
+  /** Manages bot accounts. */
   readonly bots: AdminBotsApi;
 
   /** @internal */
@@ -35,7 +35,7 @@ export class AdminApi extends ApiBase {
     this.bots = new AdminBotsApi(http);
   }
 
-  /** How much room all files take. */
+  /** Returns the storage used by all files on the server. */
   files(options?: CallOptions): Promise<StoredFiles> {
     return this.http.get("/admin/files", options);
   }
@@ -44,7 +44,7 @@ export class AdminApi extends ApiBase {
     return this.http.get("/admin/settings", options);
   }
 
-  /** What is absent stays as it is; the answer is what holds then. */
+  /** Updates the given settings, leaves the others unchanged, and returns the result. */
   changeSettings(
     change: Partial<EditableSettings>,
     options?: CallOptions,
@@ -52,7 +52,10 @@ export class AdminApi extends ApiBase {
     return this.http.patch("/admin/settings", toWire(change), options);
   }
 
-  /** What administrators did, who came and who was refused; `limit` 1 to 200, default 50. */
+  /**
+   * Returns a page of the audit log: administrative actions, sign-ins and rejected attempts.
+   * `limit` is 1 to 200, default 50.
+   */
   audit(range: AuditRange = {}, options?: CallOptions): Promise<AuditPage> {
     const { userId, ...rest } = range;
     const path = withQuery("/admin/audit", { user_id: userId, ...rest });
@@ -60,14 +63,16 @@ export class AdminApi extends ApiBase {
   }
 
   /**
-   * Every process, and what the system did in the last quarter of an hour; with `after`, the
-   * `timestamp` of a sample, only what came since.
+   * Returns the state of every process and the samples of the last 15 minutes. With `after`, the
+   * `timestamp` of a sample, returns only newer samples.
    */
   metrics(after?: string, options?: CallOptions): Promise<Metrics> {
     return this.http.get(withQuery("/admin/metrics", { after }), options);
   }
 
-  /** The ids in the same order; up to 1,000 rooms and 100,000 members in all. */
+  /**
+   * Creates up to 1,000 rooms with 100,000 members in total. Returns their ids in the same order.
+   */
   async createRooms(rooms: readonly NewRoom[], options?: CallOptions): Promise<readonly string[]> {
     const response = await this.http.post<{ rooms: { roomId: string }[] }>(
       "/admin/rooms",
@@ -77,7 +82,7 @@ export class AdminApi extends ApiBase {
     return response.rooms.map((room) => room.roomId);
   }
 
-  /** Tells up to 1,000 live events, in this order, to everybody who watches; all or none. */
+  /** Publishes up to 1,000 live events in order to all watchers. The server accepts all or none. */
   sendEvents(events: readonly NewEvent[], options?: CallOptions): Promise<void> {
     return this.http.post("/admin/events", { events: events.map(toWire) }, options);
   }

@@ -1,60 +1,65 @@
 import type { PageRange } from "../../http/types.js";
 
-/** What administrators choose for everybody on a server. */
+/** The server settings that administrators can change. */
 export interface EditableSettings {
-  /** What the server is called in invitations. */
+  /** The server name that invitations show. */
   readonly name: string;
-  /** Who may make an account; `closed` is nobody, not with an invitation either. */
+  /** The registration policy. `closed` disables registration, even with an invitation. */
   readonly registration: "open" | "invite" | "closed";
   readonly invites: "admins" | "members";
   readonly emoji: "admins" | "members";
-  /** For how many seconds a message can be edited; 0 is always. */
+  /** How long a message can be edited, in seconds; 0 means no limit. */
   readonly editWindowS: number;
   /** In bytes. */
   readonly maxFileSize: number;
-  /** For how many days messages are kept in rooms without a rule of their own; 0 is for good. */
+  /** The default message retention of rooms, in days; 0 means forever. */
   readonly retentionDays: number;
-  /** Who may give a room a rule of its own: administrators, or its owner too. */
+  /** Whether only administrators, or room owners too, can override the retention of a room. */
   readonly roomRetention: "admins" | "owners";
-  /** Where anybody may register: whose e-mail addresses they have to prove; empty for none. */
+  /**
+   * With open registration, the domains in which new users must verify an email address. If empty,
+   * no address is required.
+   */
   readonly emailDomains: readonly string[];
-  /** How many bytes of files the server keeps; 0 is any number. */
+  /** The storage quota of the server, in bytes; 0 means no limit. */
   readonly fileQuota: number;
-  /** How many of them each person may have sent. */
+  /** The storage quota of each user, in bytes. */
   readonly fileQuotaPerPerson: number;
 }
 
 export interface ServerSettings extends EditableSettings {
-  /** Those that only the server's file or environment changes, as the wire spells them. */
+  /** The wire names of the settings that are fixed by the configuration file or the environment. */
   readonly fixed?: readonly string[];
 }
 
-/** Something that an administrator did, or somebody who came or was refused. */
+/** An audit log entry: an administrative action, a sign-in or a rejected attempt. */
 export interface AuditEntry {
   readonly timestamp: string;
-  /** Who did it; null for nobody who was signed in. */
+  /** The acting user; null if the request was not authenticated. */
   readonly userId: string | null;
-  /** The API key that it was done with, or the command. */
+  /** The API key or the command that performed the action. */
   readonly application?: string;
-  /** Such as `settings_changed`; later servers may know more. */
+  /** For example `settings_changed`. Later servers may add actions. */
   readonly action: string;
-  /** The id of what it was done to, else a name; empty for the server. */
+  /**
+   * The id of the affected object, or its name if it has no id. Empty if the target is the server.
+   */
   readonly target: string;
   readonly address: string;
   readonly detail?: string;
 }
 
-/** What is wanted of the log; everything unless said. */
+/** Filters for the audit log. The default is all entries. */
 export interface AuditRange extends PageRange {
-  /** What this person did, and what was done to them. */
+  /** Selects entries in which this user is the actor or the target. */
   readonly userId?: string | undefined;
   readonly action?: string | undefined;
-  /** The first moment, and the first that is not wanted any more. */
+  /** The time range: `since` is inclusive and `until` is exclusive. */
   readonly since?: string | undefined;
   readonly until?: string | undefined;
 }
 
-/** The newest first; `nextCursor` is absent on the last page. */
+/** Newest first. `nextCursor` is absent on the last page. */
 export interface AuditPage {
   readonly entries: readonly AuditEntry[];
   readonly nextCursor?: string;
@@ -70,14 +75,14 @@ export interface Stats {
   readonly timestamp: string;
 }
 
-/** Every process of a server, and what all of them together did of late. */
+/** The state of each server process, and recent samples aggregated over all processes. */
 export interface Metrics {
-  /** The server's clock. */
+  /** The current time on the server. */
   readonly timestamp: string;
-  /** How long a sample is. */
+  /** The duration of one sample. */
   readonly intervalMs: number;
   readonly processes: readonly ProcessMetrics[];
-  /** Ascending; at most the last quarter of an hour. */
+  /** Oldest first; covers at most the last 15 minutes. */
   readonly samples: readonly MetricsSample[];
 }
 
@@ -87,65 +92,68 @@ export interface ProcessMetrics {
   readonly roles: readonly ("gateway" | "api" | "worker" | (string & {}))[];
   readonly version: string;
   readonly ready: boolean;
-  /** What does not answer it. */
+  /** The dependencies that do not respond to this process. */
   readonly failing: readonly string[];
   readonly startedAt: string;
   readonly seenAt: string;
   readonly connections: number;
-  /** Rooms with a connection here. */
+  /** The number of rooms that have a connection to this process. */
   readonly rooms: number;
   readonly outboxBytes: number;
-  /** Of the ingest log, that it reads. */
+  /** The number of ingest log partitions that this process consumes. */
   readonly partitions: number;
-  /** 0 to 1: its share of the whole machine. */
+  /** CPU usage as a fraction of the whole machine, 0 to 1. */
   readonly cpu: number;
   readonly heapUsedBytes: number;
   readonly heapMaxBytes: number;
-  /** Of the disk with the data; null where a process keeps none. Earlier servers do not tell these four. */
+  /**
+   * Free space on the data disk; null if the process stores no data. Older servers omit the disk
+   * fields, `certificateEndsAt` and `backupAt`.
+   */
   readonly diskFreeBytes?: number | null;
   readonly diskTotalBytes?: number | null;
-  /** Last moment of the certificate that the port shows; null without TLS. */
+  /** When the TLS certificate expires; null without TLS. */
   readonly certificateEndsAt?: string | null;
   /** When renewal of that certificate becomes overdue; absent without TLS. */
   readonly certificateOverdueAt?: string;
-  /** When the newest backup was made; null when none is known. */
+  /** When the newest backup was created; null if none is known. */
   readonly backupAt?: string | null;
-  /** When the oldest one was made that is still there. */
+  /** When the oldest remaining backup was created. */
   readonly oldestBackupAt?: string | null;
 }
 
-/** What happened in one interval, in all processes: counts, and levels at its end. */
+/** One interval, aggregated over all processes: counters for the interval and gauges at its end. */
 export interface MetricsSample {
   readonly timestamp: string;
   readonly intervalMs: number;
   readonly accepted: number;
   readonly stored: number;
   readonly duplicate: number;
-  /** Copies that were put into the outboxes of recipients. */
+  /** The number of message copies queued in recipients' outboxes. */
   readonly delivered: number;
   readonly parked: number;
   readonly slowCloses: number;
   readonly reconciled: number;
-  /** By code, as the server spells it. */
+  /** The number of rejections by error code. The keys are not converted to camelCase. */
   readonly refused: Readonly<Record<string, number>>;
   readonly connections: number;
   readonly outboxBytes: number;
-  /** Accepted, not yet durable. */
+  /** The number of messages that are accepted but not yet durable. */
   readonly windowDepth: number;
-  /** Durable, not yet stored. */
+  /** The number of messages that are durable but not yet stored. */
   readonly queueDepth: number;
   readonly queueOldestMs: number;
   readonly ingestToAck: LatencyPercentiles | null;
   readonly ackToCommit: LatencyPercentiles | null;
   readonly commitToDelivery: LatencyPercentiles | null;
   readonly commit: LatencyPercentiles | null;
-  /** Messages in one transaction. */
+  /** The mean number of messages per transaction. */
   readonly batchMean: number;
-  /** Messages in one frame of the ingest log. */
+  /** The mean number of messages per ingest log frame. */
   readonly frameMean: number;
 }
 
-/** How long one step took; null where nothing was measured. */
+/** The latency of one pipeline step. A sample has null instead if there were no measurements. */
 export interface LatencyPercentiles {
   readonly count: number;
   readonly p50Ms: number;

@@ -4,17 +4,17 @@ import type { UploadOptions } from "../../http/types.js";
 import { checkReadable } from "../../http/upload.js";
 import { Backoff } from "../../runtime/backoff.js";
 
-/** What a server of an earlier version says to the first request. */
+/** The responses to the creation request from an older server without resumable uploads. */
 const UNSUPPORTED_STATUSES = new Set([404, 405]);
 const BACKOFF_BASE_MS = 1_000;
 const MAX_BACKOFF_MS = 15_000;
-/** Attempts in a row that bring nothing; with the pauses between them, about a minute. */
+/** The maximum number of consecutive attempts without progress; about a minute with backoff. */
 const MAX_FAILURES = 7;
 
 /**
- * Sends a file over as many connections as it takes, with tus 1.0, and answers where it is: there it can
- * be asked for, and gone on with by somebody who knows the address. Undefined where the server knows no
- * such uploads.
+ * Uploads a file with the tus 1.0 protocol, resuming after connection failures. Returns the path of
+ * the upload, which can be used to query or resume it, or undefined if the server does not support
+ * resumable uploads.
  */
 export async function uploadResumably(
   http: HttpClient,
@@ -28,7 +28,7 @@ export async function uploadResumably(
   let uploadPath = options.upload;
   let offset = uploadPath === undefined ? 0 : undefined;
   let isRestarted = false;
-  let confirmedBytes = 0; // the most that the server has said to have
+  let confirmedBytes = 0; // The highest offset that the server has reported.
   while (true) {
     try {
       if (uploadPath === undefined) {
@@ -46,14 +46,14 @@ export async function uploadResumably(
         }
         offset = parseOffset(state);
         if (offset > confirmedBytes) {
-          // What was only sent may have been refused.
+          // Only confirmed bytes count as progress: the server may have rejected the bytes sent.
           confirmedBytes = offset;
           backoff.reset();
         }
         onProgress?.(offset);
       }
       const from = offset;
-      offset = undefined; // until there is an answer
+      offset = undefined; // Unknown until the server responds.
       const headers = {
         "Content-Type": "application/offset+octet-stream",
         "Upload-Offset": String(from),
@@ -68,7 +68,7 @@ export async function uploadResumably(
       offset = parseOffset(response);
     } catch (error) {
       if (!isRestarted && uploadPath !== undefined && isNotFound(error)) {
-        // It waited for too long. From the beginning, once: perhaps it is the room that is gone.
+        // The upload expired. Restart only once, because the 404 may mean that the room is gone.
         [isRestarted, uploadPath, offset] = [true, undefined, 0];
         continue;
       }
@@ -97,7 +97,7 @@ async function createUpload(
   };
   try {
     const location = (await http.tus("POST", path, headers, undefined, { signal })).get("Location");
-    // Where it lies below the API, which a proxy may show elsewhere.
+    // Use only the path below the API root, because a reverse proxy may add a prefix.
     const [, uploadPath] = location?.match(/(\/rooms\/\d+\/uploads\/\d+)$/) ?? [];
     if (uploadPath === undefined) {
       throw new NetworkError("unexpected response");
@@ -127,7 +127,7 @@ function isNotFound(error: unknown): boolean {
   return error instanceof ProblemError && error.status === 404;
 }
 
-/** Whether the next attempt may go better; 409: the server has more or less than was thought. */
+/** Returns whether a retry may succeed. 409 means that the server has a different offset. */
 function isRetryable(error: unknown): boolean {
   return (
     error instanceof NetworkError ||

@@ -1,31 +1,31 @@
-/** A file of a room. */
+/** A file that was uploaded to a room. */
 export interface Attachment {
   readonly fileId: string;
-  /** As people see it, never a path. */
+  /** The display name; never a path. */
   readonly name: string;
-  /** What its bytes are. */
+  /** The media type of the content. */
   readonly contentType: string;
   /** In bytes. */
   readonly size: number;
-  /** In pixels, as shown; of what can be looked at. */
+  /** The display size in pixels; only for visual media. */
   readonly width?: number;
   readonly height?: number;
   readonly durationMs?: number;
-  /** How wide the smaller pictures of it are. */
+  /** The widths of the available thumbnails. */
   readonly preview?: readonly number[];
 }
 
-/** How much room files take. */
+/** Storage usage. */
 export interface StoredFiles {
   readonly filesCount: number;
   readonly filesBytes: number;
-  /** How many bytes there may be; absent for any number. */
+  /** The quota in bytes; absent if there is no limit. */
   readonly quota?: number;
 }
 
-/** A file in the list of its room. */
+/** An entry in a room's file list. */
 export interface SentFile extends Attachment {
-  /** The message that has it. */
+  /** The message that the file is attached to. */
   readonly seq: number;
   readonly userId: string;
   readonly timestamp: string;
@@ -38,9 +38,9 @@ export interface FilePage {
 
 export interface FileLink {
   readonly fileId: string;
-  /** A path on the server, or complete. */
+  /** A path on the server or an absolute URL. */
   readonly url: string;
-  /** Of the smallest preview. */
+  /** The URL of the smallest thumbnail. */
   readonly previewUrl?: string;
   readonly expiresAt: string;
 }

@@ -6,17 +6,17 @@ import type { LegalHold } from "./types.js";
 
 /** The `AdminApi` methods for legal holds and data archives. */
 export abstract class AdminComplianceMethods extends ApiBase {
-  /** All that the server has of a person; the audit log says it. */
+  /** Downloads an archive of all data of a user. The download is recorded in the audit log. */
   archive(userId: string, options?: CallOptions): Promise<Blob> {
     return this.http.download(`${adminUserPath(userId)}/archive`, options);
   }
 
-  /** The legal holds that stand, the newest first. */
+  /** Returns the active legal holds, newest first. */
   holds(options?: CallOptions): Promise<readonly LegalHold[]> {
     return this.http.list("/admin/holds", "holds", options);
   }
 
-  /** Keeps what a room has, or what a person writes, whatever becomes of it for others. */
+  /** Creates a legal hold. It preserves a room's or a user's messages even if they are deleted. */
   hold(
     subject: ({ readonly roomId: string } | { readonly userId: string }) & {
       readonly reason: string;
@@ -30,7 +30,10 @@ export abstract class AdminComplianceMethods extends ApiBase {
     return this.http.delete(holdPath(holdId), options);
   }
 
-  /** What is under a hold, also what nobody else sees any more; the audit log says it. */
+  /**
+   * Downloads the data under a hold, including data that users can no longer see. The download is
+   * recorded in the audit log.
+   */
   archiveOfHold(holdId: string, options?: CallOptions): Promise<Blob> {
     return this.http.download(`${holdPath(holdId)}/archive`, options);
   }

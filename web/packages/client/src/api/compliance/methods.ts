@@ -6,19 +6,19 @@ import type { Retention } from "./types.js";
 
 /** The `KodamaApi` methods for retention and data archives. */
 export abstract class ComplianceMethods extends ApiBase {
-  /** All that the server has of the caller: a ZIP with JSON and the picture. */
+  /** Downloads all data of the caller as a ZIP archive of JSON files and the avatar. */
   archive(options?: CallOptions): Promise<Blob> {
     return this.http.download("/users/me/archive", options);
   }
 
-  /** How long a room keeps its messages. */
+  /** Returns the message retention of a room. */
   retention(roomId: string, options?: CallOptions): Promise<Retention> {
     return this.http.get(`${roomPath(roomId)}/retention`, options);
   }
 
   /**
-   * Gives a room a rule of its own, 0 for good; undefined: the server's holds again. For
-   * administrators, and the room's owner where they let owners.
+   * Sets the message retention of a room. 0 means forever, and undefined restores the server
+   * default. Requires an administrator, or the room owner if the server settings allow it.
    */
   setRetention(
     roomId: string,

@@ -1,21 +1,21 @@
-/** A legal hold, of a room or of what a person writes. */
+/** A legal hold on a room or on a user's messages. */
 export interface LegalHold {
   readonly holdId: string;
   readonly roomId?: string;
   readonly userId?: string;
-  /** What the room or the person was called when it began. */
+  /** The name of the room or user when the hold was created. */
   readonly name: string;
   readonly reason: string;
   readonly createdAt: string;
 }
 
-/** How long a room keeps its messages, in days; 0 is for good. */
+/** The message retention of a room, in days; 0 means forever. */
 export interface Retention {
   readonly retentionDays: number;
-  /** What holds for rooms without a rule of their own. */
+  /** The server default. */
   readonly serverRetentionDays: number;
-  /** Whether the room has one. */
+  /** Whether the room overrides the server default. */
   readonly own: boolean;
-  /** Whether the caller may choose. */
+  /** Whether the caller may change the retention. */
   readonly mayChange: boolean;
 }

@@ -3,16 +3,16 @@ import { ApiBase } from "../api-base.js";
 import type { CustomEmoji, EmojiList } from "./types.js";
 
 /**
- * The server's own emoji. Its settings say whether members may add some; they change what they added
- * themselves, administrators everything.
+ * Manages custom emoji. The server settings determine whether members can add emoji. Members can
+ * change only the emoji they added; administrators can change all.
  */
 export class EmojiApi extends ApiBase {
-  /** By name. */
+  /** Returns the custom emoji, sorted by name. */
   list(options?: CallOptions): Promise<EmojiList> {
     return this.http.get("/emoji", options);
   }
 
-  /** Adds one, or gives it another picture: a PNG, JPEG, WebP or GIF of at most 256 KiB. */
+  /** Adds an emoji or replaces its image: a PNG, JPEG, WebP or GIF of at most 256 KiB. */
   put(name: string, image: Blob, options?: CallOptions): Promise<CustomEmoji> {
     return this.http.put(emojiPath(name), image, options);
   }

@@ -1,16 +1,15 @@
-/** An emoji of the server's own. */
 export interface CustomEmoji {
-  /** What stands between colons, in messages and as a reaction. */
+  /** The shortcode, written between colons in messages and reactions. */
   readonly name: string;
-  /** Of its picture, on the server; it needs no token. */
+  /** The URL of the image on the server. It requires no token. */
   readonly url: string;
-  /** Who added it, and may be gone. */
+  /** The user who added the emoji. The account may have been removed. */
   readonly userId: string;
 }
 
 export interface EmojiList {
-  /** By name. */
+  /** Sorted by name. */
   readonly emoji: readonly CustomEmoji[];
-  /** There when the caller may add some. */
+  /** Present if the caller may add emoji. */
   readonly mayAdd?: true;
 }

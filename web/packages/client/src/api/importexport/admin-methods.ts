@@ -5,7 +5,7 @@ import type { Export, Import } from "./types.js";
 
 /** The `AdminApi` methods for imports and exports. */
 export abstract class AdminImportExportMethods extends ApiBase {
-  /** Brings what people wrote in another chat; `import` says how far it is. */
+  /** Starts an import of another chat service's export file. Poll `import` for the progress. */
   beginImport(
     file: Blob,
     options: UploadOptions & { readonly dryRun?: boolean } = {},
@@ -20,7 +20,7 @@ export abstract class AdminImportExportMethods extends ApiBase {
     return this.http.get(path, options);
   }
 
-  /** Has all rooms written, private ones too; `url` is where a browser fetches them, once. */
+  /** Starts an export of all rooms, including private ones. `url` is a single-use download link. */
   beginExport(
     format: "html" | "mattermost" | "kodama",
     options?: CallOptions,

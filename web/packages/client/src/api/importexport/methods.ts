@@ -5,7 +5,7 @@ import { roomPath } from "../paths.js";
 
 /** The `KodamaApi` methods for exports. */
 export abstract class ImportExportMethods extends ApiBase {
-  /** All messages and files of a room as a ZIP. */
+  /** Downloads all messages and files of a room as a ZIP archive. */
   exportRoom(
     roomId: string,
     format: "html" | "mattermost" | "kodama",

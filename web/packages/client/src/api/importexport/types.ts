@@ -1,27 +1,27 @@
-/** How far it is to bring what people wrote in another chat. */
+/** The status of an import. */
 export interface Import {
   readonly importId: string;
   readonly state: "running" | "done" | "failed";
-  /** How far it is, or why it failed. */
+  /** A description of the progress, or the failure reason. */
   readonly told: string;
-  /** Empty until it is done. */
+  /** Empty until the import is done. */
   readonly report: {
-    /** What was read is all the others together. */
+    /** In each entry, `read` is the sum of the other counts. */
     readonly counted?: Readonly<Record<string, ImportCounts>>;
-    /** The first that were left out or failed, with their place and why. */
+    /** Notes to review, then the first skipped or failed records with position and reason. */
     readonly named?: readonly string[];
   };
 }
 
-/** How far it is to write all rooms. */
+/** The status of an export of all rooms. */
 export interface Export {
   readonly exportId: string;
   readonly state: "running" | "done" | "failed";
   readonly rooms: number;
-  /** 0 until somebody fetches it. */
+  /** The total number of rooms; 0 until the download starts. */
   readonly allRooms: number;
   readonly messages: number;
-  /** A path on the server, told when it is begun. */
+  /** The download path on the server. Returned only when the export is created. */
   readonly url?: string;
 }
 

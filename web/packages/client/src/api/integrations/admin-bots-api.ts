@@ -3,7 +3,7 @@ import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { Bot, BotChange, BotKeys, NewBot } from "./types.js";
 
-/** Accounts of programs, for administrators. */
+/** Manages bot accounts. For administrators. */
 export class AdminBotsApi extends ApiBase {
   list(options?: CallOptions): Promise<readonly Bot[]> {
     return this.http.list("/admin/bots", "bots", options);
@@ -13,7 +13,7 @@ export class AdminBotsApi extends ApiBase {
     return this.http.post("/admin/bots", toWire(bot), options);
   }
 
-  /** The answer has a `secret` where the bot had no address before. */
+  /** Updates a bot. The response has a `secret` if the bot had no URL before. */
   change(
     userId: string,
     change: BotChange,
@@ -22,12 +22,12 @@ export class AdminBotsApi extends ApiBase {
     return this.http.patch(botPath(userId), toWire(change), options);
   }
 
-  /** Gives a bot new keys; the old ones end at once. */
+  /** Rotates a bot's keys. The old keys are revoked immediately. */
   renew(userId: string, options?: CallOptions): Promise<BotKeys> {
     return this.http.post(`${botPath(userId)}/token`, undefined, options);
   }
 
-  /** Its messages stay. */
+  /** Removes a bot. Its messages remain. */
   remove(userId: string, options?: CallOptions): Promise<void> {
     return this.http.delete(botPath(userId), options);
   }

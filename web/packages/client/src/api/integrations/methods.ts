@@ -12,12 +12,12 @@ import type {
 
 /** The `KodamaApi` methods for incoming and outgoing webhooks. */
 export abstract class WebhookMethods extends ApiBase {
-  /** The room's outgoing webhooks without their URLs; for every member. */
+  /** Returns the room's outgoing webhooks without their URLs. Available to every member. */
   integrations(roomId: string, options?: CallOptions): Promise<Integrations> {
     return this.http.get(`${roomPath(roomId)}/integrations`, options);
   }
 
-  /** Programs that hear what is said in a room; for its owner and admins. */
+  /** Returns the room's outgoing webhooks. Requires the room's owner or an admin. */
   outgoingWebhooks(roomId: string, options?: CallOptions): Promise<readonly OutgoingWebhook[]> {
     const path = `${roomPath(roomId)}/listeners`;
     return this.http.list(path, "listeners", options);
@@ -42,7 +42,7 @@ export abstract class WebhookMethods extends ApiBase {
     return this.http.delete(path, options);
   }
 
-  /** What a program did not hear within a day. */
+  /** Returns the events that could not be delivered to an outgoing webhook within a day. */
   failedDeliveries(
     roomId: string,
     listenerId: string,
@@ -52,19 +52,22 @@ export abstract class WebhookMethods extends ApiBase {
     return this.http.list(path, "untold", options);
   }
 
-  /** Tells a program once more what it did not hear within a day. */
+  /** Retries the failed deliveries of an outgoing webhook. */
   retryFailedDeliveries(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
     const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/untold`;
     return this.http.post(path, undefined, options);
   }
 
-  /** Addresses at which programs write into a room; for its owner and admins. */
+  /** Returns the room's incoming webhooks. Requires the room's owner or an admin. */
   webhooks(roomId: string, options?: CallOptions): Promise<readonly IncomingWebhook[]> {
     const path = `${roomPath(roomId)}/webhooks`;
     return this.http.list(path, "webhooks", options);
   }
 
-  /** Whatever writes to Slack can write to its address. With a `url`, which is called for them, it may give buttons. */
+  /**
+   * Creates a Slack-compatible incoming webhook. With `url`, its messages can have buttons, and the
+   * server reports button presses to that URL.
+   */
   makeWebhook(
     roomId: string,
     name: string,

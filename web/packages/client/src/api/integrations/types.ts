@@ -1,4 +1,4 @@
-/** What a program did not hear within a day; `rev` is 0 for a new message. */
+/** An event that could not be delivered within a day. `rev` is 0 for a new message. */
 export interface FailedDelivery {
   readonly seq: number;
   readonly rev: number;
@@ -7,7 +7,7 @@ export interface FailedDelivery {
   readonly again: boolean;
 }
 
-/** What every member of a room can see of an outgoing webhook. */
+/** An outgoing webhook, as every member of the room sees it. */
 export interface OutgoingWebhookSummary {
   readonly listenerId: string;
   /** The owner, who created the webhook or last confirmed it. */
@@ -34,62 +34,62 @@ export interface OutgoingWebhook extends OutgoingWebhookSummary {
   readonly untold: number;
 }
 
-/** A new one; the secret with which calls are signed is told this once. */
+/** A new outgoing webhook. The signing secret is returned only once. */
 export interface CreatedOutgoingWebhook extends OutgoingWebhook {
   readonly secret: string;
 }
 
-/** An address at which a program writes into a room. */
+/** A URL at which an integration posts messages to a room. */
 export interface IncomingWebhook {
   readonly webhookId: string;
   readonly name: string;
-  /** Where it is told of buttons of its messages that people press. */
+  /** The callback URL to which the server reports button presses. */
   readonly calls?: string;
-  /** Who made it. */
+  /** The user who created the webhook. */
   readonly userId: string;
   readonly createdAt: string;
-  /** To the hour; absent for never. */
+  /** The time of last use, accurate to an hour; absent if never used. */
   readonly usedAt?: string;
 }
 
-/** A new one; its address is told this once. */
+/** A new incoming webhook. The URL is returned only once. */
 export interface CreatedIncomingWebhook extends IncomingWebhook {
   readonly url: string;
-  /** With which those calls are signed. */
+  /** The secret that signs the requests to the callback URL. */
   readonly secret?: string;
 }
 
-/** What people can have a bot do: `/name` in a room. */
+/** A slash command of a bot, run as `/name` in a room. */
 export interface BotCommand {
   /** 1 to 32 letters and digits of any script, `_` and `-`. */
   readonly name: string;
-  /** What may stand behind the name. */
+  /** A usage hint for the arguments. */
   readonly hint?: string | undefined;
   readonly description?: string | undefined;
 }
 
 /** A command of a bot that is a member of the room. */
 export interface RoomCommand extends BotCommand {
-  /** The bot's. */
+  /** The bot's user id. */
   readonly userId: string;
 }
 
-/** What a program answered to who ran a command or pressed a button; nobody else is told. */
+/** A bot's response to a command or a button press. Only the calling user receives it. */
 export interface BotResponse {
   readonly text?: string;
 }
 
-/** An account of a program, as administrators see it. */
+/** A bot account, as administrators see it. */
 export interface Bot {
   readonly userId: string;
   readonly username: string;
   readonly displayName: string;
-  /** Where it is told of commands and buttons. */
+  /** The callback URL to which the server sends commands and button presses. */
   readonly url?: string;
   readonly rights: readonly BotPermission[];
   readonly commands: readonly BotCommand[];
   readonly createdAt: string;
-  /** Absent for never. */
+  /** The time of last use; absent if never used. */
   readonly usedAt?: string;
 }
 
@@ -99,17 +99,17 @@ export interface NewBot {
   readonly username: string;
   readonly displayName: string;
   readonly url?: string | undefined;
-  /** Both unless said. */
+  /** Default: both permissions. */
   readonly rights?: readonly BotPermission[] | undefined;
   readonly commands?: readonly BotCommand[] | undefined;
 }
 
-/** What is absent stays as it is; an empty `url` takes the address away. */
+/** Absent fields are unchanged. An empty `url` removes the callback URL. */
 export type BotChange = Partial<Omit<NewBot, "username">>;
 
-/** What a bot signs in with, and what calls to it are signed with; both are told this once. */
+/** A bot's API token and the secret that signs its callbacks. Both are returned only once. */
 export interface BotKeys {
   readonly token: string;
-  /** There when it has an address. */
+  /** Present if the bot has a callback URL. */
   readonly secret?: string;
 }

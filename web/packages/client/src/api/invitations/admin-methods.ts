@@ -5,7 +5,7 @@ import type { ListEncoding, UserListPreview } from "./types.js";
 
 /** The `AdminApi` methods for bulk invitations. */
 export abstract class AdminInvitationMethods extends ApiBase {
-  /** Reads a CSV of people, up to 1,000 and 1 MiB; nothing is changed. */
+  /** Parses a CSV user list of up to 1,000 users and 1 MiB. Changes nothing on the server. */
   previewPeople(
     list: Blob,
     options: CallOptions & { readonly encoding?: ListEncoding | undefined } = {},

@@ -5,12 +5,12 @@ import type { EmailInviteRequest, Invitation, Invite, InviteRequest, NewInvite }
 
 /** The `KodamaApi` methods for invitations. */
 export abstract class InvitationMethods extends ApiBase {
-  /** Makes an invitation; its code and link are told this once. */
+  /** Creates an invitation. Its code and link are returned only once. */
   invite(invite: InviteRequest = {}, options?: CallOptions): Promise<NewInvite> {
     return this.http.post("/invites", toWire(invite), options);
   }
 
-  /** The codes are in the letters alone. */
+  /** Sends invitations by email. The codes are only in the emails, not in the response. */
   async sendInvites(
     request: EmailInviteRequest,
     options?: CallOptions,
@@ -20,7 +20,9 @@ export abstract class InvitationMethods extends ApiBase {
     return (await this.http.post<{ invites: Invite[] }>(path, body, options)).invites;
   }
 
-  /** Those that are good, the newest first: the caller's own, for administrators everybody's. */
+  /**
+   * Returns the caller's valid invitations, newest first. Administrators get those of all users.
+   */
   invites(options?: CallOptions): Promise<readonly Invite[]> {
     return this.http.list("/invites", "invites", options);
   }
@@ -29,7 +31,7 @@ export abstract class InvitationMethods extends ApiBase {
     return this.http.delete(invitePath(inviteId), options);
   }
 
-  /** Needs no token. */
+  /** Looks up an invitation by its code. Requires no token. */
   invitation(code: string, options?: CallOptions): Promise<Invitation> {
     return this.http.get(invitePath(code), options);
   }

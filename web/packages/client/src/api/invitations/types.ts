@@ -1,61 +1,61 @@
-/** What an invitation is to be for. */
+/** The options of a new invitation. */
 export interface InviteRequest {
-  /** Rooms to which the caller may add members. */
+  /** The rooms that the invitee joins. The caller must be allowed to add members to them. */
   readonly roomIds?: readonly string[] | undefined;
-  /** In seconds, up to 30 days; default 7. */
+  /** The lifetime in seconds. At most 30 days; default 7 days. */
   readonly expiresIn?: number | undefined;
-  /** How many people it lets in, up to 10,000; without it any number. */
+  /** The maximum number of uses, up to 10,000. Default: unlimited. */
   readonly uses?: number | undefined;
 }
 
-/** An invitation, as its maker sees it. */
+/** An invitation, as its creator sees it. */
 export interface Invite {
   readonly inviteId: string;
-  /** Who invites. */
+  /** The user who created the invitation. */
   readonly userId: string;
   readonly createdAt: string;
   readonly expiresAt: string;
-  /** Absent for any number. */
+  /** Absent if the number of uses is unlimited. */
   readonly usesLeft?: number;
   readonly roomIds: readonly string[];
-  /** The address to which it went by e-mail. */
+  /** The email address that the invitation was sent to. */
   readonly sentTo?: string;
-  /** What the mail server said where it refused the letter. */
+  /** The mail server's response, if it rejected the email. */
   readonly undeliverable?: string;
 }
 
-/** Invitations that go by e-mail, each for one person. */
+/** A request to send one invitation to each email address. */
 export interface EmailInviteRequest {
   /** Up to 200 addresses. */
   readonly emails: readonly string[];
   readonly language?: "en" | "ja" | undefined;
   readonly roomIds?: readonly string[] | undefined;
-  /** In seconds, up to 30 days; default 7 days. */
+  /** The lifetime in seconds. At most 30 days; default 7 days. */
   readonly expiresIn?: number | undefined;
 }
 
-/** An invitation just made: what lets people in is told this once. */
+/** A new invitation. The code and the link are returned only once. */
 export interface NewInvite extends Invite {
   readonly code: string;
-  /** A page of the web chat that takes the code. */
+  /** A link to the web app that contains the code. */
   readonly url: string;
 }
 
-/** An invitation, as whoever has its code sees it. */
+/** An invitation, as the invitee sees it. */
 export interface Invitation {
-  /** The server's. */
+  /** The server name. */
   readonly name: string;
-  /** The server's name where somebody asked for an account. */
+  /** The inviter's name, or the server name if the user requested the account. */
   readonly invitedBy: string;
-  /** There when they did, and nobody invites. */
+  /** Present if the user requested the account, so that there is no inviter. */
   readonly asked?: true;
   readonly rooms: readonly { readonly roomId: string; readonly name: string | null }[];
   readonly expiresAt: string;
 }
 
-/** Who stands in a list, before anybody is invited. */
+/** The parsed entries of a user list, before any invitation is sent. */
 export interface UserListPreview {
-  /** Names that look wrong mean that it is another. */
+  /** The encoding used to read the file. Garbled names indicate that it is the wrong one. */
   readonly encoding: ListEncoding;
   readonly people: readonly UserListEntry[];
 }
@@ -63,11 +63,11 @@ export interface UserListPreview {
 export type ListEncoding = "utf_8" | "utf_16le" | "utf_16be" | "cp932" | "cp1252";
 
 export interface UserListEntry {
-  /** Of the file, from 1. */
+  /** The line number in the file, starting at 1. */
   readonly line: number;
   readonly name: string;
   readonly email?: string;
-  /** Why nobody is to be invited; absent for who is. */
+  /** Why the entry is skipped; absent if the user can be invited. */
   readonly leftOut?:
     | "duplicate"
     | "deactivated"

@@ -4,7 +4,7 @@ import type { CreatedMcpClient, McpClient } from "./types.js";
 
 /** The `KodamaApi` methods for MCP (Model Context Protocol) clients. */
 export abstract class McpMethods extends ApiBase {
-  /** Programs that ask in the caller's name. */
+  /** Returns the MCP clients that can act on the caller's behalf. */
   mcpClients(options?: CallOptions): Promise<readonly McpClient[]> {
     return this.http.list("/auth/assistants", "assistants", options);
   }

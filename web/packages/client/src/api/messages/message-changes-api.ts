@@ -5,20 +5,20 @@ import { messagePath, roomPath } from "../paths.js";
 import type { ChangePage, ChangeRange, Message, ReactorPage } from "./types.js";
 
 /**
- * What becomes of messages after they were sent. Every call answers after the change is stored, and
- * the same call again changes nothing.
+ * Edits, deletes, reacts to and pins messages. Every call is idempotent and resolves after the
+ * change is stored.
  */
 export class MessageChangesApi extends ApiBase {
-  /** One message as it is now. */
+  /** Returns the current state of a message. */
   message(roomId: string, seq: number, options?: CallOptions): Promise<Message> {
     return this.http.get(messagePath(roomId, seq), options);
   }
 
   /**
-   * Writes one's own message anew. With `rev`, the state that was edited, it rejects with the code
-   * `changed` when the message was changed since.
+   * Edits one of the caller's messages. If `rev` is given and the message has changed since that
+   * revision, rejects with the code `changed`.
    *
-   * @param content empty to leave nothing but the message's files
+   * @param content the new text, or an empty string to keep only the attachments
    */
   edit(
     roomId: string,
@@ -30,12 +30,12 @@ export class MessageChangesApi extends ApiBase {
     return this.http.patch(messagePath(roomId, seq), { content, rev }, options);
   }
 
-  /** For everybody. */
+  /** Deletes a message for all users. */
   delete(roomId: string, seq: number, options?: CallOptions): Promise<void> {
     return this.http.delete(messagePath(roomId, seq), options);
   }
 
-  /** Adds one's own reaction: an emoji or a word. */
+  /** Adds the caller's reaction: an emoji or a word. */
   react(roomId: string, seq: number, reaction: string, options?: CallOptions): Promise<void> {
     return this.http.put(reactionPath(roomId, seq, reaction), undefined, options);
   }
@@ -44,7 +44,9 @@ export class MessageChangesApi extends ApiBase {
     return this.http.delete(reactionPath(roomId, seq, reaction), options);
   }
 
-  /** Who reacted: the first of each reaction, or with `reaction` a page of one. */
+  /**
+   * Returns the first users of each reaction or, with `reaction`, a page of that reaction's users.
+   */
   reactions(
     roomId: string,
     seq: number,
@@ -63,15 +65,15 @@ export class MessageChangesApi extends ApiBase {
     return this.http.delete(`${messagePath(roomId, seq)}/pin`, options);
   }
 
-  /** Pinned last first. */
+  /** Returns the pinned messages, most recently pinned first. */
   pins(roomId: string, options?: CallOptions): Promise<readonly Message[]> {
     const path = `${roomPath(roomId)}/pins`;
     return this.http.list(path, "messages", options);
   }
 
   /**
-   * The present state of each message that was changed after a `rev`. Whoever holds messages as they
-   * were at that `rev` then has what a fresh read gives.
+   * Returns the current state of each message that changed after a `rev`. Applying the result to
+   * messages read at that `rev` gives the same state as a fresh read.
    */
   since(roomId: string, range: ChangeRange, options?: CallOptions): Promise<ChangePage> {
     const path = withQuery(`${roomPath(roomId)}/changes`, {

@@ -14,7 +14,7 @@ import type {
 
 /** The `KodamaApi` methods for messages, read markers and device cursors. */
 export abstract class MessageMethods extends ApiBase {
-  /** Without a live connection. `KodamaClient.send` repeats by itself; prefer it. */
+  /** Sends a message over HTTP. Prefer `KodamaClient.send`, which retries automatically. */
   sendMessage(roomId: string, message: NewMessage, options?: CallOptions): Promise<Accepted> {
     return this.http.post(`${roomPath(roomId)}/messages`, toWire(message), options);
   }
@@ -37,8 +37,8 @@ export abstract class MessageMethods extends ApiBase {
   }
 
   /**
-   * Moves the caller's read marker back to just before a message. Others go on seeing how far the
-   * caller had read.
+   * Moves the caller's read marker back to just before a message. Other users still see the
+   * previous read position.
    */
   markUnread(roomId: string, seq: number, options?: CallOptions): Promise<void> {
     return this.http.post(`${roomPath(roomId)}/unread`, { seq }, options);
@@ -56,7 +56,7 @@ export abstract class MessageMethods extends ApiBase {
     return this.http.post(`${roomPath(roomId)}/mentions/read`, which, options);
   }
 
-  /** Messages that name the caller, `@all` included, newest first, as they are now. */
+  /** Returns the current state of messages that mention the caller or `@all`, newest first. */
   mentions(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
     return this.http.get(withQuery("/mentions", { ...range }), options);
   }
@@ -66,7 +66,7 @@ export abstract class MessageMethods extends ApiBase {
     return this.http.list(path, "rooms", options);
   }
 
-  /** Acknowledges for a device, by room id. */
+  /** Stores a device's acknowledged `seq` for each room id. */
   putCursors(
     deviceId: string,
     cursors: Readonly<Record<string, number>>,

@@ -1,6 +1,6 @@
 import type { Placement } from "./types.js";
 
-/** What there is to say of where a message belongs. */
+/** Returns only the placement fields that are set. */
 export function placementOf({ quoteSeq, threadSeq, inRoom, quiet }: Placement): Placement {
   return {
     ...(quoteSeq !== undefined && { quoteSeq }),
@@ -10,7 +10,7 @@ export function placementOf({ quoteSeq, threadSeq, inRoom, quiet }: Placement): 
   };
 }
 
-/** Whether the room itself shows a message, and not only its thread. */
+/** Returns whether a message is shown in the room's timeline, and not only in its thread. */
 export function isInRoom({ threadSeq, inRoom }: Placement): boolean {
   return threadSeq === undefined || inRoom === true;
 }

@@ -4,9 +4,12 @@ import { ApiBase } from "../api-base.js";
 import { messagePath } from "../paths.js";
 import type { ThreadPage } from "./types.js";
 
-/** Threads that the caller began, answered or follows. Given a reply, a call means its thread. */
+/**
+ * The threads that the caller started, replied to or follows. If a call is given the `seq` of a
+ * reply, it applies to that reply's thread.
+ */
 export class ThreadsApi extends ApiBase {
-  /** Answered last first. */
+  /** Returns a page of threads, most recent reply first. */
   list(range: PageRange = {}, options?: CallOptions): Promise<ThreadPage> {
     return this.http.get(withQuery("/threads", { ...range }), options);
   }
@@ -16,7 +19,7 @@ export class ThreadsApi extends ApiBase {
     return this.http.post(`${messagePath(roomId, rootSeq)}/thread/read`, { seq }, options);
   }
 
-  /** Who answers follows by that. */
+  /** Follows a thread. Replying to a thread also follows it. */
   follow(roomId: string, rootSeq: number, options?: CallOptions): Promise<void> {
     return this.http.put(`${messagePath(roomId, rootSeq)}/follow`, undefined, options);
   }

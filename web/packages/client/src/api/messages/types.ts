@@ -1,64 +1,68 @@
 import type { Attachment } from "../attachments/types.js";
 
-/** Where a message belongs, besides its place in the room. What is absent has nothing to say. */
+/** The optional fields that relate a message to a quote or a thread, or make it silent. */
 export interface Placement {
-  /** The message of this room that it answers. */
+  /** The quoted message, in the same room. */
   readonly quoteSeq?: number | undefined;
-  /** The message that begins the thread in which it stands. */
+  /** The root message of the thread that this message belongs to. */
   readonly threadSeq?: number | undefined;
-  /** Whether the room shows this message of a thread too. */
+  /** Whether this thread reply is also shown in the room. */
   readonly inRoom?: boolean | undefined;
-  /** It is not unread, and rings no phone. */
+  /** Whether the message is silent: it does not count as unread and triggers no notification. */
   readonly quiet?: boolean | undefined;
 }
 
 export interface Message extends Placement {
   readonly roomId: string;
-  /** The place in its room: 1, 2, 3 … without gaps, the same for everyone. */
+  /** The sequence number in the room: 1, 2, 3 … without gaps, and the same for all users. */
   readonly seq: number;
   readonly messageId: string;
   /** The sender. */
   readonly userId: string;
-  /** The UUID its sender gave it; with `userId` it identifies the message in its room. */
+  /**
+   * The UUID chosen by the sender. Together with `userId`, it identifies the message in its room.
+   */
   readonly clientId: string;
   readonly content: string;
-  /** `text` unless the sender said otherwise; `deleted` when nothing is left of it. */
+  /** `text` unless the sender set another type; `deleted` for a deleted message. */
   readonly messageType: string;
   readonly timestamp: string;
-  /** Of its last change; absent when there was none. The state with the higher one holds. */
+  /**
+   * The revision of the last change; absent if the message never changed. The higher `rev` wins.
+   */
   readonly rev?: number;
   readonly editedAt?: string;
   readonly pinnedAt?: string;
-  /** In the order of their first use. */
+  /** Ordered by first use. */
   readonly reactions?: readonly Reaction[];
-  /** Who is named where in the text. */
+  /** The mentions in the text. */
   readonly mentions?: readonly Mention[];
-  /** On a message that begins a thread. */
+  /** The thread summary; only on the root message of a thread. */
   readonly replies?: Replies;
-  /** What it has besides its text. */
+  /** The attachments. */
   readonly files?: readonly Attachment[];
-  /** What people can press below it, at most 5. */
+  /** The buttons below the message; at most 5. */
   readonly buttons?: readonly MessageButton[];
 }
 
-/** Below the message of a program, which hears who presses it. */
+/** A button below a message of a bot or webhook. The server reports presses to that integration. */
 export interface MessageButton {
-  /** 1 to 64 characters, as the label. */
+  /** 1 to 64 characters, like `label`. */
   readonly id: string;
   readonly label: string;
   readonly style?: "primary" | "danger";
 }
 
 export interface Replies {
-  /** Without those that were deleted. */
+  /** Excludes deleted replies. */
   readonly count: number;
   readonly lastSeq: number;
   readonly lastAt: string;
-  /** The last three who answered, the last first. */
+  /** The last three users who replied, most recent first. */
   readonly userIds: readonly string[];
 }
 
-/** A name in a text, in Unicode code points: from the first to before the last. */
+/** The range of a mention in Unicode code points. `from` is inclusive and `to` is exclusive. */
 export interface Mention {
   readonly from: number;
   readonly to: number;
@@ -70,19 +74,19 @@ export interface Reaction {
   /** An emoji or a word. */
   readonly reaction: string;
   readonly count: number;
-  /** The last three, the last first. */
+  /** The last three users who reacted, most recent first. */
   readonly userIds: readonly string[];
-  /** Whether it is one's own; absent where it is not said. */
+  /** Whether the caller added this reaction; absent if the server did not specify it. */
   readonly mine?: boolean;
 }
 
-/** `nextCursor` goes on with the one reaction that was asked for. */
+/** The users who reacted. `nextCursor` continues the list of the requested reaction. */
 export interface ReactorPage {
   readonly reactions: readonly Omit<Reaction, "mine">[];
   readonly nextCursor?: string;
 }
 
-/** Ascending by `rev`; the caller then stands at `rev`. */
+/** Changed messages in ascending order of `rev`. After applying them, the caller is at `rev`. */
 export interface ChangePage {
   readonly messages: readonly Message[];
   readonly rev: number;
@@ -91,31 +95,33 @@ export interface ChangePage {
 
 export interface ChangeRange {
   readonly afterRev: number;
-  /** Leaves out older messages. */
+  /** Excludes messages with a lower `seq`. */
   readonly minSeq?: number | undefined;
   /** 1 to 200, default 50. */
   readonly limit?: number | undefined;
 }
 
-/** Ascending by `seq`; `hasMore` in the direction that was asked for. */
+/** Messages in ascending order of `seq`. `hasMore` refers to the requested direction. */
 export interface MessagePage {
   readonly messages: readonly Message[];
   readonly hasMore: boolean;
-  /** Up to which change of the room the messages are as they are now. */
+  /** The room revision up to which the messages are current. */
   readonly rev?: number;
-  /** Only with `aroundSeq`, as is `hasAfter`. */
+  /** `hasBefore` and `hasAfter` are present only with `aroundSeq`. */
   readonly hasBefore?: boolean;
   readonly hasAfter?: boolean;
 }
 
-/** A message that is as safe as an `ack` on a live connection makes it. */
+/** An accepted message, with the same durability guarantee as an `ack` on the WebSocket. */
 export interface Accepted {
   readonly clientId: string;
   readonly status: "accepted";
   readonly timestamp: string;
 }
 
-/** What a device has acknowledged in a room (`curMaxSeq`), and what exists. */
+/**
+ * The `seq` that a device has acknowledged in a room (`curMaxSeq`), and the room's newest `seq`.
+ */
 export interface DeviceCursor {
   readonly roomId: string;
   readonly curMaxSeq: number;
@@ -123,27 +129,27 @@ export interface DeviceCursor {
 }
 
 export interface NewMessage extends Placement {
-  /** A UUID; repeat the call with the same one until it succeeds: the message appears once. */
+  /** A UUID. Retry with the same id until the call succeeds; the message is stored only once. */
   readonly clientId: string;
-  /** 1 to 4000 Unicode code points; may be empty where there are files. */
+  /** 1 to 4,000 Unicode code points. May be empty if the message has attachments. */
   readonly content: string;
   /** Default `text`. */
   readonly messageType?: string | undefined;
-  /** Sent to the room before, for no other message; at most ten. */
+  /** At most 10 files that were uploaded to the room and are not attached to another message. */
   readonly fileIds?: readonly string[] | undefined;
-  /** At most 5; for bots alone. */
+  /** At most 5. Only bots can send buttons. */
   readonly buttons?: readonly MessageButton[] | undefined;
 }
 
-/** Which page of history: after a `seq`, before one, or (with neither) the newest. */
+/** Selects a page of history: after a `seq`, before a `seq`, or by default the newest page. */
 export interface HistoryRange {
   readonly afterSeq?: number | undefined;
   readonly beforeSeq?: number | undefined;
-  /** Messages around this one; stands alone. */
+  /** Selects the messages around this one. Cannot be combined with `afterSeq` or `beforeSeq`. */
   readonly aroundSeq?: number | undefined;
-  /** Only the replies in the thread that this message begins. */
+  /** Selects only the replies to this root message. */
   readonly threadSeq?: number | undefined;
-  /** Leaves out what only its thread shows. */
+  /** Excludes replies that are shown only in their thread. */
   readonly inRoom?: true | undefined;
   /** 1 to 200, default 50. */
   readonly limit?: number | undefined;
@@ -155,11 +161,11 @@ export interface MessageList {
   readonly nextCursor?: string;
 }
 
-/** A thread as its reader sees it in a list. */
+/** An entry in the caller's thread list. */
 export interface FollowedThread {
-  /** The message that begins it. */
+  /** The root message. */
   readonly message: Message;
-  /** Replies of others that the reader has not read. */
+  /** The number of unread replies from other users. */
   readonly unread: number;
   readonly readSeq: number;
 }

@@ -12,17 +12,20 @@ import type {
 
 /** The `KodamaApi` methods for push notifications. */
 export abstract class NotificationMethods extends ApiBase {
-  /** How this server can notify, and its key for browsers. */
+  /** Returns the push services that the server supports, and its VAPID public key. */
   pushOffer(options?: CallOptions): Promise<PushCapabilities> {
     return this.http.get("/push", options);
   }
 
-  /** Where the user is signed in or notified. */
+  /** Returns the devices on which the user is signed in or receives push notifications. */
   devices(options?: CallOptions): Promise<readonly Device[]> {
     return this.http.list("/devices", "devices", options);
   }
 
-  /** Has a device notified of what no device shows; until its sign-in ends. */
+  /**
+   * Subscribes a device to push notifications for messages that no device has displayed. The
+   * subscription lasts until the device's session ends.
+   */
   subscribeDevice(
     deviceId: string,
     subscription: PushRequest,
@@ -35,7 +38,7 @@ export abstract class NotificationMethods extends ApiBase {
     return this.http.delete(pushPath(deviceId), options);
   }
 
-  /** What the caller wants to be notified of, where a room says nothing else. */
+  /** Returns the caller's default notification settings, which each room can override. */
   notificationSettings(options?: CallOptions): Promise<NotificationSettings> {
     return this.http.get("/users/me/notifications", options);
   }

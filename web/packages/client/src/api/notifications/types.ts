@@ -1,4 +1,4 @@
-/** How a notification reaches a device. */
+/** A push notification service. */
 export type PushKind = "webpush" | "fcm" | "apns" | "webhook" | "log";
 
 export interface PushCapabilities {
@@ -7,19 +7,19 @@ export interface PushCapabilities {
   readonly vapidPublicKey: string;
 }
 
-/** `null` for what a device does not have: a sign-in of its own, notifications. */
+/** A user's device. `signedInAt` is null without a session, and `push` without a subscription. */
 export interface Device {
   readonly deviceId: string;
   readonly signedInAt: string | null;
   readonly push: PushKind | null;
 }
 
-/** Where to notify a device. */
+/** A push subscription for a device. */
 export interface PushRequest {
   readonly kind: PushKind;
   /**
-   * A browser's `PushSubscription.toJSON()`, or the token that another service has given. An Android app that shows
-   * notifications itself asks for `data`.
+   * A browser's `PushSubscription.toJSON()`, or the token from another push service. An Android app
+   * that displays notifications itself sets `payload` to `data`.
    */
   readonly subscription?:
     | PushSubscriptionJSON
@@ -28,12 +28,15 @@ export interface PushRequest {
   readonly language?: "en" | "ja" | undefined;
 }
 
-/** `mentions` is direct messages, and those that name the user as `@username`. */
+/** `mentions` covers direct messages and messages that mention the user as `@username`. */
 export type NotificationLevel = "all" | "mentions" | "none";
 
 export interface NotificationSettings {
   readonly level: NotificationLevel;
-  /** Times such as `22:30`, by the clock of the time zone; `days`, 1 for Monday, are quiet as a whole. */
+  /**
+   * `from` and `to` are local times in `timeZone`, such as `22:30`. `days` lists the weekdays that
+   * are quiet all day; 1 is Monday.
+   */
   readonly quietHours?:
     | {
         readonly from: string;
@@ -46,7 +49,7 @@ export interface NotificationSettings {
 }
 
 export interface RoomNotificationSettings {
-  /** `null` for what the user wants in general. */
+  /** `null` selects the user's default level. */
   readonly level?: NotificationLevel | null | undefined;
   readonly mutedUntil?: string | null | undefined;
 }

@@ -6,26 +6,26 @@ import type { User } from "../users/types.js";
 import type { AdminRoom, AdminRoomChange, AdminRoomPage, AdminRoomRange } from "./types.js";
 
 /**
- * Channels and groups for administrators of the server: who owns them and whether people write there,
- * not what is said. Direct rooms are not among them.
+ * Manages the ownership and archiving of channels and groups, for server administrators. It gives
+ * no access to messages, and excludes direct rooms.
  */
 export class AdminRoomsApi extends ApiBase {
-  /** By any part of their names; `limit` 1 to 200, default 50. */
+  /** Lists rooms, optionally by a substring of the name. `limit` is 1 to 200, default 50. */
   list(range: AdminRoomRange = {}, options?: CallOptions): Promise<AdminRoomPage> {
     return this.http.get(withQuery("/admin/rooms", { ...range }), options);
   }
 
-  /** Gives a room an owner, ends writing in it, or brings it back. */
+  /** Changes the owner of a room, archives it or unarchives it. */
   change(roomId: string, change: AdminRoomChange, options?: CallOptions): Promise<AdminRoom> {
     return this.http.patch(adminRoomPath(roomId), toWire(change), options);
   }
 
-  /** Deletes a room with all that it holds. */
+  /** Deletes a room and all its content. */
   delete(roomId: string, options?: CallOptions): Promise<void> {
     return this.http.delete(adminRoomPath(roomId), options);
   }
 
-  /** Who can be given a room, by any part of their names. */
+  /** Returns the users who can become the room's owner, optionally by a substring of the name. */
   successors(roomId: string, text?: string, options?: CallOptions): Promise<readonly User[]> {
     const path = withQuery(`${adminRoomPath(roomId)}/successors`, { query: text });
     return this.http.list(path, "users", options);

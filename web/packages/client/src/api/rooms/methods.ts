@@ -18,12 +18,14 @@ import type {
 
 /** The `KodamaApi` methods for rooms and their members. */
 export abstract class RoomMethods extends ApiBase {
-  /** The maker becomes a member without being named. A direct room that exists is returned. */
+  /**
+   * Creates a room with the caller as a member. Returns the existing direct room, if there is one.
+   */
   createRoom(room: NewRoom, options?: CallOptions): Promise<Room> {
     return this.http.post("/rooms", toWire(room), options);
   }
 
-  /** The caller's rooms, newest activity first; `limit` 1 to 500, default 100. */
+  /** Returns the caller's rooms, most recently active first. `limit` is 1 to 500, default 100. */
   rooms(range: RoomRange = {}, options?: CallOptions): Promise<RoomPage> {
     return this.http.get(withQuery("/rooms", { ...range }), options);
   }
@@ -32,7 +34,7 @@ export abstract class RoomMethods extends ApiBase {
     return this.http.get(roomPath(roomId), options);
   }
 
-  /** The owner alone archives a room or brings it back. */
+  /** Updates a room. Only the owner can archive or unarchive it. */
   updateRoom(
     roomId: string,
     change: {
@@ -49,7 +51,7 @@ export abstract class RoomMethods extends ApiBase {
     return this.http.delete(roomPath(roomId), options);
   }
 
-  /** Public channels with that anywhere in their name, best matches first; all without it. */
+  /** Returns the public channels whose name contains `text`, best match first, or all of them. */
   channels(text?: string, options?: CallOptions): Promise<readonly Channel[]> {
     const path = withQuery("/channels", { query: text });
     return this.http.list(path, "channels", options);
@@ -68,7 +70,7 @@ export abstract class RoomMethods extends ApiBase {
     return this.http.get(path, options);
   }
 
-  /** Who joined and left, and the room's names. */
+  /** Returns the room's join, leave and rename events. */
   events(roomId: string, range: EventRange = {}, options?: CallOptions): Promise<EventPage> {
     const path = withQuery(`${roomPath(roomId)}/events`, {
       from_seq: range.fromSeq,
@@ -78,7 +80,9 @@ export abstract class RoomMethods extends ApiBase {
     return this.http.get(path, options);
   }
 
-  /** Adds a member, or changes the role of one; who makes another one `owner` becomes an admin. */
+  /**
+   * Adds a member or changes a member's role. An owner who transfers ownership becomes an admin.
+   */
   putMember(
     roomId: string,
     userId: string,

@@ -3,12 +3,12 @@ import type { Message } from "../messages/types.js";
 import type { RoomNotificationSettings } from "../notifications/types.js";
 import type { User } from "../users/types.js";
 
-/** What a member may do in a room, from least to most. */
+/** A member's role in a room, from least to most privileged. */
 export type Role = "member" | "admin" | "owner";
 
 export type RoomType = "direct" | "group" | "channel";
 
-/** A room as its caller sees it. */
+/** A room, as the caller sees it. */
 export interface Room {
   readonly roomId: string;
   readonly roomType: RoomType;
@@ -17,27 +17,27 @@ export interface Room {
   readonly membersCount: number;
   /** The `seq` of the newest message; 0 when there is none. */
   readonly lastSeq: number;
-  /** The `rev` of the newest change of a message; 0 when there was none. */
+  /** The `rev` of the newest message change; 0 if there is none. */
   readonly lastRev?: number;
-  /** How far the caller has read. */
+  /** The caller's read marker. */
   readonly readSeq: number;
   readonly unread: number;
   /** The number of the caller's unread mentions, at most 100. Only for members, like the next three. */
   readonly unreadMentions?: number;
-  /** Those mentions, newest first. */
+  /** The unread mentions, newest first. */
   readonly mentions?: readonly UnreadMention[];
   /** The number of followed threads that have unread replies. */
   readonly unreadThreads?: number;
   readonly notificationSettings?: RoomNotificationSettings;
   readonly lastMessage?: Message;
-  /** Null when the caller is not a member (a channel that may be joined). */
+  /** Null if the caller is not a member, which is possible for a public channel. */
   readonly role: Role | null;
   readonly createdAt?: string;
-  /** There when nobody writes in it any more. */
+  /** Present if the room is archived and therefore read-only. */
   readonly archived?: true;
-  /** Members, in a channel its admins, unless it was set. */
+  /** Default: `admins` in a channel, otherwise `members`. */
   readonly eventsFrom?: EventsFrom;
-  /** The other one in a direct room. */
+  /** The other member of a direct room. */
   readonly peer?: User;
 }
 
@@ -59,7 +59,7 @@ export interface Channel {
   /** Whether the caller is a member. */
   readonly joined: boolean;
   readonly createdAt?: string;
-  /** There when nobody writes in it any more. */
+  /** Present if the channel is archived and therefore read-only. */
   readonly archived?: true;
 }
 
@@ -81,50 +81,53 @@ export interface MemberPage {
   readonly nextCursor?: string;
 }
 
-/** What happened in a room besides its messages; later versions may have other kinds. */
+/** A join, leave or rename in a room. Later servers may add kinds. */
 export interface RoomEvent {
-  /** Grows with each event of the room. */
+  /** Increases with each event of the room. */
   readonly number: number;
-  /** The room's newest message when it happened; 0 when there was none. */
+  /** The `seq` of the room's newest message at the time of the event; 0 if there was none. */
   readonly afterSeq: number;
   readonly kind: "joined" | "left" | "renamed";
-  /** Who joined, left or named the room. */
+  /** The user who joined, left or renamed the room. */
   readonly userId: string;
-  /** Who added or removed them; absent when they did it themselves. */
+  /** The user who added or removed `userId`; absent if the user joined or left voluntarily. */
   readonly byUserId?: string;
-  /** The room's name from then on. */
+  /** The new name of the room. */
   readonly name?: string;
   readonly timestamp: string;
 }
 
-/** The oldest first; `hasMore` when there are older ones among the wanted. */
+/** Oldest first. `hasMore` is true if the requested range has older events. */
 export interface EventPage {
   readonly events: readonly RoomEvent[];
   readonly hasMore: boolean;
 }
 
-/** What happened after these messages; 0 stands before the first, and without `toSeq` up to now. */
+/**
+ * Selects events by their `afterSeq`. 0 is before the first message. Without `toSeq`, the range
+ * extends to the present.
+ */
 export interface EventRange {
   readonly fromSeq?: number | undefined;
   readonly toSeq?: number | undefined;
-  /** 1 to 500, default 100; the newest. */
+  /** 1 to 500, default 100. The newest events of the range are returned. */
   readonly limit?: number | undefined;
 }
 
-/** A channel or group as administrators of the server see it. */
+/** A channel or group, as server administrators see it. */
 export interface AdminRoom {
   readonly roomId: string;
   readonly roomType: "group" | "channel";
-  /** Absent for a group that was given none. */
+  /** Absent for an unnamed group. */
   readonly name?: string;
   readonly membersCount: number;
-  /** Absent when nobody owns it. */
+  /** Absent if the room has no owner. */
   readonly owner?: User & { readonly deactivated?: true };
   readonly lastMessageAt?: string;
-  /** Absent when people write there. */
+  /** Absent unless the room is archived. */
   readonly archivedAt?: string;
   readonly createdAt: string;
-  /** As of a few seconds ago. */
+  /** The file statistics may be a few seconds old. */
   readonly filesCount: number;
   readonly filesBytes: number;
 }
@@ -135,35 +138,35 @@ export interface AdminRoomPage {
   readonly nextCursor?: string;
 }
 
-/** Which rooms are wanted; all unless said. `ownerless`: also where the owner is deactivated. */
+/** Filters for the room list; by default all rooms. `ownerless` includes deactivated owners. */
 export interface AdminRoomRange extends PageRange {
   readonly query?: string | undefined;
   readonly state?: "live" | "archived" | "ownerless" | undefined;
-  /** `largest`: those first whose files take most room; else the newest. */
+  /** `largest` sorts by storage usage, descending. Default: `newest`. */
   readonly sort?: "newest" | "largest" | undefined;
 }
 
-/** What is absent stays as it is. */
+/** Absent fields are unchanged. */
 export interface AdminRoomChange {
-  /** Somebody who is in the room, as long as anybody is. */
+  /** The new owner. Must be a member, unless the room has no members. */
   readonly ownerId?: string | undefined;
   readonly archived?: boolean | undefined;
 }
 
 export interface NewRoom {
   readonly roomType: RoomType;
-  /** A channel must have one, a group may, a direct room has none. */
+  /** Required for a channel, optional for a group, and not allowed for a direct room. */
   readonly name?: string | undefined;
-  /** The others; exactly one for a direct room. */
+  /** The members besides the caller; exactly one for a direct room. */
   readonly memberIds?: readonly string[] | undefined;
-  /** In a bulk creation: the application's own id, with which a repeated call makes nothing twice. */
+  /** For bulk creation: the application's id of the room, which makes the call idempotent. */
   readonly externalId?: string | undefined;
 }
 
 export interface RoomRange extends PageRange {
-  /** Only rooms with that anywhere in their name; direct ones, in the other one's names. */
+  /** Filters by a substring of the room name or, for direct rooms, of the other member's names. */
   readonly query?: string | undefined;
 }
 
-/** Who may send live events to a room; `backend`: only `AdminApi.sendEvents`. */
+/** The permitted senders of live events in a room. `backend` allows only `AdminApi.sendEvents`. */
 export type EventsFrom = "members" | "admins" | "backend";

@@ -5,7 +5,7 @@ import type { MessageList } from "../messages/types.js";
 
 /** The `KodamaApi` methods for saved messages. */
 export abstract class SavedMessageMethods extends ApiBase {
-  /** Keeps a message for later, seen by the caller alone. */
+  /** Adds a message to the caller's private list of saved messages. */
   saveMessage(messageId: string, options?: CallOptions): Promise<void> {
     return this.http.put(savedPath(messageId), undefined, options);
   }
@@ -14,7 +14,7 @@ export abstract class SavedMessageMethods extends ApiBase {
     return this.http.delete(savedPath(messageId), options);
   }
 
-  /** What the caller saved, saved last first, as it is now. */
+  /** Returns the current state of the caller's saved messages, most recently saved first. */
   savedMessages(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
     return this.http.get(withQuery("/saved", { ...range }), options);
   }

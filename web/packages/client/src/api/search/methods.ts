@@ -5,8 +5,9 @@ import type { SearchOptions, SearchResultPage } from "./types.js";
 /** The `KodamaApi` methods for message search. */
 export abstract class SearchMethods extends ApiBase {
   /**
-   * Messages of the caller's rooms by what they say: words, `"as it stands"`, `-without`, and filters such as
-   * `from:ann in:"spring party" after:2026-12-01 has:file`. `limit` 1 to 200, default 50.
+   * Searches the messages of the caller's rooms. The query supports words, `"exact phrases"`,
+   * `-exclusions`, and filters such as `from:ann in:"spring party" after:2026-12-01 has:file`.
+   * `limit` is 1 to 200, default 50.
    */
   search(text: string, options: SearchOptions = {}): Promise<SearchResultPage> {
     const { sort, timeZone, limit, cursor } = options;

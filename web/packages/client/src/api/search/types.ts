@@ -1,11 +1,11 @@
 import type { CallOptions, PageRange } from "../../http/types.js";
 import type { Message } from "../messages/types.js";
 
-/** A message that says what was looked for. */
+/** A message that matches a search query. */
 export interface SearchResult extends Message {
   /**
-   * Where its text says so, in Unicode code points: from the first to before the last, ascending, not
-   * overlapping. Absent where only the name of a file does.
+   * The matching ranges of the text in Unicode code points, ascending and not overlapping. `from`
+   * is inclusive and `to` is exclusive. Absent if only a file name matches.
    */
   readonly matches?: readonly (readonly [from: number, to: number])[];
 }
@@ -19,8 +19,8 @@ export interface SearchResultPage {
 }
 
 export interface SearchOptions extends CallOptions, PageRange {
-  /** What comes first; default `newest`. */
+  /** The sort order. Default: `newest`. */
   readonly sort?: "newest" | "best" | undefined;
-  /** In which days begin and end, such as `Asia/Tokyo`; default UTC. */
+  /** The time zone for date filters, such as `Asia/Tokyo`. Default: UTC. */
   readonly timeZone?: string | undefined;
 }

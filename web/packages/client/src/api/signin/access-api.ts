@@ -20,21 +20,27 @@ import type {
 } from "./types.js";
 
 /**
- * Ways into an account besides its password. A call that answers a `Grant` signs nobody in by
- * itself: give it to `Session.enter`.
+ * Single sign-on (OpenID Connect), passkeys and two-factor authentication.
+ *
+ * A method that returns a `Grant` does not start a session. Call it through `Session.enter`.
  */
 export class AccessApi extends ApiBase {
-  /** Companies' providers at which people can sign in. */
+  /** Returns the identity providers that are available for single sign-on. */
   providers(options?: CallOptions): Promise<readonly IdentityProvider[]> {
     return this.http.list("/auth/providers", "providers", options);
   }
 
-  /** The address of the provider's page, and a ticket for this browser to keep until it is back. */
+  /**
+   * Starts single sign-on. Returns the provider's authorization URL, and a ticket that the browser
+   * must store until the provider redirects back.
+   */
   leaveFor(providerId: string, options?: CallOptions): Promise<ProviderRedirect> {
     return this.http.post(providerPath(providerId), undefined, options);
   }
 
-  /** Finds out who somebody is there. */
+  /**
+   * Completes single sign-on with the callback parameters. Returns the user's external identity.
+   */
   returnFrom(
     providerId: string,
     response: ProviderCallback,
@@ -44,22 +50,22 @@ export class AccessApi extends ApiBase {
     return this.http.post(path, toWire(response), options);
   }
 
-  /** Signs in whose account it opens; 404 when there is none. */
+  /** Signs in to the account linked to an external identity. Rejects with 404 if there is none. */
   signIn(identity: string, deviceId?: string, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/identity", toWire({ identity, deviceId }), options);
   }
 
-  /** Makes an account that it opens. */
+  /** Creates an account that is linked to an external identity. */
   register(account: IdentityRegistration, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/identity/account", toWire(account), options);
   }
 
-  /** What opens the caller's account, the oldest first. */
+  /** Returns the external identities linked to the caller's account, oldest first. */
   identities(options?: CallOptions): Promise<readonly Identity[]> {
     return this.http.list("/auth/identities", "identities", options);
   }
 
-  /** Has it open the caller's account too. */
+  /** Links an external identity to the caller's account. */
   link(identity: string, proof: Proof, options?: CallOptions): Promise<void> {
     const body = { identity, ...proofBody(proof) };
     return this.http.post("/auth/identities", body, options);
@@ -70,7 +76,7 @@ export class AccessApi extends ApiBase {
     return this.http.delete(path, options);
   }
 
-  /** For a browser to sign in with a passkey; nobody is named. */
+  /** Returns the WebAuthn options for signing in with a passkey. No username is required. */
   passkeyOptions(options?: CallOptions): Promise<PasskeyOptions> {
     return this.http.post("/auth/passkeys/options", undefined, options);
   }
@@ -82,22 +88,22 @@ export class AccessApi extends ApiBase {
     return this.http.post("/auth/passkeys/sign-in", toWire(response), options);
   }
 
-  /** The caller's, the oldest first. */
+  /** Returns the caller's passkeys, oldest first. */
   passkeys(options?: CallOptions): Promise<readonly Passkey[]> {
     return this.http.list("/auth/passkeys", "passkeys", options);
   }
 
-  /** For a browser to make one. */
+  /** Returns the WebAuthn options for adding a passkey to the caller's account. */
   preparePasskey(proof: Proof, options?: CallOptions): Promise<PasskeyOptions> {
     return this.http.post("/auth/passkeys/new", proofBody(proof), options);
   }
 
-  /** For a browser to make one with which somebody signs up. */
+  /** Returns the WebAuthn options for creating the passkey of a new account. */
   preparePasskeyAccount(user: PasskeyUser, options?: CallOptions): Promise<PasskeyOptions> {
     return this.http.post("/auth/passkeys/account/new", toWire(user), options);
   }
 
-  /** Makes an account that it opens, without a password. */
+  /** Creates an account with a passkey and no password. */
   registerByPasskey(account: PasskeyRegistration, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/passkeys/account", toWire(account), options);
   }
@@ -112,8 +118,10 @@ export class AccessApi extends ApiBase {
   }
 
   /**
-   * Goes on after the password, by the `ticket` of the `ProblemError` with the code
-   * `second_step_required`, and a code of the authenticator app or for recovery.
+   * Completes a sign-in that requires two-factor authentication.
+   *
+   * @param ticket the `ticket` of the `ProblemError` with the code `second_step_required`
+   * @param code a code from the authenticator app, or a recovery code
    */
   signInByTwoFactor(ticket: string, code: string, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/second-step/sign-in", { ticket, code }, options);
@@ -123,12 +131,12 @@ export class AccessApi extends ApiBase {
     return this.http.get("/auth/second-step", options);
   }
 
-  /** Begins to set up an authenticator app. */
+  /** Starts the setup of an authenticator app. */
   prepareTwoFactor(password: string, options?: CallOptions): Promise<TwoFactorSetup> {
     return this.http.post("/auth/second-step", { password }, options);
   }
 
-  /** Asks for codes from now on; the answer is the recovery codes, told this once. */
+  /** Enables two-factor authentication. Returns the recovery codes, which are shown only once. */
   async enableTwoFactor(
     ticket: string,
     code: string,
@@ -169,7 +177,7 @@ export class AccessApi extends ApiBase {
   }
 }
 
-/** Who has no password shows a passkey; who has neither says so by an empty password. */
+/** Returns the request fields for reauthentication. The password is empty if a passkey is used. */
 export function proofBody(proof: Proof): object {
   return typeof proof === "string" ? { password: proof } : { password: "", ...toWire(proof) };
 }

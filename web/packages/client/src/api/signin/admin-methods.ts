@@ -13,7 +13,10 @@ import type {
 
 /** The `AdminApi` methods for other users' credentials, sessions and external identities. */
 export abstract class AdminSignInMethods extends ApiBase {
-  /** Up to 10,000; without `expiresIn` (in seconds) the server's own lifetime. */
+  /**
+   * Issues access tokens for up to 10,000 users. `expiresIn` is in seconds and defaults to the
+   * server's token lifetime.
+   */
   async createTokens(
     userIds: readonly string[],
     expiresIn?: number,
@@ -32,7 +35,7 @@ export abstract class AdminSignInMethods extends ApiBase {
     return response.tokens;
   }
 
-  /** A link with which somebody who forgot their password chooses another; good for a day. */
+  /** Creates a password reset link for a user. The link is valid for a day. */
   resetPassword(
     userId: string,
     options: CallOptions & { readonly language?: "en" | "ja" | undefined } = {},
@@ -42,19 +45,19 @@ export abstract class AdminSignInMethods extends ApiBase {
     return this.http.post(path, undefined, options);
   }
 
-  /** Asks somebody for the password alone again, who has lost their authenticator app. */
+  /** Disables two-factor authentication for a user, for example after a lost phone. */
   disableTwoFactor(userId: string, options?: CallOptions): Promise<void> {
     const path = `${adminUserPath(userId)}/second-step`;
     return this.http.delete(path, options);
   }
 
-  /** Where somebody is signed in, the sign-in used last first. */
+  /** Returns a user's sessions, most recently used first. */
   signIns(userId: string, options?: CallOptions): Promise<readonly UserSession[]> {
     const path = `${adminUserPath(userId)}/sign-ins`;
     return this.http.list(path, "signIns", options);
   }
 
-  /** A page of a user's sessions, tokens, links and webhooks, without their secrets. */
+  /** Returns a page of a user's sessions, tokens, links and webhooks, without their secrets. */
   credentials(userId: string, cursor?: string, options?: CallOptions): Promise<CredentialPage> {
     const path = `${adminUserPath(userId)}/credentials`;
     const search = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
@@ -73,13 +76,16 @@ export abstract class AdminSignInMethods extends ApiBase {
     return this.http.delete(path, options);
   }
 
-  /** Which accounts at companies' providers open somebody's account. */
+  /** Returns the external identities linked to a user's account. */
   identities(userId: string, options?: CallOptions): Promise<readonly Identity[]> {
     const path = identitiesPath(userId);
     return this.http.list(path, "identities", options);
   }
 
-  /** Has the first who comes from there open somebody's account; the answer is all of theirs. */
+  /**
+   * Links an external identity to a user's account in advance; the first matching single sign-on
+   * claims it. Returns all identities of the user.
+   */
   async expectIdentity(
     userId: string,
     expected: ExpectedIdentity,

@@ -15,12 +15,12 @@ import type {
 
 /** The `KodamaApi` methods for sign-in, registration and sessions. */
 export abstract class SignInMethods extends ApiBase {
-  /** What the server is called and who may come; needs no token. */
+  /** Returns the server name and registration policy. Requires no token. */
   server(options?: CallOptions): Promise<ServerInfo> {
     return this.http.get("/server", options);
   }
 
-  /** The first account of a server that nobody administers yet. */
+  /** Creates the first account, an administrator, on a server that has no administrator yet. */
   setUp(account: FirstAccount, options?: CallOptions): Promise<Grant> {
     return this.http.post("/server", toWire(account), options);
   }
@@ -33,25 +33,30 @@ export abstract class SignInMethods extends ApiBase {
     return this.http.post("/auth/login", toWire(credentials), options);
   }
 
-  /** Chooses a new password by a code from an administrator; all other sign-ins end. */
+  /**
+   * Sets a new password with a reset code from an administrator, and revokes all other sessions.
+   */
   resetPassword(reset: PasswordReset, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/reset", toWire(reset), options);
   }
 
   /**
-   * Has a link for a new password sent to whoever has this user name or address; it is not told whether
-   * somebody does.
+   * Requests a password reset email for a username or email address. The response does not reveal
+   * whether the account exists.
    */
   askForReset(name: string, language?: "en" | "ja", options?: CallOptions): Promise<void> {
     return this.http.post("/auth/forgotten", toWire({ name, language }), options);
   }
 
-  /** Has a link sent that opens an account, where `server` says that addresses do. */
+  /** Requests a registration link by email, if `server()` reports `emailDomains`. */
   askToJoin(email: string, language?: "en" | "ja", options?: CallOptions): Promise<void> {
     return this.http.post("/auth/register/letter", toWire({ email, language }), options);
   }
 
-  /** The old refresh token dies. `Session` does this safely for all tabs; prefer it. */
+  /**
+   * Exchanges a refresh token for new tokens, which invalidates it. Prefer `Session`, which
+   * coordinates this across tabs.
+   */
   refresh(refreshToken: string, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/refresh", { refresh_token: refreshToken }, options);
   }
@@ -60,7 +65,7 @@ export abstract class SignInMethods extends ApiBase {
     return this.http.post("/auth/logout", { refresh_token: refreshToken }, options);
   }
 
-  /** Where the caller is signed in, the sign-in used last first. */
+  /** Returns the caller's sessions, most recently used first. */
   signIns(options?: CallOptions): Promise<readonly UserSession[]> {
     return this.http.list("/auth/sign-ins", "signIns", options);
   }
@@ -70,12 +75,12 @@ export abstract class SignInMethods extends ApiBase {
     return this.http.delete(path, options);
   }
 
-  /** All but the one that these calls are made with. */
+  /** Revokes all of the caller's sessions except the current one. */
   endOtherSignIns(options?: CallOptions): Promise<void> {
     return this.http.delete("/auth/sign-ins", options);
   }
 
-  /** Ends all other sign-ins too. */
+  /** Changes the caller's password and revokes all other sessions. */
   changePassword(proof: Proof, newPassword: string, options?: CallOptions): Promise<void> {
     const body = { ...proofBody(proof), new_password: newPassword };
     return this.http.put("/auth/password", body, options);

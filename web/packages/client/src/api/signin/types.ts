@@ -1,23 +1,23 @@
 import type { ServerSettings } from "../admin/types.js";
 import type { User } from "../users/types.js";
 
-/** Lets somebody choose a new password, once. */
+/** A single-use password reset link. */
 export interface ResetLink {
   readonly code: string;
-  /** A page of the web chat that takes the code. */
+  /** A link to the web app that contains the code. */
   readonly url: string;
   readonly expiresAt: string;
-  /** An address to which another one was sent. */
+  /** The email address to which a separate link was sent. */
   readonly sentTo?: string;
 }
 
-/** Who signed in, and the tokens. */
+/** The result of a sign-in: the user and the tokens. */
 export interface Grant {
   readonly user: User;
   readonly accessToken: string;
-  /** Good for one use; using it again revokes every token that came of this sign-in. */
+  /** Single-use. Reusing it revokes every token of the session. */
   readonly refreshToken: string;
-  /** How long the access token is good, in seconds from the answer. */
+  /** The lifetime of the access token, in seconds from the response. */
   readonly expiresIn: number;
 }
 
@@ -26,13 +26,13 @@ export interface Credentials {
   /** 8 to 256 code points. */
   readonly password: string;
   /**
-   * Binds the tokens to this device; the live connection must then have the same. Leave it out in a
-   * browser, where every tab is a device of its own.
+   * Binds the tokens to a device. The WebSocket connection must then use the same id. Omit it in a
+   * browser, where each tab is a separate device.
    */
   readonly deviceId?: string | undefined;
 }
 
-/** A new password by a code from an administrator. */
+/** A new password, with the reset code from an administrator. */
 export interface PasswordReset {
   readonly code: string;
   readonly password: string;
@@ -41,50 +41,53 @@ export interface PasswordReset {
 
 export interface Registration extends Credentials {
   readonly displayName?: string | undefined;
-  /** The code of an invitation, which leads into its rooms. */
+  /** An invitation code. The new user joins the invitation's rooms. */
   readonly invite?: string | undefined;
 }
 
-/** Who administers a new server, and what they choose for it. */
+/** The first administrator of a new server, and the initial settings. */
 export interface FirstAccount extends Credentials {
   readonly displayName?: string | undefined;
-  /** What the team is called. */
+  /** The server name. */
   readonly name?: string | undefined;
   readonly registration?: ServerSettings["registration"] | undefined;
 }
 
-/** What everybody may know of a server before they have an account. */
+/** The server information that is available without authentication. */
 export interface ServerInfo extends Pick<ServerSettings, "name" | "registration" | "fixed"> {
-  /** Nobody administers it yet: whoever comes does. */
+  /** Whether the server has no administrator yet. The first account becomes one. */
   readonly first?: boolean;
-  /** Links go by e-mail, to who forgot their password for one. */
+  /** Whether the server can send email, such as password reset links. */
   readonly email?: boolean;
-  /** Whose addresses open an account, by `askToJoin`; absent when none is asked for. */
+  /** The email domains that can register with `askToJoin`; absent if no address is required. */
   readonly emailDomains?: readonly string[];
 }
 
-/** What a browser makes or uses a passkey by. */
+/** The WebAuthn options for creating or using a passkey. */
 export interface PasskeyOptions {
   /** JSON for `PublicKeyCredential.parseCreationOptionsFromJSON` or `…RequestOptionsFromJSON`. */
   readonly options: string;
   readonly ticket: string;
 }
 
-/** A passkey as the browser gave it. */
+/** The browser's WebAuthn response. */
 export interface PasskeyResponse {
   readonly ticket: string;
-  /** `JSON.stringify(credential.toJSON())` */
+  /** The result of `JSON.stringify(credential.toJSON())`. */
   readonly credential: string;
 }
 
-/** That the caller is who is signed in: their password, or a passkey where they have none; empty where they have neither. */
+/**
+ * Reauthenticates the caller: the password, a passkey response if the account has no password, or
+ * an empty string if it has neither.
+ */
 export type Proof = string | PasskeyResponse;
 
-/** Who wants an account that a passkey opens. */
+/** The user of a new account that signs in with a passkey. */
 export interface PasskeyUser {
   readonly username: string;
   readonly displayName?: string | undefined;
-  /** The code of an invitation. */
+  /** An invitation code. */
   readonly invite?: string | undefined;
 }
 
@@ -95,57 +98,57 @@ export interface PasskeyRegistration extends PasskeyResponse {
 
 export interface Passkey {
   readonly passkeyId: string;
-  /** What made it, as browsers say in `User-Agent`. */
+  /** The `User-Agent` of the client that created the passkey. */
   readonly client: string;
   readonly createdAt: string;
   readonly lastUsedAt?: string | undefined;
 }
 
-/** Whether a code is asked for after the password. */
+/** Whether an account has two-factor authentication enabled. */
 export interface TwoFactorStatus {
   readonly on: boolean;
-  /** How many recovery codes are left. */
+  /** The number of unused recovery codes. */
   readonly recoveryCodes: number;
-  /** Whether the caller has a password at all. */
+  /** Whether the account has a password. */
   readonly password: boolean;
 }
 
-/** What an authenticator app needs. */
+/** The data for setting up an authenticator app. */
 export interface TwoFactorSetup {
-  /** For people to type. */
+  /** The secret, for manual entry. */
   readonly secret: string;
-  /** For a QR code. */
+  /** The URL to encode as a QR code. */
   readonly url: string;
   readonly ticket: string;
 }
 
-/** A company's own sign-in. */
+/** An identity provider for single sign-on. */
 export interface IdentityProvider {
   readonly providerId: string;
-  /** What people know it by. */
+  /** The display name. */
   readonly name: string;
 }
 
 export interface ProviderRedirect {
   readonly url: string;
-  /** Good for ten minutes; whoever comes back without it is not let in. */
+  /** Valid for 10 minutes, and required to complete the sign-in. */
   readonly ticket: string;
 }
 
-/** What a browser brings back from a provider. */
+/** The parameters of the identity provider's redirect, plus the ticket. */
 export interface ProviderCallback {
   readonly ticket: string;
   readonly state: string;
   readonly code: string;
-  /** Called `iss` in the address. */
+  /** The `iss` query parameter. */
   readonly issuer?: string | undefined;
 }
 
-/** Who somebody is at a provider. */
+/** An external identity that the identity provider has verified. */
 export interface ConfirmedIdentity {
-  /** Says so to the server, for ten minutes. */
+  /** A token that proves the identity to the server. Valid for 10 minutes. */
   readonly identity: string;
-  /** Whether it opens an account; otherwise the names are suggestions for one, or empty. */
+  /** Whether the identity is linked to an account. If not, the names are suggestions or empty. */
   readonly known: boolean;
   readonly username: string;
   readonly displayName: string;
@@ -156,42 +159,45 @@ export interface IdentityRegistration {
   readonly username: string;
   readonly displayName?: string | undefined;
   readonly deviceId?: string | undefined;
-  /** The code of an invitation, which leads into its rooms. */
+  /** An invitation code. The new user joins the invitation's rooms. */
   readonly invite?: string | undefined;
 }
 
-/** An account at a provider that opens one here. */
+/** An external identity that is linked to an account. */
 export interface Identity {
   readonly identityId: string;
   readonly providerId: string;
   readonly provider: string;
-  /** What the person is called there. */
+  /** The user's name at the identity provider. */
   readonly label: string;
-  /** There when an administrator said so and nobody has come by it yet: `label` is what they are known by. */
+  /**
+   * Present if an administrator linked the identity in advance and it has not been used yet.
+   * `label` is then the expected email address or subject.
+   */
   readonly expected?: true;
   readonly createdAt: string;
   readonly lastUsedAt?: string | undefined;
 }
 
-/** Somebody at a provider, known by either of two things. */
+/** An external identity to link in advance, identified by email address or by subject. */
 export interface ExpectedIdentity {
   readonly providerId: string;
   readonly email?: string | undefined;
-  /** What the provider calls them for ever (`sub`). */
+  /** The provider's permanent user id (the `sub` claim). */
   readonly subject?: string | undefined;
 }
 
-/** A device, browser or program that somebody is signed in on. */
+/** A user's session on a device, browser or other client. */
 export interface UserSession {
   readonly signInId: string;
   readonly deviceId: string;
-  /** What it said it was, as browsers do in `User-Agent`; may be empty. */
+  /** The client's `User-Agent`; may be empty. */
   readonly client: string;
-  /** The network it came from; may be empty. */
+  /** The client's network; may be empty. */
   readonly address: string;
   readonly createdAt: string;
   readonly lastUsedAt: string;
-  /** Whether it is the one that asks. */
+  /** Whether this is the session that made the request. */
   readonly current: boolean;
 }
 

@@ -8,9 +8,10 @@ import type { UserAccount, UserAccountChange, UserAccountPage } from "./types.js
 /** The `AdminApi` methods for user management. */
 export abstract class AdminUserMethods extends ApiBase {
   /**
-   * Up to 10,000; the answer is in the same order, and one that exists is returned as it is. One that
-   * has the same `externalId`, an id of the application's own, gets the new display name. Set
-   * `rejectExisting` if your users choose their names: an existing username then fails the call.
+   * Creates up to 10,000 users and returns them in the same order. An existing user is returned
+   * unchanged, except that a user with the same `externalId`, the application's id, gets the new
+   * display name. Set `rejectExisting` if your users choose their names: an existing username then
+   * fails the call.
    */
   async createUsers(
     users: readonly {
@@ -29,7 +30,7 @@ export abstract class AdminUserMethods extends ApiBase {
     return response.users;
   }
 
-  /** Makes these users administrators; the answer is who does not exist. */
+  /** Makes these users administrators. Returns the usernames that do not exist. */
   async nameAdmins(
     usernames: readonly string[],
     options?: CallOptions,
@@ -42,7 +43,10 @@ export abstract class AdminUserMethods extends ApiBase {
     return response.unknown;
   }
 
-  /** People by any part of a name or address; `limit` 1 to 200, default 50. */
+  /**
+   * Lists users, optionally by a substring of a name or email address. `limit` is 1 to 200, default
+   * 50.
+   */
   people(
     range: PageRange & { readonly query?: string | undefined } = {},
     options?: CallOptions,
@@ -50,7 +54,7 @@ export abstract class AdminUserMethods extends ApiBase {
     return this.http.get(withQuery("/admin/users", { ...range }), options);
   }
 
-  /** Who is deactivated is signed out everywhere within a second. */
+  /** Updates a user. A deactivated user is signed out on all devices within a second. */
   changePerson(
     userId: string,
     change: UserAccountChange,
@@ -60,7 +64,10 @@ export abstract class AdminUserMethods extends ApiBase {
     return this.http.patch(path, toWire(change), options);
   }
 
-  /** Takes a person's data away; their messages stay, with or without their texts. */
+  /**
+   * Removes a user's personal data. The messages remain; `messages` selects whether their text
+   * does.
+   */
   removePerson(
     userId: string,
     messages: "keep" | "delete" = "keep",

@@ -10,19 +10,22 @@ export abstract class UserMethods extends ApiBase {
     return this.http.get("/users/me", options);
   }
 
-  /** Changes the caller's name and profile; everybody who is online hears of it. */
+  /** Updates the caller's name and profile. The server notifies all online users. */
   updateMe(change: ProfileChange, options?: CallOptions): Promise<Self> {
     const { status, workingHours } = change;
     const body = {
       ...toWire(change),
-      // On the wire an empty object takes away, and null leaves what is there.
+      // On the wire, an empty object clears the field and null leaves it unchanged.
       status: status === null ? {} : status,
       working_hours: workingHours === undefined ? undefined : toWire(workingHours ?? {}),
     };
     return this.http.patch("/users/me", body, options);
   }
 
-  /** A PNG, JPEG, WebP or GIF of at most 12 MiB; the server keeps a small square of its middle. */
+  /**
+   * Sets the caller's avatar from a PNG, JPEG, WebP or GIF of at most 12 MiB. The server stores a
+   * small square cropped from the center.
+   */
   setPicture(picture: Blob, options?: CallOptions): Promise<Self> {
     return this.http.put("/users/me/picture", picture, options);
   }
@@ -31,7 +34,9 @@ export abstract class UserMethods extends ApiBase {
     return this.http.delete("/users/me/picture", options);
   }
 
-  /** Users with that anywhere in their names, best matches first; `limit` 1 to 100, default 20. */
+  /**
+   * Finds users by a substring of their names, best match first. `limit` is 1 to 100, default 20.
+   */
   findUsers(
     text: string,
     options: CallOptions & { readonly limit?: number | undefined } = {},

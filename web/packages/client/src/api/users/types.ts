@@ -1,54 +1,54 @@
 export interface User {
   readonly userId: string;
-  /** Empty for somebody who was removed. */
+  /** Empty if the user was removed. */
   readonly username: string;
   readonly displayName: string;
-  /** Whether they were removed. */
+  /** Whether the user was removed. */
   readonly former?: boolean;
   /** Whether the account is deactivated: the user cannot sign in or read messages. */
   readonly deactivated?: boolean;
-  /** There when it is a program and nobody. */
+  /** Present if the account is a bot. */
   readonly bot?: true;
-  /** How the name is said, in kana or Latin letters: to sort and find people by. */
+  /** The phonetic name in kana or Latin letters, used for sorting and search. */
   readonly reading?: string;
-  /** A square picture, as a path on the server; `?size=small` behind it is for lists. */
+  /** The path of the square avatar on the server. Append `?size=small` for lists. */
   readonly pictureUrl?: string;
   readonly status?: UserStatus;
   readonly workingHours?: WorkingHours;
 }
 
-/** What somebody is doing now: an emoji, a text or both. */
+/** A custom status: an emoji, a text or both. */
 export interface UserStatus {
   readonly emoji?: string;
   readonly text?: string;
-  /** When it is over; absent for until it is changed. */
+  /** When the status expires; absent if it does not. */
   readonly until?: string;
 }
 
 export interface WorkingHours {
-  /** Ascending; 1 is Monday. */
+  /** The weekdays in ascending order; 1 is Monday. */
   readonly days: readonly number[];
-  /** Such as `09:00`, by the clock of the time zone. */
+  /** A local time in `timeZone`, such as `09:00`. */
   readonly from: string;
-  /** On the next day where it is earlier than `from`. */
+  /** A time earlier than `from` is on the next day. */
   readonly to: string;
   readonly timeZone: string;
 }
 
-/** What is absent stays as it is. */
+/** Absent fields are unchanged. */
 export interface ProfileChange {
   readonly displayName?: string | undefined;
-  /** Empty for none. */
+  /** An empty string clears the field. */
   readonly reading?: string | undefined;
-  /** `null` for none. */
+  /** `null` clears the field. */
   readonly status?: UserStatus | null | undefined;
-  /** `null` for none. */
+  /** `null` clears the field. */
   readonly workingHours?: WorkingHours | null | undefined;
 }
 
-/** A user as they see themselves. */
+/** The caller's own account. */
 export interface Self extends User {
-  /** Whether they administer the server. */
+  /** Whether the user is a server administrator. */
   readonly admin?: boolean;
   readonly createdAt?: string;
 }
@@ -56,31 +56,31 @@ export interface Self extends User {
 export interface UserPresence {
   readonly userId: string;
   readonly status: "online" | "offline";
-  /** Null when never seen. */
+  /** Null if the user has never been online. */
   readonly lastSeen: string | null;
 }
 
-/** A user as administrators see them. */
+/** A user, as administrators see the account. */
 export interface UserAccount extends User {
   readonly email?: string;
   readonly admin: boolean;
-  /** Whether they are kept out. */
+  /** Whether the account is deactivated. */
   readonly deactivated: boolean;
-  /** Absent when not known. */
+  /** Absent if unknown. */
   readonly lastSeen?: string;
   readonly createdAt: string;
 }
 
-/** The newest first; `nextCursor` is absent on the last page. */
+/** Newest first. `nextCursor` is absent on the last page. */
 export interface UserAccountPage {
   readonly users: readonly UserAccount[];
   readonly nextCursor?: string;
 }
 
-/** What is absent stays as it is. */
+/** Absent fields are unchanged. */
 export interface UserAccountChange {
   readonly displayName?: string | undefined;
-  /** Empty for none. */
+  /** An empty string clears the field. */
   readonly email?: string | undefined;
   readonly admin?: boolean | undefined;
   readonly deactivated?: boolean | undefined;

@@ -5,7 +5,7 @@ import { KodamaApi, ProblemError } from "../../../src/index.js";
 
 const LARGE = 2_000_000;
 
-/** Keeps uploads as a server does; `cutAfter` bytes of one request its connection breaks. */
+/** A fake tus server. It drops the connection after `cutAfter` bytes of one request. */
 class TusServer {
   readonly #http: Server;
   readonly asked: string[] = [];
@@ -67,7 +67,7 @@ class TusServer {
   }
 }
 
-describe("a large file", () => {
+describe("resumable upload", () => {
   const bytes = Buffer.alloc(LARGE, "0123456789");
   const file = new Blob([bytes]);
   let server: TusServer;
@@ -76,14 +76,14 @@ describe("a large file", () => {
   beforeEach(async () => {
     server = new TusServer();
     api = new KodamaApi({ baseUrl: await server.start() });
-    vi.spyOn(Math, "random").mockReturnValue(0); // No waiting.
+    vi.spyOn(Math, "random").mockReturnValue(0); // Disable the backoff delay.
   });
   afterEach(() => {
     vi.restoreAllMocks();
     server.stop();
   });
 
-  it("should go on where its connection broke", async () => {
+  it("should resume after the connection drops", async () => {
     server.cutAfter = [500_000, 300_000];
     const onUpload = vi.fn();
 
@@ -112,7 +112,7 @@ describe("a large file", () => {
     expect(server.asked).toEqual(["POST /uploads", "PATCH /uploads/1"]);
   });
 
-  it("should be gone on with by somebody who knows where it is", async () => {
+  it("should resume from another client, given the upload id", async () => {
     const address = "/rooms/5/uploads/1";
     server.uploads.set(`/api/v1${address}`, { length: LARGE, bytes: bytes.subarray(0, 1_500_000) });
     const sentBytes: number[] = [];
@@ -127,7 +127,7 @@ describe("a large file", () => {
     expect(server.uploads.get(`/api/v1${address}`)?.bytes.equals(bytes)).toBe(true);
   });
 
-  it("should begin anew where the server has forgotten it", async () => {
+  it("should restart if the server has expired the upload", async () => {
     await api.files.send("5", file, { upload: "/rooms/5/uploads/77" });
 
     expect(server.asked).toEqual([
@@ -138,12 +138,12 @@ describe("a large file", () => {
     ]);
   });
 
-  it("should go in one request to a server that knows no others", async () => {
+  it("should fall back to a single request if the server has no resumable uploads", async () => {
     server.isOld = true;
     expect(await api.files.send("5", file)).toEqual({ fileId: "8" });
   });
 
-  it("should be given up when nothing arrives, or when somebody wants that", async () => {
+  it("should fail after repeated attempts without progress, or when aborted", async () => {
     server.cutAfter = Array(20).fill(0);
     await expect(api.files.send("5", file)).rejects.toThrow();
 
@@ -156,7 +156,7 @@ describe("a large file", () => {
     await expect(sending).rejects.toThrow("enough");
   });
 
-  it("should tell at once what will not change", async () => {
+  it("should reject immediately on a permanent error", async () => {
     const refusing = new KodamaApi({
       baseUrl: "http://127.0.0.1:1",
       fetch: async () =>
@@ -169,7 +169,7 @@ describe("a large file", () => {
   });
 });
 
-it("should tell how far a download is", async () => {
+it("should report download progress", async () => {
   const api = new KodamaApi({
     baseUrl: "http://127.0.0.1:1",
     fetch: async () => new Response("abc"),
