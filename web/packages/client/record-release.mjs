@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 /** The types that applications pass to the package. The package returns all other types. */
-const WRITTEN =
+const INPUT_TYPES =
   /Options$|^New|Range$|Request$|Settings$|Store$|^Credentials$|^Registration$|^Locks$|^TokenSource$/;
 /** Properties to omit because their type contains a class that only the package can construct. */
-const OWN = { ClientOptions: "session" };
+const OMITTED_PROPERTIES = { ClientOptions: "session" };
 /** The parameter type of `liveEvents`. Only the package's own client implements it. */
 const HOST = /^(?:export )?interface Host \{[^}]*\}/m;
 const PRIVATE = /^ +(#private|private .*);\n/gm;
@@ -70,11 +70,11 @@ const members = (version, some) =>
   some
     .map(({ name, of }) => {
       const type = `${version}.${name}${of}`;
-      return `  ${name}: ${name in OWN ? `Omit<${type}, "${OWN[name]}">` : type};\n`;
+      return `  ${name}: ${name in OMITTED_PROPERTIES ? `Omit<${type}, "${OMITTED_PROPERTIES[name]}">` : type};\n`;
     })
     .join("");
-const written = types.filter(({ name }) => WRITTEN.test(name));
-const given = types.filter(({ name }) => !WRITTEN.test(name));
+const written = types.filter(({ name }) => INPUT_TYPES.test(name));
+const given = types.filter(({ name }) => !INPUT_TYPES.test(name));
 writeFileSync(
   join(folder, "typescript-client.test-d.ts"),
   `// Compiles as long as programs may use today's package as if it were that of this release.

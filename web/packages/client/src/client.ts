@@ -133,7 +133,7 @@ export class KodamaClient {
       ...common,
       deviceId: options.deviceId,
       store: options.outbox,
-      changeStore: options.changes,
+      changes: options.changes,
       locks: options.locks,
     });
     this.#reconnector = new Reconnector({
@@ -173,7 +173,7 @@ export class KodamaClient {
       },
       onRestored: (room) => {
         this.#outbox.forgetAcked(room.roomId);
-        this.#signals.roomRemoved(room.roomId);
+        this.#signals.remove(room.roomId);
         this.#events.emit("restored", room);
       },
       onStuck: (roomId) => void this.#checkRoom(roomId),
@@ -573,7 +573,7 @@ export class KodamaClient {
     const { roomId, lastSeq } = change;
     if (change.change === "removed" || change.change === "deleted") {
       this.#streams.remove(roomId);
-      this.#signals.roomRemoved(roomId);
+      this.#signals.remove(roomId);
       this.#outbox.forgetAcked(roomId);
     } else if (change.change === "added" && lastSeq !== undefined) {
       this.#streams.positions([{ roomId, lastSeq }]);

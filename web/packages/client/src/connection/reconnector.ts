@@ -39,7 +39,7 @@ interface RetryState {
   readonly backoff: Backoff;
   /** The last token that the server rejected. */
   rejectedToken: string | undefined;
-  rejectedCount: number;
+  rejections: number;
   /** The monotonic time at which the server asked the client to reconnect. It includes jitter. */
   redirectAtMs: number | undefined;
   /** The number of server-requested reconnects since the last stable connection. */
@@ -81,7 +81,7 @@ export class Reconnector {
     const attempt: RetryState = {
       backoff: new Backoff(backoffBaseMs, backoffCapMs, this.#options.random),
       rejectedToken: undefined,
-      rejectedCount: 0,
+      rejections: 0,
       redirectAtMs: undefined,
       redirects: 0,
     };
@@ -124,7 +124,7 @@ export class Reconnector {
       this.stop("replaced");
       return false;
     }
-    if (end.code === CloseCode.UNAUTHENTICATED && attempt.rejectedCount >= MAX_REJECTED_TOKENS) {
+    if (end.code === CloseCode.UNAUTHENTICATED && attempt.rejections >= MAX_REJECTED_TOKENS) {
       this.stop("unauthenticated");
       return false;
     }
@@ -160,7 +160,7 @@ export class Reconnector {
     this.#redirectTimer.stop();
     if (end.code === CloseCode.UNAUTHENTICATED) {
       attempt.rejectedToken = current.token.value;
-      attempt.rejectedCount++;
+      attempt.rejections++;
     }
     this.#options.onClose(end);
     return end;
@@ -180,7 +180,7 @@ export class Reconnector {
       onFrame: (frame) => {
         if (frame.type === "welcome") {
           attempt.rejectedToken = undefined;
-          attempt.rejectedCount = 0;
+          attempt.rejections = 0;
           const { sessionId, serverId } = frame;
           const before = this.state.get();
           if (before.status !== "online" || before.sessionId !== sessionId) {

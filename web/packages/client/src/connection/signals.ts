@@ -232,7 +232,7 @@ export class Signals {
     this.#stopTyping(typingKey(roomId, userId));
   }
 
-  roomRemoved(roomId: string): void {
+  remove(roomId: string): void {
     this.#unconfirmedReads.delete(roomId);
     this.#unsentReads.delete(roomId);
     this.#ownTyping.get(roomId)?.timer.stop();

@@ -13,7 +13,7 @@ export interface TabOptions {
   readonly deviceId: string | undefined;
   /** Default: the best available storage. */
   readonly store: OutboxStore | undefined;
-  readonly changeStore: OutboxStore<StoredChange> | undefined;
+  readonly changes: OutboxStore<StoredChange> | undefined;
   readonly locks: Locks | undefined;
   readonly timing: Timing;
   readonly random: () => number;
@@ -45,14 +45,9 @@ export class Tab {
     this.#options = options;
   }
 
-  /** Returns the stores for the user's unsent messages and changes. */
-  stores(): Promise<Pick<SharedStorage, "store" | "changes">> {
-    return this.#storage();
-  }
-
   /** Claims and returns the device id. Returns undefined if the configured id is in use. */
   async open(): Promise<string | undefined> {
-    this.#device ??= await this.#claim((await this.#storage()).locks);
+    this.#device ??= await this.#claim((await this.stores()).locks);
     return this.#device?.id;
   }
 
@@ -81,7 +76,7 @@ export class Tab {
   }
 
   async #adoptOnce(adopt: (owner: string) => Promise<void>): Promise<void> {
-    const { store, changes, locks } = await this.#storage();
+    const { store, changes, locks } = await this.stores();
     const owners = await Promise.all([store.owners(), changes.owners()]);
     for (const owner of new Set(owners.flat())) {
       if (owner === this.#device?.id || this.#isClosed) {
@@ -94,16 +89,17 @@ export class Tab {
     }
   }
 
-  #storage(): Promise<SharedStorage> {
+  /** Returns the locks and the stores for the user's unsent messages and changes. */
+  stores(): Promise<SharedStorage> {
     this.#shared ??= (async () => {
-      const { store, changeStore, locks, userId } = this.#options;
+      const { store, changes, locks, userId } = this.#options;
       if (store && locks) {
-        return { store, changes: changeStore ?? new MemoryOutboxStore<StoredChange>(), locks };
+        return { store, changes: changes ?? new MemoryOutboxStore<StoredChange>(), locks };
       }
       const detected = await detectStorage();
       return {
         store: store ?? detected.outbox(userId),
-        changes: changeStore ?? detected.changes(userId),
+        changes: changes ?? detected.changes(userId),
         locks: locks ?? detected.locks,
       };
     })();

@@ -321,7 +321,7 @@ export class Thread implements Readable<ThreadView> {
         this.#mayBeStale = page.hasMore;
         tries = this.#lastSeq > afterSeq ? 0 : tries + 1;
         if (tries > MAX_RELOADS) {
-          throw new KodamaError(`the thread ends before ${this.#knownSeq}`);
+          throw new KodamaError(`cannot load message ${this.#knownSeq}`);
         }
         if (this.#isBehind && tries > 0) {
           await sleep(RELOAD_DELAY_MS * tries);

@@ -320,7 +320,7 @@ export class Timeline implements Readable<TimelineView> {
           await sleep(RELOAD_DELAY_MS * idle);
         }
         if (idle > MAX_IDLE_LOADS) {
-          throw new KodamaError(`history ends at ${before}, before ${this.#knownSeq}`);
+          throw new KodamaError(`cannot load message ${this.#knownSeq}`);
         }
       }
       this.#status = "ready";
