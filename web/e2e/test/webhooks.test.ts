@@ -58,7 +58,7 @@ test("should show a paused outgoing webhook to members, and let an admin resume 
   const bob = await account(url, "Bob");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Archive" });
   await ann.api.putMember(roomId, bob.userId, "admin");
-  await bob.api.addListener(roomId, `http://127.0.0.1:${await freePort()}/archive`);
+  await bob.api.addOutgoingWebhook(roomId, `http://127.0.0.1:${await freePort()}/archive`);
   await ann.api.putMember(roomId, bob.userId, "member");
   const sectionOf = async (user: typeof ann) => {
     const visitor = await Visitor.open(browser, url);
@@ -74,7 +74,7 @@ test("should show a paused outgoing webhook to members, and let an admin resume 
   const confirm = (await sectionOf(ann)).getByRole("button", { name: "Confirm and resume" });
   await confirm.click();
   await confirm.waitFor({ state: "detached" });
-  const [listener] = await ann.api.listeners(roomId);
+  const [listener] = await ann.api.outgoingWebhooks(roomId);
   expect(listener?.userId).toBe(ann.userId);
   expect(listener?.paused).toBeUndefined();
 });

@@ -19,12 +19,12 @@ export function ConnectionBanner() {
   const wasOnline = useChatState((state) => state.wasOnline);
   const hasNetwork = useHasNetwork();
   const away = connection.status !== "online";
-  const patient = useTrueFor(
+  const isPastGrace = useTrueFor(
     away,
     wasOnline || !hasNetwork ? RECONNECT_GRACE_MS : FIRST_CONNECT_GRACE_MS,
   );
   const seconds = useCountdown(connection.status === "waiting" ? connection.retryAtMs : null);
-  const shown = away && patient;
+  const shown = away && isPastGrace;
   const wasShown = useEverTrue(shown);
   const stopped = connection.status === "stopped" && connection.reason === "replaced";
   const isOverDeviceLimit = useDeviceLimitReached(connection);

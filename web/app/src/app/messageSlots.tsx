@@ -84,14 +84,14 @@ export const REPLY_SLOTS: MessageSlots = {
 
 const emojiSlot = (onChoose: (emoji: string) => void) => (
   <Suspense fallback={<Loading />}>
-    <EmojiPicker wordless onChoose={onChoose} />
+    <EmojiPicker hidesQuickReplies onChoose={onChoose} />
   </Suspense>
 );
 
 /** For where other programs read the emoji too, which know none of the server's own. */
 export const plainEmojiSlot = (onChoose: (emoji: string) => void) => (
   <Suspense fallback={<Loading />}>
-    <EmojiPicker wordless plain onChoose={onChoose} />
+    <EmojiPicker hidesQuickReplies plain onChoose={onChoose} />
   </Suspense>
 );
 

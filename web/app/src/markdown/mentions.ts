@@ -67,8 +67,8 @@ function indexMentions(source: string, mentions: readonly Mention[]): MentionInd
     const name = characters.slice(from, to).join("");
     const before = characters.slice(0, from).join("");
     if (name !== "") {
-      const places = named.get(name) ?? new Map<number, string | null>();
-      named.set(name, places.set(before.split(name).length - 1, userId ?? null));
+      const ranges = named.get(name) ?? new Map<number, string | null>();
+      named.set(name, ranges.set(before.split(name).length - 1, userId ?? null));
     }
   }
   return named;
@@ -77,11 +77,11 @@ function indexMentions(source: string, mentions: readonly Mention[]): MentionInd
 /** Counts the names in a text on the way, and cuts out those that mean somebody. */
 function split(text: string, named: MentionIndex, seen: Map<string, number>): readonly Inline[] {
   const found: { from: number; name: string; userId: string | null }[] = [];
-  for (const [name, places] of named) {
+  for (const [name, ranges] of named) {
     for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + name.length)) {
       const count = seen.get(name) ?? 0;
       seen.set(name, count + 1);
-      const userId = places.get(count);
+      const userId = ranges.get(count);
       if (userId !== undefined) {
         found.push({ from: at, name, userId });
       }

@@ -19,8 +19,8 @@ export function loadParser(): Promise<void> {
   loading ??= import("./parser").then(
     (loaded) => {
       parser = loaded;
-      for (const tell of waiting) {
-        tell();
+      for (const listener of waiting) {
+        listener();
       }
     },
     () => {

@@ -20,20 +20,20 @@ export function ConfirmDialog({
   readonly onConfirm: () => Promise<unknown>;
 }) {
   const t = useT();
-  const doing = useAction();
+  const confirmation = useAction();
   return (
     <Dialog open onClose={onClose} title={title} hint={hint}>
-      {doing.error !== null && (
+      {confirmation.error !== null && (
         <DialogBody>
-          <ErrorNotice>{doing.error}</ErrorNotice>
+          <ErrorNotice>{confirmation.error}</ErrorNotice>
         </DialogBody>
       )}
       <DialogActions>
         <Button onClick={onClose}>{t("app.cancel")}</Button>
         <Button
           kind="danger"
-          busy={doing.busy}
-          onClick={() => void doing.run(onConfirm).then((done) => done && onClose())}
+          busy={confirmation.busy}
+          onClick={() => void confirmation.run(onConfirm).then((done) => done && onClose())}
         >
           {action}
         </Button>

@@ -77,13 +77,13 @@ export function matchRanges(
       to.push(index + segment.length);
     }
   }
-  const places: [number, number][] = [];
+  const ranges: [number, number][] = [];
   for (
     let at = sought === "" ? -1 : folded.indexOf(sought);
     at >= 0;
     at = folded.indexOf(sought, at + sought.length)
   ) {
-    places.push([from[at] ?? 0, to[at + sought.length - 1] ?? text.length]);
+    ranges.push([from[at] ?? 0, to[at + sought.length - 1] ?? text.length]);
   }
-  return places;
+  return ranges;
 }

@@ -42,7 +42,7 @@ export function Avatar({
   readonly className?: string;
 }) {
   const t = useT();
-  const letters = initials(name);
+  const chars = initials(name);
   const image = useAvatarUrl(id);
   const [missing, setMissing] = useState<string>();
   return (
@@ -57,9 +57,9 @@ export function Avatar({
       >
         {image === undefined || image === missing ? (
           size === "mini" || size === "tiny" ? (
-            firstOf(letters)
+            firstOf(chars)
           ) : (
-            letters
+            chars
           )
         ) : (
           <img
@@ -88,6 +88,6 @@ export function Avatar({
 }
 
 /** Of two Latin letters the first; there is no room for more. */
-function firstOf(letters: string): string {
-  return /^[\p{L}\p{N}]{2}$/u.test(letters) ? ([...letters][0] ?? "") : letters;
+function firstOf(chars: string): string {
+  return /^[\p{L}\p{N}]{2}$/u.test(chars) ? ([...chars][0] ?? "") : chars;
 }

@@ -135,11 +135,11 @@ function moveFocus(event: KeyboardEvent): void {
     Home: all[0],
     End: all.at(-1),
   }[event.key];
-  const letter = event.key.toLowerCase();
+  const char = event.key.toLowerCase();
   const next =
     target ??
     [...all.slice(at + 1), ...all.slice(0, at + 1)].find((item) =>
-      item.textContent.trim().toLowerCase().startsWith(letter),
+      item.textContent.trim().toLowerCase().startsWith(char),
     );
   if (next && !event.ctrlKey && !event.metaKey && !event.altKey) {
     event.preventDefault();

@@ -72,14 +72,14 @@ it("shouldTellKeptRoomsFromThoseThatWereHeardOfSince", () => {
 });
 
 it("shouldBeKeptAnewWhenAPageInTheBackgroundEnds", () => {
-  const keepAnew = vi.fn();
-  const end = onPageLeave(keepAnew);
+  const saveAgain = vi.fn();
+  const end = onPageLeave(saveAgain);
   dispatchEvent(new Event("pagehide"));
-  expect(keepAnew).not.toHaveBeenCalled(); // It is seen yet; that it is hidden is told next.
+  expect(saveAgain).not.toHaveBeenCalled(); // It is seen yet; that it is hidden is told next.
   vi.spyOn(document, "visibilityState", "get").mockReturnValue("hidden");
   document.dispatchEvent(new Event("visibilitychange"));
   dispatchEvent(new Event("pagehide"));
   end();
   dispatchEvent(new Event("pagehide"));
-  expect(keepAnew).toHaveBeenCalledTimes(2);
+  expect(saveAgain).toHaveBeenCalledTimes(2);
 });

@@ -23,17 +23,17 @@ export class UserCache {
   /** Learns of people from an answer that has them whole. */
   update(users: Iterable<User>): void {
     const known = this.#store.getState().users;
-    const news = new Map<string, User>();
+    const changedUsers = new Map<string, User>();
     for (const person of users) {
       const user = userOf(person);
       if (!isSameProfile(user, known.get(user.userId))) {
-        news.set(user.userId, user);
+        changedUsers.set(user.userId, user);
       }
     }
-    if (news.size > 0) {
+    if (changedUsers.size > 0) {
       this.#store.setState((state) => ({
-        users: new Map([...state.users, ...news]),
-        ...withProfiles(state, news),
+        users: new Map([...state.users, ...changedUsers]),
+        ...withProfiles(state, changedUsers),
       }));
     }
   }
@@ -112,18 +112,18 @@ function isSameProfile(user: User, other: User | undefined): boolean {
 /** The rooms and member lists in which somebody stands who looks different now. */
 function withProfiles(
   { rooms, members }: ChatState,
-  news: ReadonlyMap<string, User>,
+  changedUsers: ReadonlyMap<string, User>,
 ): Pick<ChatState, "rooms" | "members"> {
   const nextRooms = new Map(rooms);
   for (const [roomId, room] of rooms) {
-    const peer = room.peer && news.get(room.peer.userId);
+    const peer = room.peer && changedUsers.get(room.peer.userId);
     if (peer) {
       nextRooms.set(roomId, { ...room, peer });
     }
   }
   const nextMembers = new Map(members);
   for (const [roomId, list] of members) {
-    const known = [...news.values()].filter(({ userId }) => list.byId.has(userId));
+    const known = [...changedUsers.values()].filter(({ userId }) => list.byId.has(userId));
     if (known.length > 0) {
       const byId = new Map(list.byId);
       for (const user of known) {

@@ -1,4 +1,4 @@
-import type { KeptRoom, Person } from "@kodama/client";
+import type { AdminRoom, UserAccount } from "@kodama/client";
 import { render, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
@@ -11,7 +11,7 @@ import { useLanguage } from "../../i18n/i18n";
 import AdminPage from "./AdminPage";
 import { duration, isFixed, withValue } from "./settings/settings";
 
-const BEN: Person = {
+const BEN: UserAccount = {
   userId: "u-ben",
   username: "ben",
   displayName: "<i>Ben</i>",
@@ -19,7 +19,7 @@ const BEN: Person = {
   deactivated: false,
   createdAt: "2026-01-01T00:00:00.000Z",
 };
-const DESIGN: KeptRoom = {
+const DESIGN: AdminRoom = {
   roomId: "r-design",
   roomType: "channel",
   name: "Design",

@@ -1,4 +1,4 @@
-import type { Attachment, FullQuota, SendOptions } from "@kodama/client";
+import type { Attachment, ExceededQuota, SendOptions } from "@kodama/client";
 
 /** A file on its way to the room, or there and waiting for its message. */
 export interface Upload {
@@ -13,7 +13,7 @@ export interface Upload {
   /** Why it will not arrive. */
   readonly failure?: "tooLarge" | "full" | "refused";
   /** With `full`, what it does not fit in. */
-  readonly quota?: FullQuota | undefined;
+  readonly quota?: ExceededQuota | undefined;
   /** It would be lost with this page. */
   readonly isMemoryOnly?: boolean;
 }

@@ -1,4 +1,11 @@
-import { Database, done, LeaseLocks, type Locks, randomUuid, WebLocks } from "@kodama/client";
+import {
+  Database,
+  LeaseLocks,
+  type Locks,
+  promisifyRequest,
+  randomUuid,
+  WebLocks,
+} from "@kodama/client";
 import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
 
 /** All of a person's together; browsers have at least that much for a page, as a rule. */
@@ -214,7 +221,7 @@ export class UploadStorage {
 
   async #read<T>(name: string, ask: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> {
     const transaction = await this.#database.begin([name], "readonly");
-    return done(ask(transaction.objectStore(name)));
+    return promisifyRequest(ask(transaction.objectStore(name)));
   }
 
   async #write(names: string[], work: (...stores: IDBObjectStore[]) => unknown): Promise<void> {

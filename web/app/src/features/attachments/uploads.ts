@@ -166,10 +166,10 @@ export class Uploads {
 
   async #persist(draftKey: string, roomId: string, { id, file }: Upload): Promise<void> {
     writeStorage(this.#markerKey, "1");
-    const isKept = await this.#write((storage) =>
+    const isStored = await this.#write((storage) =>
       storage.add({ id, place: draftKey, roomId }, file),
     );
-    if (!isKept) {
+    if (!isStored) {
       this.#update(draftKey, id, { isMemoryOnly: true });
     }
   }

@@ -1,4 +1,4 @@
-import type { Hold } from "@kodama/client";
+import type { LegalHold } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { downloadFile } from "../../browser/download";
 import { useChat } from "../../chat/context";
@@ -13,8 +13,8 @@ import { Setting, SettingGroup } from "../../ui/Setting";
 export function LegalHolds() {
   const t = useT();
   const { api } = useChat().client;
-  const [holds, setHolds] = useState<readonly Hold[]>([]);
-  const [ending, setEnding] = useState<Hold>();
+  const [holds, setHolds] = useState<readonly LegalHold[]>([]);
+  const [ending, setEnding] = useState<LegalHold>();
   const saving = useAction();
   const load = useCallback(
     () => api.admin.holds().then(setHolds, () => undefined), // beside the settings, which say what failed
@@ -26,7 +26,7 @@ export function LegalHolds() {
   if (holds.length === 0) {
     return null;
   }
-  const name = (hold: Hold) => hold.name || t("room.unnamed");
+  const name = (hold: LegalHold) => hold.name || t("room.unnamed");
   return (
     <SettingGroup title={t("hold.title")}>
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}

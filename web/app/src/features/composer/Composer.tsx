@@ -48,17 +48,17 @@ export function Composer({
   const title = useRoomTitle(room);
   const maxContent = useChatState((state) => state.maxContent);
   const isReply = rootSeq !== undefined;
-  const place = draftKeyOf(roomId, rootSeq);
-  const { draft, write: keep, sent } = useDraft(place);
+  const draftKey = draftKeyOf(roomId, rootSeq);
+  const { draft, write: keep, sent } = useDraft(draftKey);
   const [inRoom, setInRoom] = useState(false);
   const [failure, setFailure] = useState<string | null>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const noteId = useId();
   const mayBeCommand = !isReply && /^[/／]/.test(draft.text);
   const commands = useSlashCommands(roomId, mayBeCommand);
-  const quoted = useChatState((state) => state.quoted.get(place));
+  const quoted = useChatState((state) => state.quoted.get(draftKey));
   const endQuote = () => {
-    setQuote(chat.store, place, null);
+    setQuote(chat.store, draftKey, null);
     area.current?.focus();
   };
 
@@ -67,9 +67,9 @@ export function Composer({
       area.current?.focus();
     }
   }, [quoted]);
-  const { uploads, isWaiting, all: allUploads } = useUploads(place);
+  const { uploads, isWaiting, all: allUploads } = useUploads(draftKey);
   const attach = (added: readonly File[]) => {
-    setFailure(allUploads.add(place, roomId, added) ? null : t("composer.files"));
+    setFailure(allUploads.add(draftKey, roomId, added) ? null : t("composer.files"));
     area.current?.focus();
   };
   const chooser = useRef<HTMLInputElement>(null);
@@ -93,19 +93,19 @@ export function Composer({
     lastTyped = area.current;
     keep(next);
     setFailure(null);
-    allUploads.post(place, undefined);
+    allUploads.post(draftKey, undefined);
     type(next.text !== "");
   };
   const content = contentOf(draft);
   const length = codePoints(content);
-  const sendable =
+  const shareable =
     (content.trim() !== "" || uploads.length > 0) &&
     uploads.every(({ failure }) => failure === undefined) &&
     length <= maxContent;
 
   /** Sends it, or has a program do what it says. */
   const submit = async () => {
-    if (!sendable || commands.isRunning) {
+    if (!shareable || commands.isRunning) {
       return;
     }
     const outcome =
@@ -126,7 +126,7 @@ export function Composer({
     }
     const placement = { quoteSeq: quoted?.seq, threadSeq: rootSeq, inRoom };
     if (uploads.length > 0) {
-      allUploads.post(place, { content: trimContent(content), options: placement });
+      allUploads.post(draftKey, { content: trimContent(content), options: placement });
       return;
     }
     try {
@@ -141,7 +141,7 @@ export function Composer({
     }
     type(false);
     setInRoom(false);
-    setQuote(chat.store, place, null);
+    setQuote(chat.store, draftKey, null);
     sent();
   };
 
@@ -202,7 +202,7 @@ export function Composer({
                 <ComposerFiles
                   uploads={uploads}
                   onRemove={(upload) => {
-                    allUploads.remove(place, upload);
+                    allUploads.remove(draftKey, upload);
                     area.current?.focus();
                   }}
                 />
@@ -236,7 +236,7 @@ export function Composer({
             type="submit"
             aria-label={t("composer.send")}
             title={t("composer.send")}
-            disabled={!sendable}
+            disabled={!shareable}
             className="flex size-10 shrink-0 items-center justify-center rounded-xl bg-accent text-accent-ink transition-colors hover:bg-accent-hover disabled:bg-wash disabled:text-ink-faint"
           >
             <ArrowUp size={19} aria-hidden="true" />

@@ -24,7 +24,7 @@ export function ComposerNote({
   const t = useT();
   const enterSends = useEnterSends();
   const isWrong = error !== null || remaining < 0;
-  const isTold = isWrong || progress !== undefined || remaining <= WARN_BELOW_REMAINING;
+  const hasNote = isWrong || progress !== undefined || remaining <= WARN_BELOW_REMAINING;
   return (
     <p
       id={id}
@@ -32,7 +32,7 @@ export function ComposerNote({
       className={cx(
         "px-4 text-end text-xs leading-5",
         isWrong ? "text-danger" : "text-ink-faint",
-        !isTold && "hidden md:block",
+        !hasNote && "hidden md:block",
       )}
     >
       {error !== null ? (
@@ -41,7 +41,7 @@ export function ComposerNote({
         t("composer.tooLong", { count: -remaining })
       ) : progress !== undefined ? (
         progress
-      ) : isTold ? (
+      ) : hasNote ? (
         t("composer.left", { count: remaining })
       ) : (
         <button

@@ -1,4 +1,4 @@
-import { type BotAnswer, ProblemError, type RoomCommand } from "@kodama/client";
+import { type BotResponse, ProblemError, type RoomCommand } from "@kodama/client";
 import { render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -17,7 +17,7 @@ const DEPLOY: RoomCommand = {
 };
 
 function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DEPLOY]) {
-  const run = vi.fn<(roomId: string, name: string, text: string) => Promise<BotAnswer>>();
+  const run = vi.fn<(roomId: string, name: string, text: string) => Promise<BotResponse>>();
   const send = vi.fn();
   const client = { send, typing: vi.fn(), api: { bots: { commands, run }, files: {} } };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });

@@ -156,13 +156,13 @@ async function loadEmojiSearch() {
 
 function useEmoji(query: string | null): readonly Suggestion[] {
   const [search, setSearch] = useState<Awaited<ReturnType<typeof loadEmojiSearch>>>();
-  const isWanted = query !== null;
-  const { byName } = useCustomEmoji(isWanted);
+  const isEnabled = query !== null;
+  const { byName } = useCustomEmoji(isEnabled);
   useEffect(() => {
-    if (isWanted) {
+    if (isEnabled) {
       loadEmojiSearch().then(setSearch, () => undefined);
     }
-  }, [isWanted]);
+  }, [isEnabled]);
   return useMemo(
     () =>
       query === null || !search

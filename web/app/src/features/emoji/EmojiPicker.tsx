@@ -16,12 +16,12 @@ const MAX_SHOWN = 5 * ROW_LENGTH;
 /** What can be put into a message: short answers, emoji, and a search for more. */
 export default function EmojiPicker({
   onChoose,
-  wordless = false,
+  hidesQuickReplies = false,
   plain = false,
 }: {
   readonly onChoose: (text: string) => void;
   /** Emoji alone. */
-  readonly wordless?: boolean;
+  readonly hidesQuickReplies?: boolean;
   /** Without the server's own. */
   readonly plain?: boolean;
 }) {
@@ -57,14 +57,14 @@ export default function EmojiPicker({
       <div className="quiet-scroll max-h-[min(22rem,45dvh)] overflow-y-auto">
         {found !== null ? (
           found.length > 0 ? (
-            <EmojiGrid signs={found.map(({ glyph }) => glyph)} all={all} onChoose={chooseEmoji} />
+            <EmojiGrid emojis={found.map(({ glyph }) => glyph)} all={all} onChoose={chooseEmoji} />
           ) : (
             <p className="p-3 text-sm text-ink-soft">{t("composer.emoji.none")}</p>
           )
         ) : (
           <>
-            {!wordless && <Heading text={t("composer.words")} />}
-            <div hidden={wordless} className="flex flex-wrap gap-1.5 px-1">
+            {!hidesQuickReplies && <Heading text={t("composer.words")} />}
+            <div hidden={hidesQuickReplies} className="flex flex-wrap gap-1.5 px-1">
               {QUICK_REPLIES.map((word) => (
                 <button
                   key={word}
@@ -78,16 +78,20 @@ export default function EmojiPicker({
               ))}
             </div>
             <Heading text={t("composer.emoji.common")} />
-            <EmojiGrid signs={recentEmoji(own)} all={all} onChoose={chooseEmoji} />
+            <EmojiGrid emojis={recentEmoji(own)} all={all} onChoose={chooseEmoji} />
             {own.length > 0 && (
               <>
                 <Heading text={t("composer.emoji.own")} />
-                <EmojiGrid signs={own.map(({ glyph }) => glyph)} all={all} onChoose={chooseEmoji} />
+                <EmojiGrid
+                  emojis={own.map(({ glyph }) => glyph)}
+                  all={all}
+                  onChoose={chooseEmoji}
+                />
               </>
             )}
             <Heading text={t("composer.emoji.faces")} />
             <EmojiGrid
-              signs={(all ?? []).slice(0, MAX_SHOWN).map(({ glyph }) => glyph)}
+              emojis={(all ?? []).slice(0, MAX_SHOWN).map(({ glyph }) => glyph)}
               all={all}
               onChoose={chooseEmoji}
             />
@@ -99,17 +103,17 @@ export default function EmojiPicker({
 }
 
 function EmojiGrid({
-  signs,
+  emojis,
   all,
   onChoose,
 }: {
-  readonly signs: readonly string[];
+  readonly emojis: readonly string[];
   readonly all: readonly Emoji[] | null;
   readonly onChoose: (emoji: string) => void;
 }) {
   return (
     <div translate="no" className="grid grid-cols-8">
-      {signs.map((sign) => (
+      {emojis.map((sign) => (
         <button
           key={sign}
           type="button"

@@ -54,13 +54,13 @@ export function reloadCustomEmoji(chat: Chat): Promise<void> {
 }
 
 /** All of them, as they are while something that shows them is open. */
-export function useCustomEmoji(isWanted = true): CustomEmojiState {
+export function useCustomEmoji(isEnabled = true): CustomEmojiState {
   const chat = useChat();
   useEffect(() => {
-    if (isWanted) {
+    if (isEnabled) {
       void loadCustomEmoji(chat, UNKNOWN_NAME_MAX_AGE_MS);
     }
-  }, [chat, isWanted]);
+  }, [chat, isEnabled]);
   return useStore(storeOf(chat));
 }
 

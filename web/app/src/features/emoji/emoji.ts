@@ -62,17 +62,17 @@ function ranked(all: readonly Emoji[], text: string, sound: string): readonly Em
 
 /** The smaller the nearer; -1 where it is something else. */
 function rankOf({ names, words }: Emoji, text: string, sound: string): number {
-  const said = text.replaceAll("_", " ");
+  const phrase = text.replaceAll("_", " ");
   const begins = (word: string) =>
-    word.startsWith(said) || (sound !== "" && ` ${word}`.includes(` ${sound}`));
+    word.startsWith(phrase) || (sound !== "" && ` ${word}`.includes(` ${sound}`));
   return [
-    names.includes(text) || words[0] === said,
+    names.includes(text) || words[0] === phrase,
     sound !== "" && words.at(-1) === sound,
-    words.includes(said),
+    words.includes(phrase),
     names.some((name) => name.startsWith(text)),
     words.some(begins),
     text.length > 1 &&
-      (names.some((name) => name.includes(text)) || words.some((word) => word.includes(said))),
+      (names.some((name) => name.includes(text)) || words.some((word) => word.includes(phrase))),
   ].indexOf(true);
 }
 

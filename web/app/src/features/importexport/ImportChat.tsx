@@ -1,4 +1,4 @@
-import type { Counted, Import } from "@kodama/client";
+import type { Import, ImportCounts } from "@kodama/client";
 import { useRef, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
@@ -116,7 +116,7 @@ function Row({
   counted,
 }: {
   readonly label: string;
-  readonly counted?: Counted | undefined;
+  readonly counted?: ImportCounts | undefined;
 }) {
   return (
     <tr>

@@ -1,4 +1,4 @@
-import type { Listener, Webhook } from "@kodama/client";
+import type { IncomingWebhook, OutgoingWebhook } from "@kodama/client";
 import { render, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -10,8 +10,8 @@ import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
 import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";
 
 const CREATED = { userId: "u1", createdAt: "2026-01-01T00:00:00.000Z" };
-const CI: Webhook = { webhookId: "7", name: "CI", ...CREATED };
-const ARCHIVE: Listener = {
+const CI: IncomingWebhook = { webhookId: "7", name: "CI", ...CREATED };
+const ARCHIVE: OutgoingWebhook = {
   listenerId: "8",
   url: "https://archive.example/in",
   untold: 2,
@@ -62,15 +62,15 @@ test("a program that is let in is told its address once", async () => {
 });
 
 test("a program hears again what it did not take", async () => {
-  const listeners = vi.fn(async () => [ARCHIVE]);
-  const tellAgain = vi.fn(async () => undefined);
-  show({ listeners, tellAgain }, OutgoingWebhooks);
+  const outgoingWebhooks = vi.fn(async () => [ARCHIVE]);
+  const retryFailedDeliveries = vi.fn(async () => undefined);
+  show({ outgoingWebhooks, retryFailedDeliveries }, OutgoingWebhooks);
   await screen.findByText("archive.example");
   expect(screen.getByText("2 messages could not be delivered.")).toBeVisible();
 
-  listeners.mockResolvedValue([{ ...ARCHIVE, untold: 0 }]);
+  outgoingWebhooks.mockResolvedValue([{ ...ARCHIVE, untold: 0 }]);
   await userEvent.click(screen.getByRole("button", { name: "Send again" }));
-  expect(tellAgain).toHaveBeenCalledExactlyOnceWith("r1", "8");
+  expect(retryFailedDeliveries).toHaveBeenCalledExactlyOnceWith("r1", "8");
   expect(screen.queryByText(/could not be delivered/)).toBeNull();
 });
 
@@ -78,15 +78,15 @@ test.each([
   ["owner_lost_access", "Paused because its owner lost access."],
   ["gone", "Paused because the receiver answered 410 Gone."],
 ])("an admin confirms an outgoing webhook that is paused as %s", async (paused, reason) => {
-  const listeners = vi.fn(async (): Promise<Listener[]> => [{ ...ARCHIVE, paused }]);
-  const confirmListener = vi.fn(async () => undefined);
-  show({ listeners, confirmListener }, OutgoingWebhooks);
+  const outgoingWebhooks = vi.fn(async (): Promise<OutgoingWebhook[]> => [{ ...ARCHIVE, paused }]);
+  const confirmOutgoingWebhook = vi.fn(async () => undefined);
+  show({ outgoingWebhooks, confirmOutgoingWebhook }, OutgoingWebhooks);
   await screen.findByText(reason);
   expect(screen.getByText(ARCHIVE.url)).toBeVisible();
 
-  listeners.mockResolvedValue([ARCHIVE]);
+  outgoingWebhooks.mockResolvedValue([ARCHIVE]);
   await userEvent.click(screen.getByRole("button", { name: "Confirm and resume" }));
-  expect(confirmListener).toHaveBeenCalledExactlyOnceWith("r1", "8");
+  expect(confirmOutgoingWebhook).toHaveBeenCalledExactlyOnceWith("r1", "8");
   expect(screen.queryByText(reason)).toBeNull();
 });
 

@@ -1,4 +1,4 @@
-import type { ListEncoding, ListedPerson, PeoplePreview } from "@kodama/client";
+import type { ListEncoding, UserListEntry, UserListPreview } from "@kodama/client";
 import { useState } from "react";
 import { downloadCsv } from "../../browser/csv";
 import { useChat } from "../../chat/context";
@@ -27,9 +27,9 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
   const { api } = useChat().client;
   const { language } = useLanguage();
   const [file, setFile] = useState<File>();
-  const [preview, setPreview] = useState<PeoplePreview>();
+  const [preview, setPreview] = useState<UserListPreview>();
   const [roomIds, setRoomIds] = useState<readonly string[]>([]);
-  const [done, setDone] = useState<ReadonlySet<ListedPerson>>(new Set());
+  const [done, setDone] = useState<ReadonlySet<UserListEntry>>(new Set());
   const [manualInvitations, setManualInvitations] = useState<readonly ManualInvitation[]>([]);
   const working = useAction();
   const read = (list: File, encoding?: ListEncoding) => {
@@ -87,7 +87,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
             </select>
           </label>
         )}
-        {preview && <UserRows people={users} done={done} />}
+        {preview && <UserRows users={users} done={done} />}
         {preview && done.size === 0 && <RoomPicker chosen={roomIds} onChange={setRoomIds} />}
         {manualInvitations.length > 0 && (
           <div className="mt-3 space-y-2">
@@ -96,7 +96,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
               onClick={() =>
                 downloadCsv("kodama-invitations.csv", [
                   [t("bulkInvite.name"), t("bulkInvite.email"), t("invite.link")],
-                  ...manualInvitations.map((handed) => [handed.name, handed.email, handed.url]),
+                  ...manualInvitations.map((manual) => [manual.name, manual.email, manual.url]),
                 ])
               }
             >
@@ -119,16 +119,16 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
 
 /** Each row, with what will happen or has happened. */
 function UserRows({
-  people,
+  users,
   done,
 }: {
-  readonly people: readonly ListedPerson[];
-  readonly done: ReadonlySet<ListedPerson>;
+  readonly users: readonly UserListEntry[];
+  readonly done: ReadonlySet<UserListEntry>;
 }) {
   const t = useT();
   return (
     <ul className="quiet-scroll my-2 max-h-72 divide-y divide-line overflow-y-auto border-y border-line text-sm">
-      {people.map((person) => (
+      {users.map((person) => (
         <li key={person.line} className="flex items-baseline gap-3 py-2">
           <span className="w-8 shrink-0 text-right text-fine text-ink-faint">{person.line}</span>
           <span translate="no" className="min-w-0 flex-1 wrap-anywhere">

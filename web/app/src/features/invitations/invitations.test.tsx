@@ -109,16 +109,16 @@ describe("an invitation", () => {
   });
 
   it("shouldComeWithAFewWordsInBothLanguages", () => {
-    const sendable = {
+    const shareable = {
       url: URL,
       expiresAt: "2027-01-08T03:00:00.000Z",
       server: "森野",
       invitedBy: "陽",
     };
-    expect(invitationText(sendable, "en")).toMatch(
+    expect(invitationText(shareable, "en")).toMatch(
       /^陽 invites you to 森野\..*abc.*8 January 2027/s,
     );
-    expect(invitationText(sendable, "ja")).toMatch(
+    expect(invitationText(shareable, "ja")).toMatch(
       /^陽さんから森野への招待です。.*abc.*2027年1月8日/s,
     );
   });

@@ -1,4 +1,4 @@
-import type { KodamaApi, ListedPerson } from "@kodama/client";
+import type { KodamaApi, UserListEntry } from "@kodama/client";
 import { MAX_ADDRESSES } from "./emailAddresses";
 
 /** Somebody who has to be given their link by hand. */
@@ -20,9 +20,9 @@ export interface InviteOptions {
  */
 export async function inviteAll(
   api: KodamaApi,
-  users: readonly ListedPerson[],
+  users: readonly UserListEntry[],
   options: InviteOptions,
-  onDone: (done: readonly ListedPerson[], manual: readonly ManualInvitation[]) => void,
+  onDone: (done: readonly UserListEntry[], manual: readonly ManualInvitation[]) => void,
 ): Promise<void> {
   const { email: sendsMail } = await api.server();
   const byMail = users.filter((person) => sendsMail && person.email !== undefined);

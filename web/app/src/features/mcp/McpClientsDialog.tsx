@@ -1,4 +1,4 @@
-import type { Assistant } from "@kodama/client";
+import type { McpClient } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
@@ -10,10 +10,10 @@ import { IntegrationItem, LastUsed, useIntegrations } from "../integrations/Inte
 export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;
-  const clients = useIntegrations<Assistant>(useCallback(() => api.assistants(), [api]));
+  const clients = useIntegrations<McpClient>(useCallback(() => api.mcpClients(), [api]));
   const [name, setName] = useState("");
   const add = async () => {
-    const { url, token } = await api.addAssistant(name.trim());
+    const { url, token } = await api.addMcpClient(name.trim());
     return [
       { label: t("mcp.url"), value: url },
       { label: t("mcp.token"), hint: t("mcp.token.hint"), value: token },
@@ -33,7 +33,7 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
                 key={assistantId}
                 name={name}
                 removeLabel={t("mcp.remove")}
-                onRemove={() => clients.change(() => api.removeAssistant(assistantId))}
+                onRemove={() => clients.change(() => api.removeMcpClient(assistantId))}
               >
                 <LastUsed at={usedAt} />
               </IntegrationItem>

@@ -21,12 +21,12 @@ let lastTab: Tab | undefined;
 /** What concerns this person: who named them, and threads that they follow. */
 export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: ReactNode }) {
   const t = useT();
-  const news = useUnreadActivity();
+  const unread = useUnreadActivity();
   const chat = useChat();
   const marking = useAction();
   const knowsCounts = useChatState((state) => state.roomsStatus === "ready");
   const [chosen, setPart] = useState(lastTab);
-  const first = news.mentions === 0 && news.threads > 0 ? "threads" : "mentions";
+  const first = unread.mentions === 0 && unread.threads > 0 ? "threads" : "mentions";
   // What is new may be known only after the page has opened; from then on nothing changes by itself.
   if (chosen === undefined && knowsCounts) {
     setPart(first);
@@ -34,13 +34,13 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
   const part = chosen ?? first;
   const option = (value: Tab) => ({
     value,
-    label: news[value] > 0 ? `${t(`foryou.${value}`)} ${news[value]}` : t(`foryou.${value}`),
+    label: unread[value] > 0 ? `${t(`foryou.${value}`)} ${unread[value]}` : t(`foryou.${value}`),
   });
   return (
     <Page
       title={t("foryou.title")}
       actionsSlot={
-        news.mentions + news.threads > 0 && (
+        unread.mentions + unread.threads > 0 && (
           <Button
             kind="quiet"
             size="small"

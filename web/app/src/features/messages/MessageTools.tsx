@@ -36,7 +36,7 @@ interface ToolsProps {
 export default function MessageTools({ room, messages, rootSeq, emojiSlot }: ToolsProps) {
   const part = rootSeq === undefined ? "#main" : "[data-part=panel]";
   const bar = useRef<HTMLDivElement>(null);
-  const pointed = useActiveMessage(bar, part);
+  const active = useActiveMessage(bar, part);
   const [heldSeq, setHeldSeq] = useState<number | null>(null);
   useLongPress(setHeldSeq, part);
   const find = useCallback(
@@ -51,12 +51,12 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
     area?.setAttribute("data-message-tools", "");
     return () => area?.removeAttribute("data-message-tools");
   }, [part]);
-  const message = find(pointed?.seq);
+  const message = find(active?.seq);
   const held = find(heldSeq);
   const reacted = useReactorsOf((state) => state.message);
   const isEdited = useEditing(message?.messageId ?? "") !== null;
   const barSlot =
-    pointed &&
+    active &&
     message &&
     !isEdited &&
     createPortal(
@@ -66,10 +66,10 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
         room={room}
         rootSeq={rootSeq}
         message={message}
-        isHigh={pointed.isHigh}
+        isHigh={active.isHigh}
         emojiSlot={emojiSlot}
       />,
-      pointed.element,
+      active.element,
     );
   return (
     <>

@@ -24,7 +24,7 @@ export default function PinBar({
   return pin === undefined ? null : (
     <PinLine
       pin={pin}
-      place={`${at + 1}/${pins.length}`}
+      position={`${at + 1}/${pins.length}`}
       onPress={() => {
         if (isInRoom(pin)) {
           onGo(pin.seq);
@@ -39,11 +39,11 @@ export default function PinBar({
 
 function PinLine({
   pin,
-  place,
+  position,
   onPress,
 }: {
   readonly pin: Message;
-  readonly place: string;
+  readonly position: string;
   readonly onPress: () => void;
 }) {
   const t = useT();
@@ -65,7 +65,7 @@ function PinLine({
         {text}
       </span>
       <span translate="no" className="tabular shrink-0 text-xs text-ink-faint">
-        {place}
+        {position}
       </span>
     </button>
   );

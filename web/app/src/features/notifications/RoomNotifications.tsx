@@ -1,4 +1,4 @@
-import type { Notify, Room, RoomNotificationSettings } from "@kodama/client";
+import type { NotificationLevel, Room, RoomNotificationSettings } from "@kodama/client";
 import { Bell, BellOff, CheckCheck } from "lucide-react";
 import { useChat, useChatState } from "../../chat/context";
 import { markRoomRead } from "../../chat/store/markAsRead";
@@ -41,7 +41,7 @@ export default function RoomNotifications({ room }: { readonly room: Room }) {
     });
   return (
     <section className="px-5 pb-3">
-      <SegmentedControl<Notify>
+      <SegmentedControl<NotificationLevel>
         label={t("notify.title")}
         value={settings.level ?? general}
         options={[

@@ -41,7 +41,7 @@ export const RoomItem = memo(function RoomItem({
   const muted = isMuted(room.notificationSettings);
   const draft = useHasDraft(room, open);
   const item = useLoadGroupMembers(room);
-  const news = mention !== undefined || (room.unread > 0 && !open && !muted);
+  const isUnread = mention !== undefined || (room.unread > 0 && !open && !muted);
   return (
     <Link
       {...LIST_ITEM}
@@ -55,7 +55,7 @@ export const RoomItem = memo(function RoomItem({
         open
           ? "text-ink md:bg-raise md:shadow-[inset_0_0_0_1px_var(--line)] md:[--around:var(--raise)]"
           : "hover:bg-wash",
-        news ? "font-semibold text-ink" : muted ? "text-ink-faint" : !open && "text-ink-soft",
+        isUnread ? "font-semibold text-ink" : muted ? "text-ink-faint" : !open && "text-ink-soft",
       )}
     >
       <span ref={item} className="contents">
@@ -66,7 +66,7 @@ export const RoomItem = memo(function RoomItem({
           <bdi className="truncate">{name}</bdi>
           {room.peer && <StatusBadge userId={room.peer.userId} />}
         </span>
-        {news && room.unread > 0 && <Preview room={room} />}
+        {isUnread && room.unread > 0 && <Preview room={room} />}
       </span>
       {draft && !rail && (
         <Pencil size={14} role="img" aria-label={t("sidebar.draft")} className="shrink-0" />
@@ -74,7 +74,7 @@ export const RoomItem = memo(function RoomItem({
       {muted && !rail && (
         <BellOff size={15} role="img" aria-label={t("sidebar.muted")} className="shrink-0" />
       )}
-      {news &&
+      {isUnread &&
         (mention ? (
           <MentionAvatar
             userId={mention.userId ?? ""}

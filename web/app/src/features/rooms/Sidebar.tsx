@@ -151,14 +151,14 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
 function useSections(openRoomId: string | undefined): Sections {
   const rooms = useChatState((state) => state.rooms);
   const language = useLanguage((state) => state.language);
-  const places = useRef(EMPTY_ORDER);
+  const order = useRef(EMPTY_ORDER);
   return useMemo(() => {
     const own = byActivity(rooms);
-    places.current = orderRooms(places.current, own, {
+    order.current = orderRooms(order.current, own, {
       openRoomId,
       isMentioned: (roomId) => !!rooms.get(roomId)?.unreadMentions,
       isMuted: (roomId) => isMuted(rooms.get(roomId)?.notificationSettings),
     });
-    return toSections(own, places.current, language);
+    return toSections(own, order.current, language);
   }, [rooms, openRoomId, language]);
 }

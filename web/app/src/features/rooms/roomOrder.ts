@@ -72,14 +72,14 @@ export interface Sections {
  * Unread rooms first: those that call, then direct talks, then the newest. Then channels and groups
  * with a name, by name; then people, and groups that are called after them, the latest talk first.
  */
-export function toSections(rooms: readonly Room[], places: RoomOrder, language: string): Sections {
+export function toSections(rooms: readonly Room[], order: RoomOrder, language: string): Sections {
   const { compare } = new Intl.Collator(language, { numeric: true });
-  const rank = (room: Room) => places.unread.get(room.roomId);
-  const latest = (room: Room) => places.activity.get(room.roomId) ?? "";
-  const rest = rooms.filter((room) => !places.unread.has(room.roomId));
+  const rank = (room: Room) => order.unread.get(room.roomId);
+  const latest = (room: Room) => order.activity.get(room.roomId) ?? "";
+  const rest = rooms.filter((room) => !order.unread.has(room.roomId));
   return {
     unread: rooms
-      .filter((room) => places.unread.has(room.roomId))
+      .filter((room) => order.unread.has(room.roomId))
       .sort(
         (a, b) =>
           (rank(a)?.group ?? 2) - (rank(b)?.group ?? 2) ||

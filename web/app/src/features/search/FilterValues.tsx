@@ -54,7 +54,7 @@ export function FilterValues({
           {KINDS.map((kind) => {
             const Icon = ICONS[kind];
             return (
-              <Value key={kind} sign={<Icon size={17} />} onChoose={() => values.onChoose(kind)}>
+              <Value key={kind} icon={<Icon size={17} />} onChoose={() => values.onChoose(kind)}>
                 {t(`search.has.${kind}`)}
               </Value>
             );
@@ -88,7 +88,7 @@ function UserValues({ query, onChoose }: Values) {
       {[...users.values()].slice(0, MAX_VALUES).map((user) => (
         <Value
           key={user.userId}
-          sign={<Avatar id={user.userId} name={user.displayName} size="tiny" />}
+          icon={<Avatar id={user.userId} name={user.displayName} size="tiny" />}
           note={`@${user.username}`}
           onChoose={() => onChoose(user.username)}
         >
@@ -117,7 +117,7 @@ function RoomValues({ query, onChoose }: Values) {
       {named.slice(0, MAX_VALUES).map(({ room, name }) => (
         <Value
           key={room.roomId}
-          sign={
+          icon={
             room.peer ? (
               <Avatar id={room.peer.userId} name={name} size="tiny" />
             ) : room.roomType === "channel" ? (
@@ -147,7 +147,7 @@ function DateValues({ query, onChoose }: Values) {
           .map(({ label, date }) => (
             <Value
               key={label}
-              sign={<CalendarDays size={17} />}
+              icon={<CalendarDays size={17} />}
               note={dates.date(date)}
               onChoose={() => onChoose(dayOf(date))}
             >
@@ -169,12 +169,12 @@ function DateValues({ query, onChoose }: Values) {
 }
 
 function Value({
-  sign,
+  icon,
   note,
   onChoose,
   children,
 }: {
-  readonly sign: ReactNode;
+  readonly icon: ReactNode;
   readonly note?: string;
   readonly onChoose: () => void;
   readonly children: ReactNode;
@@ -188,7 +188,7 @@ function Value({
         className="flex min-h-11 w-full items-center gap-3 rounded-lg px-2 text-left text-sm outline-offset-[-2px] hover:bg-press md:min-h-9"
       >
         <span aria-hidden="true" className="flex w-6 shrink-0 justify-center text-ink-faint">
-          {sign}
+          {icon}
         </span>
         <span className="truncate">{children}</span>
         {note !== undefined && (

@@ -1,4 +1,4 @@
-import type { FoundMessage, Room } from "@kodama/client";
+import type { Room, SearchResult } from "@kodama/client";
 import { Paperclip } from "lucide-react";
 import { memo, useMemo } from "react";
 import { useStore } from "zustand";
@@ -18,7 +18,7 @@ import { type Fragment, highlightedName, highlightedSnippet } from "./highlight"
 import { searchOf } from "./plugin";
 
 /** A found message: who wrote it, where and when, and what was looked for in what is around it. */
-export const SearchHit = memo(function Hit({ message }: { readonly message: FoundMessage }) {
+export const SearchHit = memo(function Hit({ message }: { readonly message: SearchResult }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
@@ -89,7 +89,7 @@ function HitLocation({ room, isTheirs }: { readonly room: Room; readonly isTheir
   return isTheirs ? <span>{t("sidebar.directs")}</span> : <bdi translate="no">{title}</bdi>;
 }
 
-function HitText({ message }: { readonly message: FoundMessage }) {
+function HitText({ message }: { readonly message: SearchResult }) {
   const reader = useParser();
   const shown = useDisplayNames(message);
   // biome-ignore lint/correctness/useExhaustiveDependencies: read anew once it can be

@@ -1,9 +1,9 @@
-import type { FoundMessage } from "@kodama/client";
+import type { SearchResult } from "@kodama/client";
 import { useMemo } from "react";
 import { plainTextTest, useParser } from "../../markdown/parse";
 import { useMentionedUsers } from "../messages/preview";
 
-type Found = Pick<FoundMessage, "content" | "mentions" | "matches">;
+type Found = Pick<SearchResult, "content" | "mentions" | "matches">;
 
 /** Returns the content of a search result with mentions as the room shows them, and its matches. */
 export function useDisplayNames(message: Found): Found {

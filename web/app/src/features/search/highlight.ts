@@ -1,4 +1,4 @@
-import type { FoundMessage } from "@kodama/client";
+import type { SearchResult } from "@kodama/client";
 import type { ParsedText, Range } from "../../markdown/tree";
 import { matchRanges } from "../../text/fold";
 import { parseQuery } from "./queryParser";
@@ -19,7 +19,7 @@ export interface Fragment {
  * otherwise what is around the matches.
  */
 export function highlightedSnippet(
-  { content, matches = [] }: Pick<FoundMessage, "content" | "matches">,
+  { content, matches = [] }: Pick<SearchResult, "content" | "matches">,
   read: (text: string) => Pick<ParsedText, "shown">,
 ): readonly Fragment[] {
   // The places of a text that is read are those after this.
@@ -29,8 +29,8 @@ export function highlightedSnippet(
   for (const char of typed) {
     ends.push((ends.at(-1) ?? 0) + char.length);
   }
-  const place = (char: number) => ends[Math.min(char, ends.length) - 1] ?? 0;
-  const found = matches.map(([from, to]) => ({ from: place(from), to: place(to) }));
+  const offsetOf = (char: number) => ends[Math.min(char, ends.length) - 1] ?? 0;
+  const found = matches.map(([from, to]) => ({ from: offsetOf(from), to: offsetOf(to) }));
   const text = typed.join("");
   const pieces = joined(text, read(text).shown, found);
   return pieces.map((piece, at) => ({ ...piece, text: shortened(piece, at, pieces.length) }));
@@ -38,14 +38,14 @@ export function highlightedSnippet(
 
 /** A name, such as a file's, with what was looked for in it. */
 export function highlightedName(name: string, query: string): readonly Fragment[] {
-  const places = parseQuery(query)
+  const ranges = parseQuery(query)
     .filter((part) => part.filter === undefined && !part.not)
     .flatMap(({ value }) => matchRanges(name, value))
     .sort(([a], [b]) => a - b);
   return joined(
     name,
     [{ from: 0, to: name.length }],
-    places.map(([from, to]) => ({ from, to })),
+    ranges.map(([from, to]) => ({ from, to })),
   );
 }
 

@@ -1,4 +1,9 @@
-import { type FoundMessage, type FoundMessages, NetworkError, ProblemError } from "@kodama/client";
+import {
+  NetworkError,
+  ProblemError,
+  type SearchResult,
+  type SearchResultPage,
+} from "@kodama/client";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { message, SELF } from "../../../test/values";
 import { MessageSearch } from "./messageSearch";
@@ -7,7 +12,7 @@ interface SearchRequest {
   readonly text: string;
   readonly cursor: string | undefined;
   readonly sort: string | undefined;
-  answer(page: FoundMessages): Promise<void>;
+  answer(page: SearchResultPage): Promise<void>;
   fail(error: Error): Promise<void>;
 }
 
@@ -22,9 +27,9 @@ function open() {
   const requests: SearchRequest[] = [];
   const api = {
     search: vi.fn((text: string, { cursor, sort }: { cursor?: string; sort?: string } = {}) => {
-      let resolve: (page: FoundMessages) => void;
+      let resolve: (page: SearchResultPage) => void;
       let reject: (error: Error) => void;
-      const promise = new Promise<FoundMessages>((...ends) => {
+      const promise = new Promise<SearchResultPage>((...ends) => {
         [resolve, reject] = ends;
       });
       const settled = async (act: () => void) => {
@@ -46,7 +51,7 @@ function open() {
   return { requests, search, seqs, texts: () => requests.map(({ text }) => text) };
 }
 
-const found = (...seqs: number[]): FoundMessage[] => seqs.map((seq) => message(seq));
+const found = (...seqs: number[]): SearchResult[] => seqs.map((seq) => message(seq));
 
 test("it is looked for once somebody pauses", async () => {
   const { search, texts } = open();
@@ -133,7 +138,7 @@ test("a message that is edited or deleted does not stay as it was", async () => 
   const { requests, search, seqs } = open();
   search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
-  const [message, two] = found(2, 1) as [FoundMessage, FoundMessage];
+  const [message, two] = found(2, 1) as [SearchResult, SearchResult];
   await requests[0]?.answer({ messages: [{ ...message, matches: [[0, 1]] }, two] });
   search.changed({ ...message, rev: 1, pinnedAt: "2026-12-01T00:00:00.000Z" });
   expect(search.store.getState().messages[0]?.matches).toEqual([[0, 1]]);

@@ -1,4 +1,4 @@
-import { type FoundMessage, type KodamaApi, type Message, ProblemError } from "@kodama/client";
+import { type KodamaApi, type Message, ProblemError, type SearchResult } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
 import { SearchHistory } from "./searchHistory";
 
@@ -10,7 +10,7 @@ interface State {
   readonly sort: Sort;
   /** What the messages were found for; they stay until there are newer ones. */
   readonly found: string;
-  readonly messages: readonly FoundMessage[];
+  readonly messages: readonly SearchResult[];
   readonly cursor: string | undefined;
   /** The server is still building its index, so messages may be missing. */
   readonly incomplete?: boolean | undefined;
@@ -137,9 +137,9 @@ export class MessageSearch {
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const first = cursor === undefined;
     this.store.setState({ searching: true, failure: null });
-    const end = (news: Partial<State>) => {
+    const end = (result: Partial<State>) => {
       if (!signal.aborted) {
-        this.store.setState({ searching: false, ...news });
+        this.store.setState({ searching: false, ...result });
       }
     };
     try {
@@ -169,7 +169,7 @@ export class MessageSearch {
   }
 }
 
-function stateOf(message: Message, { content, matches }: FoundMessage): readonly FoundMessage[] {
+function stateOf(message: Message, { content, matches }: SearchResult): readonly SearchResult[] {
   if (message.messageType === "deleted") {
     return [];
   }

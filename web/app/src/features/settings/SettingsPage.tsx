@@ -35,7 +35,7 @@ export default function SettingsPage({
     "profile" | "status" | "security" | "assistants" | "keys" | null
   >(null);
   const close = () => setDialog(null);
-  const doing = [self.status?.emoji, self.status?.text].filter(Boolean).join(" ");
+  const statusText = [self.status?.emoji, self.status?.text].filter(Boolean).join(" ");
   return (
     <Page title={t("settings.title")}>
       <div className="flex flex-wrap items-center gap-4 pt-1">
@@ -47,7 +47,7 @@ export default function SettingsPage({
           <p className="text-fine text-ink-faint wrap-anywhere">{`@${self.username}`}</p>
         </div>
         <Button onClick={() => setDialog("status")}>
-          <span className="max-w-48 truncate">{doing || t("status.set")}</span>
+          <span className="max-w-48 truncate">{statusText || t("status.set")}</span>
         </Button>
         <Button onClick={() => setDialog("profile")}>{t("profile.edit")}</Button>
       </div>

@@ -1,4 +1,4 @@
-import { ProblemError, type Registration, type ServerDoor, type Session } from "@kodama/client";
+import { ProblemError, type Registration, type ServerInfo, type Session } from "@kodama/client";
 import { Suspense, useState } from "react";
 import { pathOf, type Route } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
@@ -22,7 +22,7 @@ export default function AuthPage({
 }: {
   readonly session: Session;
   /** What the server says of who may come; null where it has not said. */
-  readonly serverInfo: ServerDoor | null;
+  readonly serverInfo: ServerInfo | null;
   readonly register: boolean;
   /** The page that comes after signing in. */
   readonly destination: Route;

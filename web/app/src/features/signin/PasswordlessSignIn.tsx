@@ -1,4 +1,4 @@
-import { KodamaApi, type Provider, type Session } from "@kodama/client";
+import { type IdentityProvider, KodamaApi, type Session } from "@kodama/client";
 import { Building2 } from "lucide-react";
 import { useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
@@ -27,7 +27,7 @@ export function PasswordlessSignIn({
 }) {
   const t = useT();
   const { baseUrl } = session.api;
-  const [providers, setProviders] = useState<readonly Provider[]>([]);
+  const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
   const leaving = useAction();
   useEffect(() => {
     // Without an answer there is still the password.
@@ -39,7 +39,7 @@ export function PasswordlessSignIn({
   if (providers.length === 0 && !passkeys) {
     return null;
   }
-  const leave = (provider: Provider) =>
+  const leave = (provider: IdentityProvider) =>
     leaving.run(() =>
       redirectToProvider(new KodamaApi({ baseUrl }), provider.providerId, {
         purpose: "enter",

@@ -18,24 +18,24 @@ export function Reauthenticate({
   readonly onCancel: () => void;
 }) {
   const t = useT();
-  const [asks, setAsks] = useState(true);
+  const [isPrompting, setPrompting] = useState(true);
   const [password, setPassword] = useState("");
   const confirming = useAction();
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is asked once
   useEffect(() => {
     // Without an answer the server says later what is wrong.
-    hasPassword().then(setAsks, () => undefined);
+    hasPassword().then(setPrompting, () => undefined);
   }, []);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    void confirming.run(() => onConfirm(asks ? password : undefined));
+    void confirming.run(() => onConfirm(isPrompting ? password : undefined));
   };
   return (
     <AuthLayout>
       <form onSubmit={submit} noValidate className="space-y-4">
         <h1 className="text-lg font-bold">{t("sso.confirm")}</h1>
         <p className="phrases text-ink-soft">{t("sso.confirm.hint")}</p>
-        {asks && (
+        {isPrompting && (
           <PasswordField
             label={t("security.password.current")}
             value={password}
@@ -48,7 +48,7 @@ export function Reauthenticate({
           kind="primary"
           type="submit"
           busy={confirming.busy}
-          disabled={asks && password === ""}
+          disabled={isPrompting && password === ""}
           className="w-full md:min-h-11"
         >
           {t("sso.confirm.do")}

@@ -1,4 +1,4 @@
-import { ProblemError, type Registration, type ServerDoor, type Session } from "@kodama/client";
+import { ProblemError, type Registration, type ServerInfo, type Session } from "@kodama/client";
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { useTeamName } from "../../browser/teamName";
 import { useT } from "../../i18n/i18n";
@@ -18,7 +18,7 @@ export default function SetupPage({
   onAlreadySetUp,
 }: {
   readonly session: Session;
-  readonly serverInfo: ServerDoor;
+  readonly serverInfo: ServerInfo;
   readonly invitationSlot: ReactNode;
   /** Somebody else was faster, and the person goes on to the ordinary sign-in. */
   readonly onAlreadySetUp: () => void;

@@ -25,7 +25,7 @@ function server(confirmed: object, status = 200) {
     signIn: vi.fn(),
     register: vi.fn(),
     link: vi.fn(),
-    secondStep: vi.fn(async () => ({ password: true })),
+    twoFactor: vi.fn(async () => ({ password: true })),
   };
   const session = {
     api: { baseUrl: "http://localhost", access, acceptInvite: vi.fn(async () => undefined) },

@@ -20,7 +20,7 @@ type CallbackResult =
       /** Who comes has no account by that yet, or is to say that it is to open theirs. */
       readonly status: "new" | "link";
       readonly identity: ConfirmedIdentity;
-      readonly errand: SsoIntent;
+      readonly intent: SsoIntent;
     };
 
 /** Where a company's page sends people back to: into the chat, or to a name for who is new. */
@@ -48,8 +48,8 @@ export default function SsoCallbackPage({
     completeSignIn(session, provider, back).then(
       (identity) => {
         if (identity !== undefined) {
-          const { errand } = back;
-          setFound({ status: errand.purpose === "link" ? "link" : "new", identity, errand });
+          const { errand: intent } = back;
+          setFound({ status: intent.purpose === "link" ? "link" : "new", identity, intent });
         }
       },
       (cause: unknown) => setFound({ status: "failed", why: describeError(cause, t) }),
@@ -74,15 +74,15 @@ export default function SsoCallbackPage({
             const proof = password ?? (await proofWithoutPassword(access));
             if (proof !== undefined) {
               await access.link(found.identity.identity, proof);
-              leave(found.errand);
+              leave(found.intent);
             }
           }}
-          hasPassword={async () => (await session.api.access.secondStep()).password}
-          onCancel={() => leave(found.errand)}
+          hasPassword={async () => (await session.api.access.twoFactor()).password}
+          onCancel={() => leave(found.intent)}
         />
       );
     case "new":
-      return <NewAccountStep session={session} identity={found.identity} errand={found.errand} />;
+      return <NewAccountStep session={session} identity={found.identity} intent={found.intent} />;
   }
 }
 
@@ -90,22 +90,22 @@ export default function SsoCallbackPage({
 async function completeSignIn(
   session: Session,
   provider: string,
-  { answer, errand }: NonNullable<ReturnType<typeof readCallback>>,
+  { answer, errand: intent }: NonNullable<ReturnType<typeof readCallback>>,
 ): Promise<ConfirmedIdentity | undefined> {
   const open = new KodamaApi({ baseUrl: session.api.baseUrl });
   const confirmed = await open.access.returnFrom(provider, answer);
-  if (errand.purpose === "link") {
+  if (intent.purpose === "link") {
     return confirmed;
   }
   if (confirmed.known) {
     await session.enter((api) => api.access.signIn(confirmed.identity));
-    if (errand.invite !== undefined) {
-      await session.api.acceptInvite(errand.invite).catch(() => undefined); // It may be over.
+    if (intent.invite !== undefined) {
+      await session.api.acceptInvite(intent.invite).catch(() => undefined); // It may be over.
     }
   } else {
     return confirmed;
   }
-  leave(errand);
+  leave(intent);
   return undefined;
 }
 
@@ -117,11 +117,11 @@ function leave(intent: SsoIntent): void {
 function NewAccountStep({
   session,
   identity,
-  errand,
+  intent,
 }: {
   readonly session: Session;
   readonly identity: ConfirmedIdentity;
-  readonly errand: SsoIntent;
+  readonly intent: SsoIntent;
 }) {
   const t = useT();
   const [hasAccount, setHasAccount] = useState(false);
@@ -129,10 +129,10 @@ function NewAccountStep({
   const connect = async (account: Registration) => {
     await second.enter(() => session.login(account));
     await session.api.access.link(identity.identity, account.password);
-    if (errand.invite !== undefined) {
-      await session.api.acceptInvite(errand.invite).catch(() => undefined);
+    if (intent.invite !== undefined) {
+      await session.api.acceptInvite(intent.invite).catch(() => undefined);
     }
-    leave(errand);
+    leave(intent);
   };
   return (
     <AuthLayout
@@ -165,10 +165,10 @@ function NewAccountStep({
               api.access.register({
                 ...names,
                 identity: identity.identity,
-                invite: errand.invite,
+                invite: intent.invite,
               }),
             );
-            leave(errand);
+            leave(intent);
           }}
         />
       )}

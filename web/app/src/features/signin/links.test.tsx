@@ -215,9 +215,9 @@ it("shouldGoOnWithACodeWhereThePasswordIsNotEnough", async () => {
   const { session, calls } = open(200, { ...INVITATION, rooms: [] });
   const needed = new ProblemError(401, "second_step_required", "", undefined, "ticket");
   calls.login.mockRejectedValue(needed);
-  const signInBySecondStep = vi.fn(async () => ({}));
+  const signInByTwoFactor = vi.fn(async () => ({}));
   const enter = vi.fn(async (signIn: (api: object) => unknown) =>
-    signIn({ access: { signInBySecondStep } }),
+    signIn({ access: { signInByTwoFactor } }),
   );
   Object.assign(session, { enter });
   render(<InvitePage session={session} code="abc" />);
@@ -226,7 +226,7 @@ it("shouldGoOnWithACodeWhereThePasswordIsNotEnough", async () => {
 
   await userEvent.type(await screen.findByLabelText("Code"), "287 082{Enter}");
 
-  expect(signInBySecondStep).toHaveBeenCalledWith("ticket", "287 082");
+  expect(signInByTwoFactor).toHaveBeenCalledWith("ticket", "287 082");
   expect(calls.api.acceptInvite).not.toHaveBeenCalled(); // There is no room in this one.
   expect(location.pathname).toBe("/");
 });

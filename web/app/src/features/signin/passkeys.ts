@@ -1,4 +1,4 @@
-import type { AccessApi, PasskeyAnswer, PasskeyOptions, Proof } from "@kodama/client";
+import type { AccessApi, PasskeyOptions, PasskeyResponse, Proof } from "@kodama/client";
 
 /** Browsers know passkeys on secure pages, and only of servers that have a name. */
 export function canUsePasskeys(): boolean {
@@ -10,7 +10,7 @@ export function canUsePasskeys(): boolean {
 }
 
 /** Has the person choose a passkey and show that it is them; nothing when they would rather not. */
-export function getPasskey(requested: PasskeyOptions): Promise<PasskeyAnswer | undefined> {
+export function getPasskey(requested: PasskeyOptions): Promise<PasskeyResponse | undefined> {
   const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(JSON.parse(requested.options));
   return answer(requested, () => navigator.credentials.get({ publicKey }));
 }
@@ -25,7 +25,7 @@ export async function proofWithoutPassword(access: AccessApi): Promise<Proof | u
 }
 
 /** Has the device make one; nothing when the person would rather not. */
-export function createPasskey(requested: PasskeyOptions): Promise<PasskeyAnswer | undefined> {
+export function createPasskey(requested: PasskeyOptions): Promise<PasskeyResponse | undefined> {
   const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(JSON.parse(requested.options));
   return answer(requested, () => navigator.credentials.create({ publicKey }));
 }
@@ -33,7 +33,7 @@ export function createPasskey(requested: PasskeyOptions): Promise<PasskeyAnswer 
 async function answer(
   { ticket }: PasskeyOptions,
   ask: () => Promise<Credential | null>,
-): Promise<PasskeyAnswer | undefined> {
+): Promise<PasskeyResponse | undefined> {
   try {
     const credential = (await ask()) as PublicKeyCredential | null;
     return credential === null ? undefined : { ticket, credential: serialize(credential) };

@@ -1,4 +1,4 @@
-import type { KodamaApi, ProviderAnswer } from "@kodama/client";
+import type { KodamaApi, ProviderCallback } from "@kodama/client";
 import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
 
 /** What somebody is on the way to while they sign in at a company's page. */
@@ -33,7 +33,7 @@ export async function redirectToProvider(
 /** What the company sent along, with what was kept here; nothing when somebody else began it. */
 export function readCallback(
   search: string,
-): { readonly answer: ProviderAnswer; readonly errand: SsoIntent } | undefined {
+): { readonly answer: ProviderCallback; readonly errand: SsoIntent } | undefined {
   const sent = new URLSearchParams(search);
   const state = sent.get("state") ?? "";
   const stored = readStorage(PREFIX + state);

@@ -1,4 +1,4 @@
-import { KodamaApi, type ServerDoor } from "@kodama/client";
+import { KodamaApi, type ServerInfo } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
 
@@ -12,8 +12,8 @@ const TIMEOUT_MS = 300;
 export function useServerInfo(
   baseUrl: string,
   requested: boolean,
-): { readonly serverInfo: ServerDoor | null | undefined; readonly finishSetup: () => void } {
-  const [serverInfo, setServerInfo] = useState<ServerDoor | null>();
+): { readonly serverInfo: ServerInfo | null | undefined; readonly finishSetup: () => void } {
+  const [serverInfo, setServerInfo] = useState<ServerInfo | null>();
   useEffect(() => {
     if (!requested) {
       return;

@@ -41,7 +41,7 @@ export function useTwoFactor(session: Session): {
       passkeySlot={canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />}
       onBack={waiting.cancel}
       onCode={async (code) => {
-        await session.enter((api) => api.access.signInBySecondStep(waiting.ticket, code));
+        await session.enter((api) => api.access.signInByTwoFactor(waiting.ticket, code));
         waiting.done();
       }}
     />

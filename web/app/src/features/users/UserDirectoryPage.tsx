@@ -89,7 +89,7 @@ function UserItem({ user, onChoose }: { readonly user: User; readonly onChoose: 
   const isSelf = useChatState((state) => state.self.userId === user.userId);
   const online = useOnline(user.userId);
   const status = useChatState((state) => state.users.get(user.userId)?.status ?? user.status);
-  const doing = [status?.emoji, status?.text].filter(Boolean).join(" ");
+  const statusText = [status?.emoji, status?.text].filter(Boolean).join(" ");
   return (
     <button
       {...LIST_ITEM}
@@ -113,7 +113,7 @@ function UserItem({ user, onChoose }: { readonly user: User; readonly onChoose: 
           <AccountBadge userId={user.userId} />
         </span>
         <span translate="no" className="block truncate text-fine text-ink-faint">
-          {doing ? `@${user.username} · ${doing}` : `@${user.username}`}
+          {statusText ? `@${user.username} · ${statusText}` : `@${user.username}`}
         </span>
       </span>
     </button>

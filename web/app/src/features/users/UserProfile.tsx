@@ -16,7 +16,7 @@ export function UserProfile({ user }: { readonly user: User }) {
   const clock = hours && localTimeAt(hours.timeZone, now);
   const timeOf = (time: string) => dates.time(new Date(`2000-01-01T${time}`));
   const until = status?.until === undefined ? undefined : new Date(status.until);
-  const doing = [status?.emoji, status?.text].filter(Boolean).join(" ");
+  const statusText = [status?.emoji, status?.text].filter(Boolean).join(" ");
   return (
     <section aria-label={t("profile.title")} className="px-5 pt-2 pb-3">
       <div className="flex items-center gap-4">
@@ -34,13 +34,13 @@ export function UserProfile({ user }: { readonly user: User }) {
             <dd>{t(user.former ? "presence.removed" : "presence.deactivated")}</dd>
           </>
         )}
-        {doing !== "" && (
+        {statusText !== "" && (
           <>
             <dt>{t("person.now")}</dt>
             <dd className="wrap-anywhere">
               {until === undefined
-                ? doing
-                : t("person.until", { doing, when: dates.brief(until, now) })}
+                ? statusText
+                : t("person.until", { doing: statusText, when: dates.brief(until, now) })}
             </dd>
           </>
         )}

@@ -39,18 +39,18 @@ export function LineChart({
   const t = useT();
   const dates = useDates();
   const id = useId();
-  const [pointed, setPointed] = useState<Sample | null>(null);
+  const [hovered, setHovered] = useState<Sample | null>(null);
   const values = series.map((line) => samples.map(line.value));
   const top = niceCeiling(Math.max(0, ...values.flat().filter((value) => value !== null)));
   const windowMs = minutes * 60_000;
   const x = (atMs: number) => WIDTH * (1 - (nowMs - atMs) / windowMs);
   const y = (value: number) => HEIGHT - (value / top) * (HEIGHT - 4);
-  const shown = pointed ?? samples.at(-1);
+  const shown = hovered ?? samples.at(-1);
 
   const onPointerMove = (event: PointerEvent<SVGSVGElement>) => {
     const box = event.currentTarget.getBoundingClientRect();
     const atMs = nowMs - windowMs * (1 - (event.clientX - box.left) / box.width);
-    setPointed(nearest(samples, atMs));
+    setHovered(nearest(samples, atMs));
   };
 
   return (
@@ -60,7 +60,7 @@ export function LineChart({
           {title}
         </span>
         <span className="tabular text-xs text-ink-faint">
-          {pointed ? dates.time(new Date(pointed.atMs)) : t("ops.now")}
+          {hovered ? dates.time(new Date(hovered.atMs)) : t("ops.now")}
         </span>
       </figcaption>
       <div className="relative">
@@ -72,7 +72,7 @@ export function LineChart({
           preserveAspectRatio="none"
           aria-hidden="true"
           onPointerMove={onPointerMove}
-          onPointerLeave={() => setPointed(null)}
+          onPointerLeave={() => setHovered(null)}
           className="block h-36 w-full touch-pan-y overflow-hidden"
         >
           {GRID_LINES.map((part) => (
@@ -103,10 +103,10 @@ export function LineChart({
               </g>
             );
           })}
-          {pointed && (
+          {hovered && (
             <line
-              x1={x(pointed.atMs)}
-              x2={x(pointed.atMs)}
+              x1={x(hovered.atMs)}
+              x2={x(hovered.atMs)}
               y1={0}
               y2={HEIGHT}
               stroke="var(--line-strong)"
@@ -163,11 +163,11 @@ export function runs(
       previous = Number.NEGATIVE_INFINITY;
       return;
     }
-    const place = `${x(sample.atMs).toFixed(1)} ${y(value).toFixed(1)}`;
+    const index = `${x(sample.atMs).toFixed(1)} ${y(value).toFixed(1)}`;
     if (sample.atMs - previous <= GAP_MS) {
-      found.at(-1)?.push(place);
+      found.at(-1)?.push(index);
     } else {
-      found.push([place]);
+      found.push([index]);
     }
     previous = sample.atMs;
   });
@@ -178,18 +178,18 @@ type Runs = ReturnType<typeof runs>;
 
 /** A line through each run. */
 function linePath(drawn: Runs): string {
-  return drawn.map((places) => (places.length > 1 ? `M${places.join("L")}` : "")).join("");
+  return drawn.map((indexes) => (indexes.length > 1 ? `M${indexes.join("L")}` : "")).join("");
 }
 
 /** A dot (a line of no length) for each that stands alone: on a quiet server that is all there is. */
 function dotPath(drawn: Runs): string {
-  return drawn.map((places) => (places.length > 1 ? "" : `M${places[0]}h0`)).join("");
+  return drawn.map((indexes) => (indexes.length > 1 ? "" : `M${indexes[0]}h0`)).join("");
 }
 
 /** The area under each run. */
 function areaPath(drawn: Runs): string {
   return drawn
-    .map((places) => `M${places[0]?.split(" ")[0]} ${HEIGHT}L${places.join("L")}V${HEIGHT}Z`)
+    .map((indexes) => `M${indexes[0]?.split(" ")[0]} ${HEIGHT}L${indexes.join("L")}V${HEIGHT}Z`)
     .join("");
 }
 

@@ -1,4 +1,4 @@
-import type { KeptRoom } from "@kodama/client";
+import type { AdminRoom } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -29,8 +29,8 @@ export function AdminRoomList() {
     },
     [api, query, state, sort],
   );
-  const pages = usePages<KeptRoom>(load);
-  const put = (room: KeptRoom) =>
+  const pages = usePages<AdminRoom>(load);
+  const put = (room: AdminRoom) =>
     pages.change((items) => items.map((item) => (item.roomId === room.roomId ? room : item)));
   const remove = (roomId: string) =>
     pages.change((items) => items.filter((room) => room.roomId !== roomId));

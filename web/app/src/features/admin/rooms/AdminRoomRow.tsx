@@ -1,4 +1,4 @@
-import type { KeptRoom, KeptRoomChange } from "@kodama/client";
+import type { AdminRoom, AdminRoomChange } from "@kodama/client";
 import { Archive, ArchiveRestore, Crown, Ellipsis, Hash, Lock, Scale, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
@@ -22,18 +22,18 @@ export function AdminRoomRow({
   onChanged,
   onDeleted,
 }: {
-  readonly room: KeptRoom;
-  readonly onChanged: (room: KeptRoom) => void;
+  readonly room: AdminRoom;
+  readonly onChanged: (room: AdminRoom) => void;
   readonly onDeleted: () => void;
 }) {
   const t = useT();
   const { rooms } = useChat().client.api.admin;
-  const [asks, setAsks] = useState<"owner" | "archive" | "hold" | "delete">();
+  const [dialog, setDialog] = useState<"owner" | "archive" | "hold" | "delete">();
   const restoring = useAction();
   const name = room.name ?? t("room.unnamed");
-  const change = async (requested: KeptRoomChange) =>
+  const change = async (requested: AdminRoomChange) =>
     onChanged(await rooms.change(room.roomId, requested));
-  const close = () => setAsks(undefined);
+  const close = () => setDialog(undefined);
   return (
     <>
       <div className="flex min-h-15 items-center gap-3 py-2">
@@ -45,13 +45,16 @@ export function AdminRoomRow({
             </IconButton>
           }
         >
-          <MenuItem icon={<Crown size={16} aria-hidden="true" />} onSelect={() => setAsks("owner")}>
+          <MenuItem
+            icon={<Crown size={16} aria-hidden="true" />}
+            onSelect={() => setDialog("owner")}
+          >
             {t("adminRooms.owner")}
           </MenuItem>
           {room.archivedAt === undefined ? (
             <MenuItem
               icon={<Archive size={16} aria-hidden="true" />}
-              onSelect={() => setAsks("archive")}
+              onSelect={() => setDialog("archive")}
             >
               {t("admin.archive")}
             </MenuItem>
@@ -63,21 +66,24 @@ export function AdminRoomRow({
               {t("admin.restore")}
             </MenuItem>
           )}
-          <MenuItem icon={<Scale size={16} aria-hidden="true" />} onSelect={() => setAsks("hold")}>
+          <MenuItem
+            icon={<Scale size={16} aria-hidden="true" />}
+            onSelect={() => setDialog("hold")}
+          >
             {t("hold.make")}
           </MenuItem>
           <MenuSeparator />
           <MenuItem
             danger
             icon={<Trash2 size={16} aria-hidden="true" />}
-            onSelect={() => setAsks("delete")}
+            onSelect={() => setDialog("delete")}
           >
             {t("admin.delete")}
           </MenuItem>
         </Menu>
       </div>
       {restoring.error !== null && <ErrorNotice>{restoring.error}</ErrorNotice>}
-      {asks === "owner" && (
+      {dialog === "owner" && (
         <ChangeOwnerDialog
           roomId={room.roomId}
           name={name}
@@ -85,10 +91,10 @@ export function AdminRoomRow({
           onChoose={(ownerId) => change({ ownerId })}
         />
       )}
-      {asks === "hold" && (
+      {dialog === "hold" && (
         <LegalHoldDialog of={{ roomId: room.roomId }} name={name} onClose={close} />
       )}
-      {asks === "archive" && (
+      {dialog === "archive" && (
         <ConfirmDialog
           title={t("admin.archive.title", { name })}
           hint={t("admin.archive.hint")}
@@ -97,7 +103,7 @@ export function AdminRoomRow({
           onConfirm={() => change({ archived: true })}
         />
       )}
-      {asks === "delete" && (
+      {dialog === "delete" && (
         <DeleteRoomDialog
           name={name}
           onClose={close}
@@ -111,7 +117,7 @@ export function AdminRoomRow({
   );
 }
 
-function RoomDetails({ room, name }: { readonly room: KeptRoom; readonly name: string }) {
+function RoomDetails({ room, name }: { readonly room: AdminRoom; readonly name: string }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();

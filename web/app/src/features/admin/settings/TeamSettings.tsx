@@ -1,4 +1,4 @@
-import type { ServerSettings, SettingsChoice } from "@kodama/client";
+import type { EditableSettings, ServerSettings } from "@kodama/client";
 import { type FormEvent, useEffect, useState } from "react";
 import { useTeamName } from "../../../browser/teamName";
 import { useChat } from "../../../chat/context";
@@ -50,7 +50,7 @@ export function TeamSettings() {
       <ErrorNotice>{describeError(failure, t)}</ErrorNotice>
     );
   }
-  const change = (choice: Partial<SettingsChoice>) =>
+  const change = (choice: Partial<EditableSettings>) =>
     saving.run(async () => {
       const changed = await api.admin.changeSettings(choice);
       setSettings(changed);

@@ -1,4 +1,4 @@
-import type { ServerSettings, SettingsChoice } from "@kodama/client";
+import type { EditableSettings, ServerSettings } from "@kodama/client";
 import type { Language } from "../../../i18n/i18n";
 
 const UNITS = [
@@ -9,7 +9,7 @@ const UNITS = [
 ] as const;
 
 /** Whether the server's files or environment decide; `fixed` has the names as the wire spells them. */
-export function isFixed({ fixed = [] }: ServerSettings, name: keyof SettingsChoice): boolean {
+export function isFixed({ fixed = [] }: ServerSettings, name: keyof EditableSettings): boolean {
   return fixed.includes(name.replace(/[A-Z]/g, (char) => `_${char.toLowerCase()}`));
 }
 

@@ -1,4 +1,4 @@
-import type { Person } from "@kodama/client";
+import type { UserAccount } from "@kodama/client";
 import { downloadCsv } from "../../../browser/csv";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -15,7 +15,7 @@ export function ExportUsersButton({ query }: { readonly query: string }) {
   const { api } = useChat().client;
   const saving = useAction();
   const save = async () => {
-    const users: Person[] = [];
+    const users: UserAccount[] = [];
     let cursor: string | undefined;
     do {
       const page = await api.admin.people({ query, cursor, limit: PAGE_SIZE });
@@ -31,13 +31,13 @@ export function ExportUsersButton({ query }: { readonly query: string }) {
         t("people.lastSeen"),
         t("people.since"),
       ],
-      ...users.map((person) => [
-        person.username,
-        person.displayName,
-        person.email ?? "",
-        person.deactivated ? t("admin.deactivated") : person.admin ? t("admin.admin") : "",
-        person.lastSeen ?? "",
-        person.createdAt,
+      ...users.map((user) => [
+        user.username,
+        user.displayName,
+        user.email ?? "",
+        user.deactivated ? t("admin.deactivated") : user.admin ? t("admin.admin") : "",
+        user.lastSeen ?? "",
+        user.createdAt,
       ]),
     ]);
   };

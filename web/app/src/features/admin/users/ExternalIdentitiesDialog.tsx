@@ -1,4 +1,4 @@
-import type { Identity, Person, Provider } from "@kodama/client";
+import type { Identity, IdentityProvider, UserAccount } from "@kodama/client";
 import { type FormEvent, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -10,12 +10,12 @@ import { Empty, ErrorNotice } from "../../../ui/Notice";
 
 /** Which accounts of the company open somebody's account here: those that do, and those that will. */
 export function ExternalIdentitiesDialog({
-  person,
+  user,
   providers,
   onClose,
 }: {
-  readonly person: Person;
-  readonly providers: readonly Provider[];
+  readonly user: UserAccount;
+  readonly providers: readonly IdentityProvider[];
   readonly onClose: () => void;
 }) {
   const t = useT();
@@ -25,12 +25,12 @@ export function ExternalIdentitiesDialog({
   const [providerId, setProviderId] = useState(providers[0]?.providerId ?? "");
   const { run, busy, error } = useAction();
   useEffect(() => {
-    void run(async () => setIdentities(await admin.identities(person.userId)));
-  }, [admin, person.userId, run]);
+    void run(async () => setIdentities(await admin.identities(user.userId)));
+  }, [admin, user.userId, run]);
   const end = (identityId: string) =>
     void run(async () => {
-      await admin.endIdentity(person.userId, identityId);
-      setIdentities(await admin.identities(person.userId));
+      await admin.endIdentity(user.userId, identityId);
+      setIdentities(await admin.identities(user.userId));
     });
   const add = (event: FormEvent) => {
     event.preventDefault();
@@ -38,7 +38,7 @@ export function ExternalIdentitiesDialog({
     if (mark !== "") {
       void run(async () => {
         const who = mark.includes("@") ? { email: mark } : { subject: mark };
-        setIdentities(await admin.expectIdentity(person.userId, { providerId, ...who }));
+        setIdentities(await admin.expectIdentity(user.userId, { providerId, ...who }));
         setTyped("");
       });
     }
@@ -47,7 +47,7 @@ export function ExternalIdentitiesDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("identities.title", { name: person.displayName })}
+      title={t("identities.title", { name: user.displayName })}
       hint={t("identities.hint")}
     >
       <DialogBody>

@@ -1,4 +1,4 @@
-import type { Person, ResetLink } from "@kodama/client";
+import type { ResetLink, UserAccount } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
@@ -12,11 +12,11 @@ import { ErrorNotice } from "../../../ui/Notice";
 
 /** The link by which somebody chooses a new password; nobody sees it. */
 export function PasswordResetDialog({
-  person,
+  user,
   link,
   onClose,
 }: {
-  readonly person: Person;
+  readonly user: UserAccount;
   readonly link: ResetLink;
   readonly onClose: () => void;
 }) {
@@ -29,7 +29,7 @@ export function PasswordResetDialog({
     <Dialog
       open
       onClose={onClose}
-      title={t("admin.reset.title", { name: person.displayName })}
+      title={t("admin.reset.title", { name: user.displayName })}
       hint={t("admin.reset.hint")}
     >
       <DialogBody>
@@ -50,7 +50,7 @@ export function PasswordResetDialog({
           disabled={ended}
           onClick={() =>
             void ending.run(async () => {
-              await api.admin.takeSecondStepAway(person.userId);
+              await api.admin.disableTwoFactor(user.userId);
               setEnded(true);
             })
           }

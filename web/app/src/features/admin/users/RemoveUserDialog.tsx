@@ -18,8 +18,8 @@ export function RemoveUserDialog({
 }) {
   const t = useT();
   const [messages, setMessages] = useState<Messages>("keep");
-  const [asks, setAsks] = useState(false);
-  if (asks) {
+  const [isConfirming, setConfirming] = useState(false);
+  if (isConfirming) {
     return (
       <ConfirmDialog
         title={t("admin.erase.sure", { name })}
@@ -61,7 +61,7 @@ export function RemoveUserDialog({
       </DialogBody>
       <DialogActions>
         <Button onClick={onClose}>{t("app.cancel")}</Button>
-        <Button kind="danger" onClick={() => setAsks(true)}>
+        <Button kind="danger" onClick={() => setConfirming(true)}>
           {t("admin.erase.next")}
         </Button>
       </DialogActions>

@@ -1,4 +1,4 @@
-import type { Person, SignIn, UserCredential } from "@kodama/client";
+import type { UserAccount, UserCredential, UserSession } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { useChat } from "../../../chat/context";
@@ -16,22 +16,22 @@ const MAX_CREDENTIALS = 500;
 
 /** Lets an administrator see and revoke a user's sessions and other credentials. */
 export function SessionsDialog({
-  person,
+  user,
   onClose,
 }: {
-  readonly person: Person;
+  readonly user: UserAccount;
   readonly onClose: () => void;
 }) {
   const t = useT();
   const { admin } = useChat().client.api;
   const dates = useDates();
   const today = useToday();
-  const [sessions, setSignIns] = useState<readonly SignIn[]>();
+  const [sessions, setSessions] = useState<readonly UserSession[]>();
   const [credentials, setCredentials] = useState<readonly UserCredential[]>([]);
   const { run, busy, error } = useAction();
-  const { userId } = person;
+  const { userId } = user;
   const load = useCallback(async () => {
-    setSignIns(await admin.signIns(userId));
+    setSessions(await admin.signIns(userId));
     const all: UserCredential[] = [];
     let cursor: string | undefined;
     do {
@@ -47,7 +47,7 @@ export function SessionsDialog({
   const end = (signInId?: string) => void run(() => admin.endSignIn(userId, signInId).then(load));
   const revoke = (id: string) => void run(() => admin.revokeCredential(userId, id).then(load));
   return (
-    <Dialog open onClose={onClose} title={t("devices.title", { name: person.displayName })}>
+    <Dialog open onClose={onClose} title={t("devices.title", { name: user.displayName })}>
       <DialogBody>
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         {sessions?.length === 0 && <Empty title={t("devices.none")} />}

@@ -1,4 +1,4 @@
-import type { Person, Provider } from "@kodama/client";
+import type { IdentityProvider, UserAccount } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -22,15 +22,15 @@ export function UserList() {
     },
     [api, query],
   );
-  const pages = usePages<Person>(load);
-  const [providers, setProviders] = useState<readonly Provider[]>([]);
+  const pages = usePages<UserAccount>(load);
+  const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
   useEffect(() => {
     api.access.providers().then(setProviders, () => undefined);
   }, [api]);
-  const put = (user: Person) =>
-    pages.change((items) => items.map((person) => (person.userId === user.userId ? user : person)));
+  const put = (updated: UserAccount) =>
+    pages.change((items) => items.map((user) => (user.userId === updated.userId ? updated : user)));
   const remove = (userId: string) =>
-    pages.change((items) => items.filter((person) => person.userId !== userId));
+    pages.change((items) => items.filter((user) => user.userId !== userId));
   return (
     <>
       <input

@@ -1,4 +1,4 @@
-import type { Person, PersonChange, Provider, ResetLink } from "@kodama/client";
+import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
 import {
   Building2,
   Download,
@@ -39,22 +39,22 @@ export function UserRow({
   onChanged,
   onRemoved,
 }: {
-  readonly user: Person;
+  readonly user: UserAccount;
   /** Companies whose accounts can open one here. */
-  readonly providers: readonly Provider[];
-  readonly onChanged: (user: Person) => void;
+  readonly providers: readonly IdentityProvider[];
+  readonly onChanged: (user: UserAccount) => void;
   readonly onRemoved: () => void;
 }) {
   const t = useT();
   const { api } = useChat().client;
   const { language } = useLanguage();
   const isSelf = useChatState((state) => state.self.userId === user.userId);
-  const [asks, setAsks] = useState<"deactivate" | "remove" | "devices" | "hold" | "company">();
+  const [dialog, setDialog] = useState<"deactivate" | "remove" | "devices" | "hold" | "company">();
   const [link, setLink] = useState<ResetLink>();
-  const doing = useAction();
-  const change = async (requested: PersonChange) =>
+  const action = useAction();
+  const change = async (requested: UserAccountChange) =>
     onChanged(await api.admin.changePerson(user.userId, requested));
-  const close = () => setAsks(undefined);
+  const close = () => setDialog(undefined);
   return (
     <>
       <div className="flex min-h-15 items-center gap-3 py-2">
@@ -77,7 +77,7 @@ export function UserRow({
                 <MenuItem
                   icon={<KeyRound size={16} aria-hidden="true" />}
                   onSelect={() =>
-                    void doing.run(async () =>
+                    void action.run(async () =>
                       setLink(await api.admin.resetPassword(user.userId, { language })),
                     )
                   }
@@ -92,13 +92,13 @@ export function UserRow({
                       <Shield size={16} aria-hidden="true" />
                     )
                   }
-                  onSelect={() => void doing.run(() => change({ admin: !user.admin }))}
+                  onSelect={() => void action.run(() => change({ admin: !user.admin }))}
                 >
                   {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
                 </MenuItem>
                 <MenuItem
                   icon={<MonitorSmartphone size={16} aria-hidden="true" />}
-                  onSelect={() => setAsks("devices")}
+                  onSelect={() => setDialog("devices")}
                 >
                   {t("devices.open")}
                 </MenuItem>
@@ -107,7 +107,7 @@ export function UserRow({
             <MenuItem
               icon={<Download size={16} aria-hidden="true" />}
               onSelect={() =>
-                void doing.run(async () =>
+                void action.run(async () =>
                   downloadFile(`kodama-${user.username}.zip`, await api.admin.archive(user.userId)),
                 )
               }
@@ -116,14 +116,14 @@ export function UserRow({
             </MenuItem>
             <MenuItem
               icon={<Scale size={16} aria-hidden="true" />}
-              onSelect={() => setAsks("hold")}
+              onSelect={() => setDialog("hold")}
             >
               {t("hold.make")}
             </MenuItem>
             {providers.length > 0 && !user.bot && (
               <MenuItem
                 icon={<Building2 size={16} aria-hidden="true" />}
-                onSelect={() => setAsks("company")}
+                onSelect={() => setDialog("company")}
               >
                 {t("identities.open")}
               </MenuItem>
@@ -132,14 +132,14 @@ export function UserRow({
             {user.deactivated ? (
               <MenuItem
                 icon={<UserCheck size={16} aria-hidden="true" />}
-                onSelect={() => void doing.run(() => change({ deactivated: false }))}
+                onSelect={() => void action.run(() => change({ deactivated: false }))}
               >
                 {t("admin.return")}
               </MenuItem>
             ) : (
               <MenuItem
                 icon={<UserX size={16} aria-hidden="true" />}
-                onSelect={() => setAsks("deactivate")}
+                onSelect={() => setDialog("deactivate")}
               >
                 {t("admin.deactivate")}
               </MenuItem>
@@ -147,23 +147,23 @@ export function UserRow({
             <MenuItem
               danger
               icon={<Trash2 size={16} aria-hidden="true" />}
-              onSelect={() => setAsks("remove")}
+              onSelect={() => setDialog("remove")}
             >
               {t("admin.erase")}
             </MenuItem>
           </Menu>
         )}
       </div>
-      {doing.error !== null && <ErrorNotice>{doing.error}</ErrorNotice>}
-      {link && <PasswordResetDialog person={user} link={link} onClose={() => setLink(undefined)} />}
-      {asks === "devices" && <SessionsDialog person={user} onClose={close} />}
-      {asks === "hold" && (
+      {action.error !== null && <ErrorNotice>{action.error}</ErrorNotice>}
+      {link && <PasswordResetDialog user={user} link={link} onClose={() => setLink(undefined)} />}
+      {dialog === "devices" && <SessionsDialog user={user} onClose={close} />}
+      {dialog === "hold" && (
         <LegalHoldDialog of={{ userId: user.userId }} name={user.displayName} onClose={close} />
       )}
-      {asks === "company" && (
-        <ExternalIdentitiesDialog person={user} providers={providers} onClose={close} />
+      {dialog === "company" && (
+        <ExternalIdentitiesDialog user={user} providers={providers} onClose={close} />
       )}
-      {asks === "deactivate" && (
+      {dialog === "deactivate" && (
         <ConfirmDialog
           title={t("admin.deactivate.title", { name: user.displayName })}
           hint={t("admin.deactivate.hint")}
@@ -172,7 +172,7 @@ export function UserRow({
           onConfirm={() => change({ deactivated: true })}
         />
       )}
-      {asks === "remove" && (
+      {dialog === "remove" && (
         <RemoveUserDialog
           name={user.displayName}
           onClose={close}
@@ -186,7 +186,7 @@ export function UserRow({
   );
 }
 
-function UserDetails({ user, isSelf }: { readonly user: Person; readonly isSelf: boolean }) {
+function UserDetails({ user, isSelf }: { readonly user: UserAccount; readonly isSelf: boolean }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();

@@ -23,15 +23,18 @@ export function parseEditDraft(stored: string): EditDraft | undefined {
 /** The unsaved edit of a message. */
 export function useEditDraft(message: Message) {
   const drafts = draftsOf(useChat());
-  const place = editDraftKey(message);
-  const stored = useSyncExternalStore(drafts.subscribe, () => drafts.peek(place));
+  const draftKey = editDraftKey(message);
+  const stored = useSyncExternalStore(drafts.subscribe, () => drafts.peek(draftKey));
   const draft = stored === "" ? undefined : parseEditDraft(stored);
   const { content, rev, editedAt } = message;
   return {
     draft,
     write: (text: string) =>
-      drafts.put(place, JSON.stringify({ text, base: draft?.base ?? { content, rev, editedAt } })),
-    discard: () => drafts.sent(place, stored),
+      drafts.put(
+        draftKey,
+        JSON.stringify({ text, base: draft?.base ?? { content, rev, editedAt } }),
+      ),
+    discard: () => drafts.sent(draftKey, stored),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Bot, BotCommand, BotKeys, BotRight } from "@kodama/client";
+import type { Bot, BotCommand, BotKeys, BotPermission } from "@kodama/client";
 import { X } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
@@ -13,7 +13,7 @@ import {
   UrlField,
 } from "../IntegrationDialog";
 
-const RIGHTS: readonly BotRight[] = ["read", "write"];
+const RIGHTS: readonly BotPermission[] = ["read", "write"];
 const NO_COMMAND: BotCommand = { name: "", hint: "", description: "" };
 
 /** Adds a bot, or changes the one that is given. */

@@ -17,8 +17,8 @@ export function Bots() {
   const t = useT();
   const { bots: api } = useChat().client.api.admin;
   const bots = useIntegrations<Bot>(useCallback(() => api.list(), [api]));
-  const [asks, setAsks] = useState<{ readonly bot?: Bot; readonly to: BotAction }>();
-  const close = () => setAsks(undefined);
+  const [dialog, setDialog] = useState<{ readonly bot?: Bot; readonly to: BotAction }>();
+  const close = () => setDialog(undefined);
   // A server of the version before has none.
   return (
     bots.items && (
@@ -30,7 +30,7 @@ export function Bots() {
               <IntegrationItem
                 key={bot.userId}
                 name={bot.displayName}
-                actionsSlot={<Actions bot={bot} onChoose={(to) => setAsks({ bot, to })} />}
+                actionsSlot={<Actions bot={bot} onChoose={(to) => setDialog({ bot, to })} />}
               >
                 <p translate="no" className="text-fine wrap-anywhere text-ink-faint">
                   {[`@${bot.username}`, ...bot.commands.map(({ name }) => `/${name}`)].join(" ")}
@@ -39,16 +39,16 @@ export function Bots() {
               </IntegrationItem>
             ))}
           </ul>
-          <Button onClick={() => setAsks({ to: "change" })} className="mt-1">
+          <Button onClick={() => setDialog({ to: "change" })} className="mt-1">
             {t("bots.add")}
           </Button>
         </div>
-        {asks?.to === "change" && (
-          <BotDialog bot={asks.bot} onChanged={bots.refresh} onClose={close} />
+        {dialog?.to === "change" && (
+          <BotDialog bot={dialog.bot} onChanged={bots.refresh} onClose={close} />
         )}
-        {asks?.to === "renew" && asks.bot && <RenewDialog bot={asks.bot} onClose={close} />}
-        {asks?.to === "remove" && asks.bot && (
-          <RemoveDialog bot={asks.bot} onRemoved={bots.refresh} onClose={close} />
+        {dialog?.to === "renew" && dialog.bot && <RenewDialog bot={dialog.bot} onClose={close} />}
+        {dialog?.to === "remove" && dialog.bot && (
+          <RemoveDialog bot={dialog.bot} onRemoved={bots.refresh} onClose={close} />
         )}
       </SettingGroup>
     )

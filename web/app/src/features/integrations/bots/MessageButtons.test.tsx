@@ -1,4 +1,4 @@
-import { type BotAnswer, ProblemError } from "@kodama/client";
+import { type BotResponse, ProblemError } from "@kodama/client";
 import { act, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -14,7 +14,7 @@ const question = message(1, {
     { id: "no", label: "Wait" },
   ],
 });
-const press = vi.fn<(roomId: string, seq: number, id: string) => Promise<BotAnswer>>();
+const press = vi.fn<(roomId: string, seq: number, id: string) => Promise<BotResponse>>();
 
 /** The message as it is, and what shows it otherwise. */
 function show() {
@@ -38,7 +38,7 @@ beforeEach(() => {
 });
 
 test("a button is pressed once, and its program's answer can be put away", async () => {
-  let answer: (answer: BotAnswer) => void = () => undefined;
+  let answer: (answer: BotResponse) => void = () => undefined;
   press.mockReturnValueOnce(
     new Promise((resolve) => {
       answer = resolve;

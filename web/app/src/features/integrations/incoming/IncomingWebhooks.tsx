@@ -1,4 +1,4 @@
-import type { Room, Webhook } from "@kodama/client";
+import type { IncomingWebhook, Room } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -37,7 +37,7 @@ export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) 
 }
 
 /** Asks who will write, and shows the address once. */
-function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<Webhook>) {
+function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<IncomingWebhook>) {
   const t = useT();
   const { api } = useChat().client;
   const [name, setName] = useState("");

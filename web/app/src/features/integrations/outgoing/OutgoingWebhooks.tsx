@@ -1,4 +1,4 @@
-import type { Listener, Room } from "@kodama/client";
+import type { OutgoingWebhook, Room } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -11,14 +11,14 @@ import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const load = useCallback(() => api.listeners(roomId), [api, roomId]);
+  const load = useCallback(() => api.outgoingWebhooks(roomId), [api, roomId]);
   return (
     <WebhookSection
       roomId={roomId}
       title={t("outgoing.title")}
       addLabel={t("outgoing.add")}
       load={load}
-      remove={({ listenerId }) => api.removeListener(roomId, listenerId)}
+      remove={({ listenerId }) => api.removeOutgoingWebhook(roomId, listenerId)}
       idOf={({ listenerId }) => listenerId}
       nameOf={({ url }) => new URL(url).host}
       AddDialog={AddWebhookDialog}
@@ -27,12 +27,12 @@ export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) 
         <>
           <DeliveryFailures
             webhook={webhook}
-            onRetry={() => change(() => api.tellAgain(roomId, webhook.listenerId))}
+            onRetry={() => change(() => api.retryFailedDeliveries(roomId, webhook.listenerId))}
           />
           {webhook.paused !== undefined && (
             <Paused
               webhook={webhook}
-              onConfirm={() => change(() => api.confirmListener(roomId, webhook.listenerId))}
+              onConfirm={() => change(() => api.confirmOutgoingWebhook(roomId, webhook.listenerId))}
             />
           )}
         </>
@@ -64,7 +64,7 @@ function Paused({
   webhook: { paused, url },
   onConfirm,
 }: {
-  readonly webhook: Listener;
+  readonly webhook: OutgoingWebhook;
   readonly onConfirm: () => void;
 }) {
   const t = useT();
@@ -89,7 +89,7 @@ function DeliveryFailures({
   webhook: { error, untold },
   onRetry,
 }: {
-  readonly webhook: Listener;
+  readonly webhook: OutgoingWebhook;
   readonly onRetry: () => void;
 }) {
   const t = useT();
@@ -113,12 +113,12 @@ function DeliveryFailures({
 }
 
 /** Asks for an address, and shows the secret once. */
-function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<Listener>) {
+function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<OutgoingWebhook>) {
   const t = useT();
   const { api } = useChat().client;
   const [url, setUrl] = useState("");
   const add = async () => {
-    const webhook = await api.addListener(roomId, url.trim());
+    const webhook = await api.addOutgoingWebhook(roomId, url.trim());
     onAdded(webhook);
     return [
       { label: t("outgoing.secret"), hint: t("outgoing.secret.hint"), value: webhook.secret },

@@ -1,4 +1,4 @@
-import type { Identity, Provider } from "@kodama/client";
+import type { Identity, IdentityProvider } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -12,7 +12,7 @@ import { redirectToProvider } from "../singleSignOn";
 export function ExternalIdentities() {
   const t = useT();
   const { api } = useChat().client;
-  const [providers, setProviders] = useState<readonly Provider[]>([]);
+  const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
   const [identities, setIdentities] = useState<readonly Identity[]>([]);
   const { run, busy, error } = useAction();
   const read = useCallback(async () => setIdentities(await api.access.identities()), [api]);

@@ -18,7 +18,7 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
   const dates = useDates();
   const today = useToday();
   const [passkeys, setPasskeys] = useState<readonly Passkey[]>([]);
-  const [asks, setAsks] = useState(false);
+  const [isPrompting, setPrompting] = useState(false);
   const { run, busy, error } = useAction();
   const read = useCallback(async () => setPasskeys(await access.passkeys()), [access]);
   useEffect(() => void run(read), [run, read]);
@@ -29,7 +29,7 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
     if (answer !== undefined) {
       await access.addPasskey(answer);
     }
-    setAsks(false);
+    setPrompting(false);
     await read();
   };
   if (passkeys.length === 0 && !canUsePasskeys()) {
@@ -58,12 +58,12 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
           </li>
         ))}
       </ul>
-      {asks ? (
+      {isPrompting ? (
         <InlinePrompt
           label={t("security.password.current")}
           type="password"
           action={t("twoFactor.next")}
-          onCancel={() => setAsks(false)}
+          onCancel={() => setPrompting(false)}
           onSubmit={make}
         />
       ) : (
@@ -71,7 +71,7 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
           <Button
             className="mt-2"
             busy={busy}
-            onClick={() => (hasPassword ? setAsks(true) : void run(() => make()))}
+            onClick={() => (hasPassword ? setPrompting(true) : void run(() => make()))}
           >
             {t("passkey.add")}
           </Button>

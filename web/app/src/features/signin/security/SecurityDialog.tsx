@@ -1,4 +1,4 @@
-import type { SecondStep, SignIn } from "@kodama/client";
+import type { TwoFactorStatus, UserSession } from "@kodama/client";
 import { type FormEvent, useCallback, useEffect, useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { useChat } from "../../../chat/context";
@@ -20,10 +20,10 @@ import { TwoFactorSettings } from "./TwoFactorSettings";
 export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { access } = useChat().client.api;
-  const [step, setStep] = useState<SecondStep | null>(null);
+  const [step, setStep] = useState<TwoFactorStatus | null>(null);
   const { run, error } = useAction();
   const read = useCallback(
-    () => void run(async () => setStep(await access.secondStep())),
+    () => void run(async () => setStep(await access.twoFactor())),
     [access, run],
   );
   useEffect(read, [read]);
@@ -46,7 +46,7 @@ function Sessions() {
   const { api } = useChat().client;
   const dates = useDates();
   const today = useToday();
-  const [sessions, setSessions] = useState<readonly SignIn[]>([]);
+  const [sessions, setSessions] = useState<readonly UserSession[]>([]);
   const { run, busy, error } = useAction();
   useEffect(() => {
     void run(async () => setSessions(await api.signIns()));

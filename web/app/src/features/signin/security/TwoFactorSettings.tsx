@@ -1,4 +1,4 @@
-import type { SecondStep, SecondStepSetup } from "@kodama/client";
+import type { TwoFactorSetup, TwoFactorStatus } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -9,7 +9,7 @@ import { InlinePrompt } from "./InlinePrompt";
 
 type Stage =
   | { readonly at: "rest" | "password" | "end" }
-  | { readonly at: "app"; readonly setup: SecondStepSetup }
+  | { readonly at: "app"; readonly setup: TwoFactorSetup }
   | { readonly at: "codes"; readonly codes: readonly string[] };
 
 /** A code after the password: to set up an app for it, and to do without it again. */
@@ -17,7 +17,7 @@ export function TwoFactorSettings({
   state,
   onChange,
 }: {
-  readonly state: SecondStep;
+  readonly state: TwoFactorStatus;
   readonly onChange: () => void;
 }) {
   const t = useT();
@@ -49,10 +49,10 @@ export function TwoFactorSettings({
           onCancel={rest}
           onSubmit={async (password) => {
             if (stage.at === "end") {
-              await access.turnSecondStepOff(password);
+              await access.disableTwoFactor(password);
               rest();
             } else {
-              setStage({ at: "app", setup: await access.prepareSecondStep(password) });
+              setStage({ at: "app", setup: await access.prepareTwoFactor(password) });
             }
           }}
         />
@@ -66,7 +66,7 @@ export function TwoFactorSettings({
           onSubmit={async (code) =>
             setStage({
               at: "codes",
-              codes: await access.turnSecondStepOn(stage.setup.ticket, code),
+              codes: await access.enableTwoFactor(stage.setup.ticket, code),
             })
           }
         >
