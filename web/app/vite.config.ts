@@ -8,7 +8,7 @@ import { checkInitialTexts } from "./build/initial-texts.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
 
-/** The server that the dev server passes API and WebSocket calls on to. */
+/** The backend to which the dev server proxies API and WebSocket requests. */
 const backend = process.env["KODAMA_URL"] ?? "http://127.0.0.1:8080";
 
 export default defineConfig({
@@ -23,17 +23,19 @@ export default defineConfig({
     shellPrecache(),
     compressed(),
   ],
-  // The SDK is built from its source, so that one build sees both.
+  // Builds the SDK from source, so that one build covers the app and the SDK.
   resolve: { conditions: ["@kodama/source", "module", "browser", "development|production"] },
-  // Scripts and styles find each other wherever the server is; the page is told by the server.
+  // Scripts and styles use relative URLs, so they work under any base path. The server adjusts the
+  // URLs in the HTML.
   experimental: {
     renderBuiltUrl: (_name, { hostType }) => (hostType === "html" ? undefined : { relative: true }),
   },
   build: {
     target: "es2022",
-    // A `data:` URL would need the CSP to allow one; every asset is a file.
+    // Emit every asset as a file, because the CSP does not allow `data:` URLs.
     assetsInlineLimit: 0,
-    // The polyfill is an inline script in effect; every supported browser preloads modules itself.
+    // The polyfill is effectively an inline script, and every supported browser has native module
+    // preloading.
     modulePreload: { polyfill: false },
     reportCompressedSize: true,
   },

@@ -1,7 +1,9 @@
 import { defineConfig } from "vitest/config";
 import { SOURCES } from "./src/sources.js";
 
-/** Figures, for people to read: the same machinery, but nothing that fails. */
+/**
+ * Runs the benchmarks. They use the browser test setup, but report figures instead of asserting.
+ */
 export default defineConfig({
   ...SOURCES,
   test: {

@@ -4,10 +4,13 @@ import { brotliCompressSync, gzipSync } from "node:zlib";
 import type { Plugin } from "vite";
 
 const TEXT_FILE = /\.(html|js|css|svg|webmanifest)$/;
-/** Below that, compressing saves nothing that anybody would notice. */
+/** Smaller files are not worth compressing. */
 const MIN_BYTES = 1024;
 
-/** Writes `x.gz` and `x.br` beside each text `x` of the build: the server need not compress anything. */
+/**
+ * Writes `x.gz` and `x.br` next to each text asset `x`, so the server does not compress at run
+ * time.
+ */
 export function compressed(): Plugin {
   let folder = "";
   return {

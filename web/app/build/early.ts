@@ -1,14 +1,14 @@
 import type { Plugin, Rolldown } from "vite";
 
 const SOURCE = "/src/early.ts";
-/** What both the chat and the way in use. */
+/** Modules used by both the chat and the sign-in page. */
 const SHARED =
   /lucide-react.dist.esm.(?!icons)|src.(ui.(Field|Link)|requests.useAction|text.validation|i18n.Sentence)[.]tsx?$/;
 
 /**
- * Makes a chunk of its own of `src/early.ts` and what that uses, which the browser runs as soon as it is
- * there, and one of all else that the page begins with: each further one would cost it a trip. The chat and
- * the way in are one each, of which `early.ts` asks for that which is wanted.
+ * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it
+ * loads. All other initial code forms a second, because each extra chunk costs a round trip. The
+ * chat and the sign-in page get one chunk each, and `early.ts` loads the one that is needed.
  */
 export function early(): Plugin {
   return {

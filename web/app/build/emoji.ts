@@ -4,10 +4,10 @@ import { toRomaji } from "../src/text/romaji.ts";
 import { READINGS } from "./readings.ts";
 
 const MODULE_ID = "virtual:emoji";
-/** Parts of other emoji, such as tones of skin. */
+/** The group of emoji components, such as skin tones. */
 const COMPONENTS = 2;
 
-/** What people look for at work and emojibase does not know. */
+/** Common workplace search terms that emojibase lacks. */
 const EXTRA_KEYWORDS: Readonly<Record<string, string>> = {
   "🙏": "感謝,thank you",
   "🎉": "おめでとう,congrats,congratulations",
@@ -33,8 +33,9 @@ interface Emoji {
 type Shortcodes = Readonly<Record<string, string | readonly string[]>>;
 
 /**
- * `virtual:emoji` is what emojibase knows of emoji, as far as the page needs it: a line for each, with
- * its names and then its words in English and Japanese, parted by tabs. The last word is how it is said in Japanese.
+ * Provides `virtual:emoji`, the subset of emojibase that the web app needs. Each tab-separated line
+ * has one emoji, its shortcodes, and its English and Japanese keywords. The last keyword is the
+ * Japanese reading.
  */
 export function emoji(): Plugin {
   return {

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
-/** What the page begins with; `signin` is the way in. */
+/** The startup chunks. `signin` is the sign-in page. */
 const INITIAL_CHUNKS = ["index", "early", "shared", "chat", "signin"];
 
 /**
- * Sees to it that what the page begins with uses no text of `enMore.ts`, which comes later, and that the
- * chat does not bring the way in along.
+ * Fails the build if a startup chunk uses a lazily loaded translation from `enMore.ts`, or if the
+ * chat chunk imports the sign-in chunk.
  */
 export function checkInitialTexts(): Plugin {
   let root = "";

@@ -1,6 +1,6 @@
 /**
- * How words are said that emojibase has for emoji in kanji alone: people look for them in kana too, above all before
- * they have converted what they type.
+ * Kana readings of keywords that emojibase has only in kanji. Users also search in kana, especially
+ * before IME conversion.
  */
 export const READINGS: ReadonlyMap<string, string> = new Map(
   (

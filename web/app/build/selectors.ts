@@ -1,11 +1,14 @@
 import type { Plugin } from "vite";
 
-/** `:where(.a>:not(:last-child))`, as Tailwind writes what stands between the children of an element. */
+/**
+ * Matches `:where(.a>:not(:last-child))`, which Tailwind emits for spacing and dividers between
+ * children.
+ */
 const NESTED = /:where\((\.[^\s>()]+)>(:not\(:last-child\))\)/g;
 
 /**
- * Writes rules about children so that browsers try them on those children alone. Else each element that
- * comes onto the page is tried against each of them, which takes as long as all other rules together.
+ * Rewrites child selectors so that browsers test them only against those children. Otherwise every
+ * new element is tested against each of them, which takes as long as all other rules combined.
  */
 export function optimizeSelectors(css: string): string {
   return css.replace(NESTED, ":where($1)>:where($2)");

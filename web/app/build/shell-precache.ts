@@ -3,10 +3,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
-/** Files of `public/` that belong to the shell. */
+/** Files in `public/` that are part of the app shell. */
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 
-/** What `src/early.ts` asks for (the texts, the chat and the way in); with what uploads and the settings need offline. */
+/**
+ * The chunks that `src/early.ts` loads (translations, chat and sign-in), plus those that uploads
+ * and settings need offline.
+ */
 const PRECACHED_CHUNKS = [
   "en",
   "enLazy",
@@ -22,10 +25,10 @@ const PRECACHED_CHUNKS = [
 ];
 
 /**
- * Writes `sw.js`: the service worker's source with the list of the shell's files and a version made
- * from their contents, so that a new build replaces the old cache at once. Each comes with all that it
- * cannot run without: not every browser has that in a cache of its own. The worker caches the other chunks
- * later, so that they do not compete with the first page load.
+ * Writes `sw.js`: the service worker source with the list of app shell files and a content-derived
+ * version, so that a new build replaces the old cache immediately. Each chunk is listed with its
+ * static imports, because not every browser keeps those in its HTTP cache. The worker caches the
+ * other chunks later, so that they do not compete with the first page load.
  */
 export function shellPrecache(): Plugin {
   let root = "";

@@ -1,5 +1,5 @@
-// Before the first paint: the theme and the language that were chosen, so that nothing flashes.
-// Its keys and values are those of src/theme and src/browser.
+// Applies the saved theme and language before the first paint, to avoid a flash. The keys and
+// values must match those that the app stores.
 (() => {
   const root = document.documentElement;
   let theme = null;
@@ -8,7 +8,7 @@
     theme = localStorage.getItem("kodama.theme");
     language = localStorage.getItem("kodama.language");
   } catch {
-    // Storage is switched off: the browser's own preferences hold.
+    // Storage is disabled, so use the browser's preferences.
   }
   const dark =
     theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);

@@ -86,7 +86,7 @@ function cyclic(dependencies: Dependencies): string[] {
     : Object.keys(dependencies);
 }
 
-test("every folder keeps to its arrows", () => {
+test("every folder imports only from allowed folders", () => {
   const wrong = imports
     .filter(({ file, target }) => !mayImport(file, target))
     .map(({ file, target }) => `${file} uses ${target}`);

@@ -5,8 +5,8 @@ import { parseRoute } from "./browser/router";
 import { readStorage, SNAPSHOT_KEY } from "./browser/storage";
 
 /*
- * A small script of its own, which runs while the page's other scripts are still on their way: it reads
- * who is signed in, and asks for what the page will want first.
+ * This small, separate script runs while the other scripts are still loading. It restores the
+ * session and prefetches the data that the app needs first.
  */
 
 export const session = new Session({ baseUrl: SERVER, fetch: fetchOrUsePrefetched });
@@ -26,14 +26,14 @@ async function prefetchChat(): Promise<void> {
   await Promise.allSettled(requested);
 }
 
-/** What who signs in is asked, and how they may. */
+/** Prefetches the sign-in page, the server information and the identity providers. */
 async function prefetchSignIn(): Promise<void> {
   void import("./features/signin/AuthPage");
   const api = new KodamaApi({ baseUrl: SERVER, fetch: prefetch });
   await Promise.allSettled([api.server(), api.access.providers()]);
 }
 
-/** A room opens where something is unread. */
+/** Prefetches the page at the first unread message, which is where a room opens. */
 async function prefetchUnread(roomId: string, api: KodamaApi): Promise<void> {
   const { unread, readSeq } = await api.room(roomId);
   if (unread > 0) {
@@ -41,16 +41,17 @@ async function prefetchUnread(roomId: string, api: KodamaApi): Promise<void> {
   }
 }
 
-// The page hears next who is signed in, and finds these on their way.
+// This listener runs before the app's, so the requests are already in flight when the app needs
+// them.
 const unwatch = session.state.subscribe(() => {
   unwatch();
   void (session.user === undefined ? prefetchSignIn() : prefetchChat());
 });
 void session.restore();
 if (readStorage(SNAPSHOT_KEY) !== null) {
-  void import("./app/ChatPage"); // It is sure enough that somebody is.
+  void import("./app/ChatPage"); // The user is very likely signed in.
 }
-// The texts too; `boot.js` knows in which language.
+// Prefetch the translations for the language that `boot.js` selected.
 void (document.documentElement.lang === "ja" ? import("./i18n/ja") : import("./i18n/en"));
-// The first format of a date takes a browser 20 ms and more, which here are to spare.
+// Warm up date formatting while idle: the first call takes 20 ms or more.
 new Intl.DateTimeFormat(document.documentElement.lang).format();

@@ -50,7 +50,7 @@ void loadLanguage(useLanguage.getState().language).then(() =>
 
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   addEventListener("load", () => {
-    // Without it the app works all the same, only not without a network.
+    // The app works without the service worker, except offline.
     navigator.serviceWorker.register(`${BASE}/sw.js`).catch(() => undefined);
   });
 }

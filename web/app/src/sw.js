@@ -1,11 +1,10 @@
 /*
- * The service worker. It keeps the shell (HTML, scripts, styles, icons) so that the app opens
- * without a network; it never touches the API, the WebSocket or anything else with a person's data.
- * And it shows notifications, also while no page is open.
- * The build fills in the version and the lists of files.
+ * The service worker. It caches the app shell (HTML, scripts, styles, icons) so that the app opens
+ * offline, and never handles the API, the WebSocket or any other user data. It also shows push
+ * notifications, even when no tab is open. The build fills in the version and the file lists.
  */
 const CACHE = `kodama-shell-${"__VERSION__"}`;
-/** What stands before every path of the chat where its address has other things as well. */
+/** The base path, if the app is served under a subpath. */
 const BASE = self.location.pathname.replace(/\/sw\.js$/, "");
 const SHELL = "__SHELL__".map((path) => BASE + path);
 /** The lazily loaded scripts that are not in the shell. */
@@ -102,7 +101,7 @@ self.addEventListener("notificationclick", (event) => {
   event.waitUntil(openPage(event.notification.data.path));
 });
 
-/** In a page that is there, else in a new one. */
+/** Opens a path in an existing window, or in a new one if there is none. */
 async function openPage(path) {
   const [page] = await self.clients.matchAll({ type: "window" });
   if (page) {
@@ -113,7 +112,7 @@ async function openPage(path) {
   }
 }
 
-/** Paths that the server answers itself, which never come from a cache. */
+/** Whether the server handles this path directly. Such paths are never cached. */
 function isServers(path) {
   return [
     "/api/",
@@ -139,7 +138,7 @@ async function cacheRest() {
   }
 }
 
-/** Hashed files never change; what is not there yet is fetched and kept. */
+/** Cache-first strategy for hashed files, which never change. */
 async function cachedFirst(request) {
   const cache = await caches.open(CACHE);
   const cached = await cache.match(request, { ignoreVary: true });
@@ -153,7 +152,7 @@ async function cachedFirst(request) {
   return answer;
 }
 
-/** The newest page while there is a network, the kept one when there is none. */
+/** Network-first strategy for the HTML page, with the cached copy as the offline fallback. */
 async function shellPage(request) {
   try {
     const answer = await fetch(request);

@@ -10,7 +10,7 @@ function Bare() {
   return <>{name}</>;
 }
 
-describe("the watch for text without an element of its own", () => {
+describe("the bare text detector", () => {
   it.each([
     [
       "beside an element",
@@ -25,13 +25,13 @@ describe("the watch for text without an element of its own", () => {
         <Bare />
       </p>,
     ],
-  ])("shouldFindText %s", async (_, element) => {
+  ])("finds text %s", async (_, element) => {
     render(element);
     await Promise.resolve();
     expect(globalThis.bareText?.splice(0).join()).toContain('"Ann');
   });
 
-  it("shouldFindNothingWhereEachTextHasAnElement", async () => {
+  it("finds nothing when every text has its own element", async () => {
     render(
       <p>
         <span>{name}</span>
@@ -43,7 +43,7 @@ describe("the watch for text without an element of its own", () => {
   });
 });
 
-// Not every screen is drawn in a test, so the sources are read too.
+// Tests do not render every screen, so the sources are checked statically too.
 
 interface Syntax {
   readonly type: string;
@@ -51,10 +51,13 @@ interface Syntax {
   readonly [part: string]: unknown;
 }
 
-/** Things by these names are elements, and put beside others; so is what another feature puts into a slot. */
+/**
+ * Identifiers with these names hold elements rather than text, as do slots filled by other
+ * features.
+ */
 const ELEMENTS = /^(children|icon|aside|trailing|trigger|\w+Slot)$/;
 
-/** Whether this may put a text on the page. What only the types could tell counts as text. */
+/** Whether a node may render text. Cases that would need type information count as text. */
 function isText(part: Syntax): boolean {
   const at = (name: string) => part[name] as Syntax;
   switch (part.type) {
@@ -72,7 +75,7 @@ function isText(part: Syntax): boolean {
       return isText(at("consequent")) || isText(at("alternate"));
     case "Literal":
       return part["value"] !== null;
-    case "ChainExpression": // what `?.` is wrapped in
+    case "ChainExpression": // wraps `?.`
       return isText(at("expression"));
     case "CallExpression":
       return (
@@ -86,7 +89,7 @@ function isText(part: Syntax): boolean {
   }
 }
 
-/** Line ends and what they are indented with, which JSX leaves out. */
+/** Whether a node is only line breaks and indentation, which JSX drops. */
 function isLayout({ type, value }: Syntax): boolean {
   return type === "JSXText" && /^\s*\n\s*$/.test(String(value));
 }
@@ -123,7 +126,7 @@ describe("the sources", () => {
     },
   );
 
-  it("shouldBeFoundWanting", () => {
+  it("are checked by a rule that detects bare text", () => {
     const source = "const a = <p><b>x</b>{t('y')}</p>; const c = <>{name}</>; const d = <p>z</p>;";
     expect(bareTexts(parseAst(source, { lang: "tsx" }))).toHaveLength(2);
   });

@@ -1,20 +1,18 @@
 declare global {
-  /** What `watchForBareText` has found on this page. */
+  /** The bare text nodes found on this page. */
   var bareText: string[] | undefined;
 }
 
 /**
- * Keeps, in `bareText`, every text that React has put on the page without an element of its own.
- * Translators and extensions replace text nodes; React then fails as soon as it has to move or remove
- * one that stood beside other things, and the whole page is gone. Where a text is all that an element
- * holds, React asks the element, and never looks for the node.
+ * Records every text node that React renders without an element of its own. Browser translation and
+ * extensions replace text nodes. React then crashes the whole page when it moves or removes one
+ * that has siblings. Text that is an element's only child is safe, because React updates it through
+ * the element. Content that is only ever replaced as a whole is exempt: user content
+ * (`data-prose`), and Radix's screen reader announcements (`assertive`), which are removed with
+ * their element. React marks the nodes that it tracks, and only those are recorded. This function
+ * runs in the page and must be self-contained.
  *
- * What never changes in part is excepted: what a person wrote (`data-prose`), and what Radix tells
- * screen readers of a notice (`assertive`), which goes with its element. React marks the nodes that
- * it will look for; those are what is kept. This runs in a page as it is, and refers to nothing
- * outside itself.
- *
- * @param aloud also says it as an error on the console
+ * @param aloud whether to also log each finding as a console error
  */
 export function watchForBareText(spoken = false): void {
   const found: string[] = [];

@@ -5,11 +5,12 @@ import { loadLanguage, loadLazyTexts } from "../src/i18n/i18n";
 import { loadParser } from "../src/markdown/parse";
 import { watchForBareText } from "./bare-text";
 
-// Tests read texts at once; the page waits for the parser.
+// Preload the parser and translations, because tests assert on text synchronously.
 await Promise.all([loadParser(), loadLazyTexts()]);
 await Promise.all([loadLanguage("en"), loadLanguage("ja")]);
 
-// What jsdom does not have and the app asks for; no stubs of vi's, which tests take away with their own.
+// APIs that jsdom lacks. They are not Vitest stubs, because tests remove all stubs together with
+// their own.
 Object.assign(globalThis, {
   matchMedia: (query: string) => ({
     matches: false,
@@ -44,7 +45,7 @@ afterEach(async () => {
   cleanup();
   localStorage.clear();
   sessionStorage.clear();
-  await Promise.resolve(); // The observer is told after the task.
+  await Promise.resolve(); // The mutation observer fires after the task.
   const found = globalThis.bareText?.splice(0);
   expect(found, "text without an element of its own breaks translated pages").toEqual([]);
 });

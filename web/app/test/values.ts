@@ -1,6 +1,6 @@
 import type { Member, Message, OutboxEntry, Room, RoomEvent } from "@kodama/client";
 
-/** Values for tests: everything has a default, and a test names what it is about. */
+/** Test fixtures. Every field has a default, so a test sets only what matters to it. */
 
 export const SELF = "u-self";
 export const OTHER = "u-other";
@@ -50,7 +50,7 @@ export function member(userId: string, change: Partial<Member> = {}): Member {
   return { userId, username: userId, displayName: userId, role: "member", readSeq: 0, ...change };
 }
 
-/** Somebody came into the room. */
+/** Returns a join event. */
 export function joined(
   number: number,
   afterSeq: number,

@@ -5,9 +5,9 @@ import { composer, launchFullBrowser, message, Visitor } from "../src/browser.js
 
 const url = inject("url");
 const COUNT = Number(process.env["COUNT"] ?? 100_000);
-/** Live messages of a day. */
+/** The number of live messages in one day. */
 const DAY = Number(process.env["DAY"] ?? 30_000);
-/** A slow laptop needs this many times longer. */
+/** The slowdown factor of a slow laptop. */
 const SLOWER = 4;
 const FRAMES = 200;
 const TEXT = "The quick brown fox jumps. ".repeat(3);
@@ -19,9 +19,9 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 /**
- * What the page's main thread does for each of several frames or keys, in milliseconds of a slow laptop; a
- * frame has 16.7. It is time on the processor, multiplied: the browser's own throttling goes by the clock, and
- * so measures whatever else the machine does.
+ * Measures main thread time per frame or keystroke, in milliseconds on a slow laptop; a frame has
+ * 16.7. It multiplies CPU time, because the browser's own throttling uses wall time and would
+ * include other load on the machine.
  */
 async function cost(page: Page, what: string, times: number, doing: () => Promise<unknown>) {
   const devtools = await page.context().newCDPSession(page);
@@ -48,13 +48,15 @@ async function metrics(devtools: CDPSession): Promise<ReadonlyMap<string, number
   return new Map(metrics.map(({ name, value }) => [name, value]));
 }
 
-/** As a wheel that is turned fast: 2,500 pixels a second, however many frames the machine finds time for. */
+/**
+ * Simulates fast wheel scrolling at 2,500 pixels per second, regardless of the actual frame rate.
+ */
 function scroll(page: Page, direction: 1 | -1): Promise<void> {
   return page.getByRole("log").evaluate(
     async (log, { frames, step }) => {
       for (let i = 0; i < frames; i++) {
         log.dispatchEvent(new WheelEvent("wheel", { deltaY: step, bubbles: true }));
-        log.scrollBy(0, step); // from wherever it is: the list moves too, when older messages come in
+        log.scrollBy(0, step); // relative, because the list also moves when older messages load
         await new Promise(requestAnimationFrame);
       }
     },
@@ -98,7 +100,7 @@ test("what frames and a day of messages cost in a long room", async () => {
     await cost(page, "a frame of scrolling down", FRAMES, () => scroll(page, 1)),
     await cost(page, "a key", TEXT.length, () => write(composer(page))),
   ];
-  // What the browser itself takes on this machine at this time.
+  // The browser's baseline cost on this machine.
   const empty = await page.context().newPage();
   await empty.setContent(
     `<textarea></textarea><div role="log" style="height: 800px; overflow: auto">${"<p>word</p>".repeat(2000)}</div>`,
@@ -108,7 +110,7 @@ test("what frames and a day of messages cost in a long room", async () => {
   rows.push(await cost(empty, "a key in an empty page", TEXT.length, () => write(area)));
   await empty.close();
 
-  // Who is at the end follows it.
+  // At the end, the list follows new messages.
   await page.getByRole("log").evaluate((log) => log.scrollTo(0, log.scrollHeight));
   await message(page, `h${COUNT}`).waitFor();
   const devtools = await page.context().newCDPSession(page);

@@ -14,13 +14,15 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 interface Step {
-  /** Milliseconds from asking for a page to its being in place, with the server's share. */
+  /**
+   * The time from requesting each page to rendering it, in milliseconds, including server time.
+   */
   readonly pageMs: readonly number[];
-  /** The longest pause between two frames while scrolling, in milliseconds. */
+  /** The longest gap between two frames while scrolling, in milliseconds. */
   readonly worstFrameMs: number;
 }
 
-/** Scrolls to the top again and again until that many older messages are there, or none is left. */
+/** Scrolls to the top repeatedly until message number `until` is loaded, or none is left. */
 function scrollUp(page: Page, until: number): Promise<Step> {
   return page.getByRole("log").evaluate(async (log, until) => {
     const oldest = () => {
@@ -33,7 +35,7 @@ function scrollUp(page: Page, until: number): Promise<Step> {
     while (!(oldest() <= until)) {
       const began = performance.now();
       log.scrollTop = 0;
-      // What is read keeps its place: with a page above it, the top is further up.
+      // The reading position is preserved, so a prepended page increases `scrollTop`.
       for (let at = began; log.scrollTop < 100; ) {
         await frame();
         const now = performance.now();
@@ -52,7 +54,7 @@ function scrollUp(page: Page, until: number): Promise<Step> {
   }, until);
 }
 
-/** The longest pause between two frames while somebody turns the wheel at full speed. */
+/** Returns the longest gap between two frames during full-speed scrolling. */
 function scrollFast(page: Page): Promise<number> {
   return page.getByRole("log").evaluate(async (log) => {
     let worst = 0;
@@ -81,7 +83,7 @@ test("what a page of older messages costs, the further up the more", async () =>
   await expect
     .poll(async () => (await ann.api.room(roomId)).lastSeq, { timeout: 60_000 })
     .toBe(COUNT);
-  // Else the room would open at its first message.
+  // Otherwise the room would open at its first message.
   await ann.api.markRead(roomId, COUNT);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;

@@ -5,7 +5,7 @@ import { launchFullBrowser, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const TRIES = 5;
-/** "Slow 4G" as Lighthouse has it: 150 ms there and back, 1.6 Mbit/s down, 750 kbit/s up. */
+/** Lighthouse's "Slow 4G": 150 ms round trip, 1.6 Mbit/s down, 750 kbit/s up. */
 const SLOW_4G = {
   offline: false,
   latency: 150,
@@ -20,8 +20,9 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 /**
- * Milliseconds from the address to the first and the largest paint, and to what `ready` selects. The page itself
- * looks for that in each frame: Playwright's own way to wait takes the page 25 ms.
+ * Measures the milliseconds from navigation to the first paint, the largest paint, and the `ready`
+ * selector. The page polls for the selector in each frame, because Playwright's waiting costs it 25
+ * ms.
  */
 async function open(visitor: Visitor, path: string, ready: string, cached = false) {
   const page = await visitor.page.context().newPage();
@@ -45,7 +46,7 @@ async function open(visitor: Visitor, path: string, ready: string, cached = fals
     check();
   }, ready);
   await page.goto(path);
-  // The browser tells of paints when it has time, and what is still on its way may be larger.
+  // Paint entries are reported late, and content that is still loading may be larger.
   await page.waitForLoadState("networkidle");
   await page.locator("html[data-largest][data-usable]").waitFor({ state: "attached" });
   const times = await page.evaluate(() => {
@@ -53,7 +54,7 @@ async function open(visitor: Visitor, path: string, ready: string, cached = fals
     const { largest, usable } = document.documentElement.dataset;
     return { first: first ?? Number.NaN, largest: Number(largest), usable: Number(usable) };
   });
-  // As somebody leaves: a page that is only closed does not hear of it.
+  // Navigate away first, because a page that is just closed gets no event.
   await page.goto("about:blank");
   await page.close();
   return times;
@@ -84,11 +85,11 @@ test("how long the page takes to open at slow 4G", async () => {
     Array.from({ length: 200 }, (_, i) => `h${i + 1} ${"word ".repeat(i % 23)}`),
   );
   await ann.api.markRead(roomId, 200);
-  // No worker, whose requests would not be slow. What is cached is so by the browser.
+  // Block the service worker, whose requests are not throttled. Only the HTTP cache is used.
   const stranger = await Visitor.open(browser, url, { serviceWorkers: "block" });
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
   await visitor.signIn(ann, `/r/${roomId}`);
-  /** Until it stands where it opens, the list is on the page and not to be seen. */
+  /** The list is rendered but invisible until it reaches its initial position. */
   const messages = "[role=log][aria-busy=false] [data-index]";
   await visitor.page.locator(messages).first().waitFor();
   const rows = [

@@ -18,7 +18,7 @@ beforeAll(async () => {
   mkdirSync(FOLDER, { recursive: true });
   [server, browser] = await Promise.all([KodamaServer.start("--demo"), launchFullBrowser()]);
   const session = new Session({ baseUrl: server.url, store: new MemoryTokenStore() });
-  // The server is ready before the demo is complete.
+  // The server is ready before the demo data is complete.
   await vi.waitFor(
     async () => {
       await session.login(AIKO);
@@ -47,7 +47,7 @@ function pathOf(type: Room["roomType"]): string {
   return `/r/${rooms.find((room) => room.roomType === type)?.roomId}`;
 }
 
-/** Keeps a few people busy, for the operations page to have something to show. */
+/** Generates load, so that the operations page has data to show. */
 async function traffic(): Promise<void> {
   const writer = await account(server.url, "Load");
   const { roomId } = await writer.api.createRoom({ roomType: "group", name: "load" });
@@ -113,7 +113,7 @@ describe.each(["en", "ja"])("in %s", (language) => {
         await shoot(page, screen);
         await page.keyboard.press("Escape");
         await dialog.waitFor({ state: "detached" });
-        // Closing goes back in the history, which would stop the next page on its way.
+        // Closing navigates back in the history, which would cancel the next navigation.
         await page.waitForTimeout(200);
       }
 

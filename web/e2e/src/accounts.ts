@@ -4,7 +4,7 @@ import WebSocket from "ws";
 
 export const PASSWORD = "correct horse battery";
 
-/** Somebody with an account, and the HTTP API as they see it. */
+/** A test user with an authenticated HTTP API client. */
 export interface Account {
   readonly userId: string;
   readonly username: string;
@@ -13,14 +13,14 @@ export interface Account {
   readonly api: KodamaApi;
 }
 
-/** Registers somebody whom no other test knows. */
+/** Registers a user with a unique username. */
 export async function account(url: string, displayName: string): Promise<Account> {
   const username = `u${randomUUID().replaceAll("-", "").slice(0, 12)}`;
   const open = new KodamaApi({ baseUrl: url });
   return signedIn(url, await open.register({ username, displayName, password: PASSWORD }));
 }
 
-/** Somebody who has made an account on the page. */
+/** Signs in to an existing account, such as one registered through the UI. */
 export async function registeredInBrowser(url: string, username: string): Promise<Account> {
   return signedIn(
     url,
@@ -43,7 +43,7 @@ export function direct(from: Account, to: Account): Promise<Room> {
   return from.api.createRoom({ roomType: "direct", memberIds: [to.userId] });
 }
 
-/** Sends many messages, in order, many on their way at a time; returns when all are acked. */
+/** Sends many messages in order, with many in flight at once. Resolves when all are acked. */
 export function sendMany(
   url: string,
   from: { readonly token: string },

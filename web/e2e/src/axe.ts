@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** What axe finds to be serious or critical, in light colours and in dark ones. */
+/** Returns the serious and critical axe violations, in both the light and the dark theme. */
 export async function violations(page: Page, screen: string): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) {
     await page.evaluate(AXE);
@@ -14,7 +14,8 @@ export async function violations(page: Page, screen: string): Promise<string[]> 
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme });
     await page.locator(`html[data-theme=${colorScheme}]`).waitFor({ state: "attached" });
-    // Colours that are still fading in are not those that people read; what moves for ever does not end.
+    // Wait for finite animations, because contrast is wrong during a fade. Infinite ones never
+    // finish.
     await page.evaluate(() => {
       const passing = document
         .getAnimations()
@@ -23,7 +24,7 @@ export async function violations(page: Page, screen: string): Promise<string[]> 
         );
       return Promise.all(passing.map((animation) => animation.finished.catch(() => undefined)));
     });
-    // What is in order is not described, and stays there.
+    // Only violations are detailed and transferred from the page.
     const violations = await page.evaluate<AxeResults["violations"]>(
       "axe.run({ resultTypes: ['violations'] }).then((results) => results.violations)",
     );

@@ -21,7 +21,7 @@ const ARGS = [
   "--disable-sync",
 ];
 
-/** The upper limit of every wait. It only ends tests that hang. */
+/** The timeout of every wait. It only ends tests that hang. */
 const TIMEOUT_MS = 60_000;
 
 /** Starts Chromium with a fresh profile, preferring the headless shell. */
@@ -32,12 +32,12 @@ export function launch(): Promise<Browser> {
     : launchFullBrowser();
 }
 
-/** The one that people use, which shows notifications too. */
+/** Starts the full Chromium, which also supports notifications. */
 export function launchFullBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: chromiumPath(), args: ARGS });
 }
 
-/** The same with the profile, and so the settings, in a folder. */
+/** Starts the full Chromium with a persistent profile directory. */
 export async function launchWithProfile(profile: string): Promise<BrowserContext> {
   const options = { executablePath: chromiumPath(), args: ARGS, locale: "en-GB" };
   const context = await chromium.launchPersistentContext(profile, options);
@@ -45,12 +45,12 @@ export async function launchWithProfile(profile: string): Promise<BrowserContext
   return context;
 }
 
-/** A browser window of one person, with storage of its own. */
+/** One user's browser context, with isolated storage. */
 export class Visitor {
   readonly page: Page;
-  /** Every address that a page of this window asked for, its socket's too. */
+  /** Every URL that this context requested, including WebSockets. */
   readonly requested: readonly string[];
-  /** What the browser complained of: failures of scripts, and what the security policy forbade. */
+  /** Script errors and content security policy violations. */
   readonly consoleErrors: readonly string[];
   readonly #url: string;
 
@@ -87,7 +87,7 @@ export class Visitor {
     const errors: string[] = [];
     context.on("weberror", (error) => errors.push(String(error.error())));
     context.on("console", (line) => {
-      // An answer of the server that is a refusal is told there too.
+      // The console also logs HTTP error responses.
       if (line.type() === "error" && !line.text().startsWith("Failed to load resource")) {
         errors.push(line.text());
       }
@@ -95,14 +95,14 @@ export class Visitor {
     return new Visitor(await context.newPage(), url, requested, errors);
   }
 
-  /** Another tab of the same window. */
+  /** Opens another tab in the same context. */
   async tab(path: string): Promise<Page> {
     const page = await this.page.context().newPage();
     await page.goto(path);
     return page;
   }
 
-  /** What was asked of anybody but the server that the page comes from. */
+  /** Returns the requests to any host other than the server. */
   foreignRequests(): readonly string[] {
     const own = new URL(this.#url).host;
     return this.requested.filter((address) => {
@@ -129,16 +129,16 @@ export class Visitor {
     await this.page.getByRole("main").first().waitFor();
   }
 
-  /** Opens the page as somebody who signed in the last time. */
+  /** Opens the app as a returning user with a stored session. */
   async openSignedIn(account: Credentials, path = "/"): Promise<void> {
     await this.storeSession(account);
     await this.page.goto(path);
     await this.page.getByRole("main").first().waitFor();
   }
 
-  /** Leaves a sign-in in this window, for whichever address is opened next. */
+  /** Stores a session in this context for the next navigation. */
   async storeSession(account: Credentials): Promise<void> {
-    // Any file of the server will do: what is kept belongs to its origin.
+    // Any file on the server works, because storage is per origin.
     const [signIn] = await Promise.all([
       createSession(this.#url, account),
       this.page.goto("/boot.js"),
@@ -147,13 +147,13 @@ export class Visitor {
   }
 }
 
-// Where things are on the page, in English.
+// Locators for the English UI.
 
 export function sidebar(page: Page) {
   return page.getByRole("navigation", { name: "Conversations" });
 }
 
-/** What stands beside a conversation: who is in it, and what may be changed. */
+/** The room details panel. */
 export function details(page: Page) {
   return page.getByRole("complementary", { name: "About this conversation" });
 }
@@ -190,12 +190,15 @@ export function message(page: Page, text: string) {
   return messages(page).filter({ hasText: text });
 }
 
-/** What became of an own message: `queued`, `acked`, `read` or `refused`. */
+/** Locates the user's message in a delivery state: `queued`, `acked`, `read` or `refused`. */
 export function delivery(page: Page, text: string, state: string) {
   return message(page, text).locator(`[data-testid=delivery][data-delivery=${state}]`);
 }
 
-/** Goes to the newest message; there where it is not in view. Its name tells how many there are till then. */
+/**
+ * The button that jumps to the latest message, present while that is out of view. Its name includes
+ * the number of messages below.
+ */
 export function jump(page: Page) {
   return page.getByRole("button", { name: "Jump to the latest" });
 }
@@ -207,13 +210,13 @@ export function connectNow(page: Page): Promise<void> {
   });
 }
 
-/** Writes a message and sends it, on phones too, where Enter alone breaks the line. */
+/** Types and sends a message. Also works on phones, where Enter inserts a line break. */
 export async function sendMessage(page: Page, text: string): Promise<void> {
   await composer(page).fill(text);
   await composer(page).press("Control+Enter");
 }
 
-/** Where people, conversations and messages are looked for. */
+/** The search field for users, rooms and messages. */
 export function searchField(page: Page) {
   return page.getByRole("main").getByRole("searchbox");
 }
@@ -223,7 +226,7 @@ export async function openSearch(page: Page): Promise<void> {
   await searchField(page).waitFor();
 }
 
-/** Finds somebody by their user name and opens the conversation with them. */
+/** Finds a user by username and opens the direct room with them. */
 export async function startDirect(page: Page, username: string): Promise<void> {
   await openSearch(page);
   await searchField(page).fill(username);

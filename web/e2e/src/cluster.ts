@@ -8,15 +8,15 @@ import { promisify } from "node:util";
 import { JAR, java, LIMITS, NO_DRAIN } from "./server.js";
 
 const LAUNCHER = join(import.meta.dirname, "../../../deploy/local/target/kodama-local.jar");
-/** Always the same, so that what a run that was killed has left is found and stopped by the next. */
+/** A fixed path, so that the next run finds and stops what a killed run left behind. */
 const FOLDER = join(import.meta.dirname, "../target/cluster");
 const START_TIMEOUT_MS = 300_000;
-/** For all processes, which live for minutes: code is compiled once in them, not for months. */
+/** The processes live only for minutes, so they skip the optimizing JIT compiler. */
 const ENVIRONMENT = {
   ...process.env,
   JDK_JAVA_OPTIONS: `${process.env["JDK_JAVA_OPTIONS"] ?? ""} -XX:TieredStopAtLevel=1`,
 };
-/** What a cluster takes from its base on, other than the two ports that are the base and the next. */
+/** The offsets from the base port that a cluster uses. */
 const PORTS = [0, 1, 10, 11, 30, 50, 70, 71, 72, 80, 90];
 const MAX_ATTEMPTS = 50;
 
@@ -32,11 +32,11 @@ interface Status {
 }
 
 /**
- * A cluster of separate processes on free ports of this machine: two gateways, a worker and an API
- * server behind Nginx, with RabbitMQ, Redis and PostgreSQL.
+ * A multi-process cluster on free local ports: two gateways, a worker and an API server behind
+ * Nginx, with RabbitMQ, Redis and PostgreSQL.
  */
 export class KodamaCluster {
-  /** Where the chat opens: Nginx. */
+  /** The URL of Nginx, which serves the web app. */
   readonly url: string;
 
   private constructor(url: string) {
@@ -64,7 +64,7 @@ export class KodamaCluster {
     }
   }
 
-  /** Ends one process as a crash would. */
+  /** Kills one process to simulate a crash. */
   async kill(name: string): Promise<void> {
     const pid = (await status()).parts.find((part) => part.name === name)?.pid;
     if (pid == null) {
@@ -73,7 +73,7 @@ export class KodamaCluster {
     process.kill(pid, "SIGKILL");
   }
 
-  /** Brings back whatever does not run; returns when it answers. */
+  /** Restarts all stopped processes and waits until they respond. */
   async heal(): Promise<void> {
     await command("up");
   }
@@ -91,11 +91,11 @@ async function stopCluster(): Promise<void> {
   await rm(FOLDER, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
 }
 
-/** Runs `./kodama cluster …`, without building first; fails with what it printed. */
+/** Runs `./kodama cluster …` without building first. Throws with its output on failure. */
 async function command(...words: readonly string[]): Promise<void> {
   const file = join(FOLDER, "command.log");
   const log = await open(file, "w");
-  // To a file: what it starts outlives it, and would keep a pipe open.
+  // Log to a file, because the started processes outlive the command and would keep a pipe open.
   const running = spawn(java(), ["-jar", LAUNCHER, "cluster", ...words, ...LOCATION_ARGS], {
     stdio: ["ignore", log.fd, log.fd],
     env: ENVIRONMENT,
@@ -111,11 +111,11 @@ async function command(...words: readonly string[]): Promise<void> {
   }
 }
 
-/** Where each process that runs and does not answer stands: what its main thread is doing. */
+/** Returns the main thread's stack of each process that runs but does not respond. */
 async function threadDumps(): Promise<string> {
   const silent = (await status()).parts.filter((part) => part.pid !== null && !part.ready);
   for (const { pid } of silent) {
-    process.kill(pid as number, "SIGQUIT"); // A JVM writes its threads into its log, and goes on.
+    process.kill(pid as number, "SIGQUIT"); // The JVM writes a thread dump to its log and continues.
   }
   await pause(1_000);
   const logs = silent.map(async ({ name }) => {
@@ -130,14 +130,14 @@ const LOCATION_ARGS = [`--data=${FOLDER}`, `--jar=${JAR}`];
 
 async function status(): Promise<Status> {
   const words = ["-jar", LAUNCHER, "cluster", "status", "--json", ...LOCATION_ARGS];
-  // It ends with 1 while something is down, and says what.
+  // The command exits with 1 while a process is down, but still prints the status.
   const { stdout } = await promisify(execFile)(java(), words, { env: ENVIRONMENT }).catch(
     (error: { readonly stdout: string }) => error,
   );
   return JSON.parse(stdout) as Status;
 }
 
-/** A base with all the ports free that a cluster takes; below those of outgoing connections. */
+/** Finds a base port for which all of a cluster's ports are free, below the ephemeral range. */
 async function freeBase(): Promise<number> {
   for (let i = 0; i < MAX_ATTEMPTS; i++) {
     const base = 20_000 + 100 * Math.floor(Math.random() * 120);

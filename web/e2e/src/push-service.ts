@@ -14,7 +14,7 @@ export interface Push {
   readonly body: Buffer;
 }
 
-/** A push service on this machine, and the keys of one browser that has subscribed to it. */
+/** A local push service, with the keys of one subscribed browser. */
 export class PushService {
   readonly #keys: ECDH = createECDH("prime256v1");
   readonly #secret = randomBytes(16);
@@ -42,7 +42,7 @@ export class PushService {
     return service;
   }
 
-  /** What `PushSubscription.toJSON` gives. */
+  /** Returns the subscription in the format of `PushSubscription.toJSON`. */
   subscription() {
     const { port } = this.#server.address() as AddressInfo;
     return {
@@ -54,13 +54,13 @@ export class PushService {
     };
   }
 
-  /** The next that arrives. */
+  /** Returns the next push message. */
   next(): Promise<Push> {
     const push = this.#pushes.shift();
     return push ? Promise.resolve(push) : new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** As a browser does it: RFC 8291 and RFC 8188. */
+  /** Decrypts a push message like a browser (RFC 8291 and RFC 8188). */
   decrypt(body: Buffer): string {
     const salt = body.subarray(0, 16);
     const senderEnd = 21 + (body[20] ?? 0);

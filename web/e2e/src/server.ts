@@ -11,7 +11,7 @@ const ARCHIVE = join(JAR, "../kodama.jsa");
 const START_MS = 180_000;
 const STOP_MS = 30_000;
 
-/** Tests come from one address, and sign in and write faster than people. */
+/** Raised rate limits, because tests share one address and act faster than users. */
 export const LIMITS = [
   "--limits.logins-per-minute=100000",
   "--limits.logins-burst=100000",
@@ -19,13 +19,13 @@ export const LIMITS = [
   "--limits.messages-burst=1000000",
 ];
 
-/** A server that stops does not wait for its clients to move to another one. */
+/** A stopping server does not wait for its clients to move to another one. */
 export const NO_DRAIN = "--gateway.drain=0s";
 
 /** The API key of every server that the tests start. */
 export const API_KEY = "a key for the browser tests";
 
-/** A whole Kodama in a process of its own, on a free port, with its data in a temporary folder. */
+/** A single-process Kodama server on a free port, with its data in a temporary directory. */
 export class KodamaServer {
   readonly url: string;
   readonly #port: number;
@@ -38,7 +38,7 @@ export class KodamaServer {
     this.url = `http://127.0.0.1:${port}`;
   }
 
-  /** @param flags further flags of `kodama run` */
+  /** @param flags additional flags for `kodama run` */
   static async start(...flags: string[]): Promise<KodamaServer> {
     if (!existsSync(JAR)) {
       throw new Error("server/target/kodama.jar is missing: run ./kodama build first");
@@ -54,17 +54,17 @@ export class KodamaServer {
     return server;
   }
 
-  /** Starts the process, on the data of the one before; returns when it is ready. */
+  /** Starts the process with the existing data and waits until it is ready. */
   async run(...flags: string[]): Promise<void> {
     const log = await open(join(this.#folder, "server.log"), "a");
     const started = spawn(
       java(),
       [
         ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
-        // It lives for minutes, and code is compiled once in them, not for months.
+        // The process lives only for minutes, so it skips the optimizing JIT compiler.
         ...["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"],
         "-Dkodama.test.preview-seconds=60",
-        // Classes that an earlier run left in an archive are there at once.
+        // A class data sharing archive from an earlier run speeds up startup.
         ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
         ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
         ...["-jar", JAR, "run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
@@ -83,12 +83,12 @@ export class KodamaServer {
     }
   }
 
-  /** As a crash would end it. */
+  /** Kills the process to simulate a crash. */
   async kill(): Promise<void> {
     await this.#end("SIGKILL");
   }
 
-  /** Ends the process in order and removes its data. */
+  /** Stops the process gracefully and removes its data. */
   async close(): Promise<void> {
     try {
       await this.#end("SIGTERM");
@@ -123,7 +123,7 @@ export class KodamaServer {
   }
 }
 
-/** The JVM that everything runs with. */
+/** Returns the Java executable. */
 export function java(): string {
   const home = process.env["JAVA_HOME"];
   return home === undefined ? "java" : join(home, "bin/java");

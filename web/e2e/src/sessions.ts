@@ -3,11 +3,11 @@ import { PASSWORD } from "./accounts.js";
 
 export interface Credentials {
   readonly username: string;
-  /** Default: that of all accounts that tests make. */
+  /** Defaults to the password of all test accounts. */
   readonly password?: string;
 }
 
-/** What a page keeps of somebody who has signed in: each time a sign-in of its own. */
+/** Signs in and returns the session as the app stores it. Each call creates a new session. */
 export async function createSession(
   baseUrl: string,
   { username, password = PASSWORD }: Credentials,
@@ -19,7 +19,7 @@ export async function createSession(
   return (await store.load()) as StoredSession;
 }
 
-/** Keeps it as release 1 of the page did. Runs in the page, and refers to nothing outside itself. */
+/** Stores a session in the format of release 1. Runs in the page and must be self-contained. */
 export function storeSession(signIn: StoredSession): Promise<void> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open("kodama", 1);

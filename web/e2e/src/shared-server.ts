@@ -4,23 +4,25 @@ import { KodamaServer } from "./server.js";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** Of the server that all tests share which do not end it. */
+    /** The URL of the server shared by all tests that do not stop it. */
     readonly url: string;
-    /** The user name of its administrator. */
+    /** The username of its administrator. */
     readonly admin: string;
   }
 }
 
-/** Starts the shared server before the first test; what is returned stops it after the last. */
+/**
+ * Starts the shared server before the first test. The returned function stops it after the last.
+ */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  // Notifications go to a push service on this machine, and soon.
+  // Allow a local push service, and shorten the notification delays.
   const server = await KodamaServer.start(
     "--push.private-networks=127.0.0.0/8",
     "--push.wait=1s",
     "--push.pause=1s",
   );
   project.provide("url", server.url);
-  // The first of all administers.
+  // The first user becomes the administrator.
   project.provide("admin", (await account(server.url, "Ada")).username);
   return () => server.close();
 }

@@ -1,8 +1,7 @@
 /**
- * Does to a page what the translators of browsers do: each text goes, for elements with another text,
- * and so does every text that comes or changes later. What is marked stays. The new texts have the old
- * ones in them, so that tests find things as always. Runs in the page, and refers to nothing outside
- * itself.
+ * Simulates browser translation: replaces every text node, including later and changed ones, with
+ * elements that contain a new text. Content marked as untranslatable is left alone. The new texts
+ * contain the old ones, so locators still work. Runs in the page and must be self-contained.
  */
 export function translate(): void {
   const created = new WeakSet<Node>();

@@ -12,7 +12,7 @@ import {
 } from "../src/browser.js";
 
 const url = inject("url");
-/** Of compressed JavaScript, before the first conversation is usable. */
+/** The budget of compressed JavaScript before the first conversation is usable. */
 const MAX_SCRIPT_BYTES = 180_000;
 let browser: Browser;
 
@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Somebody who has a conversation with one message in it open. */
+/** Opens a conversation with one message. */
 async function conversation(options = {}) {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
@@ -34,8 +34,8 @@ async function conversation(options = {}) {
   return { visitor, page: visitor.page, path };
 }
 
-test("should weigh at most 180 KB of scripts until a conversation is usable", async () => {
-  // Everything over the wire: no cache, and no worker that has one.
+test("loads at most 180 KB of scripts until a conversation is usable", async () => {
+  // Load everything over the network, without the HTTP cache or the service worker.
   const { visitor, path } = await conversation({ serviceWorkers: "block" });
   const page = await visitor.page.context().newPage();
   const devtools = await page.context().newCDPSession(page);
@@ -62,16 +62,16 @@ test("should weigh at most 180 KB of scripts until a conversation is usable", as
   );
   const unpacked = lengths.reduce((sum, length) => sum + length, 0);
   expect(scripts.length).toBeGreaterThan(0);
-  // Were it not compressed, or not measured on the wire, this would be the same.
+  // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
   expect(unpacked).toBeGreaterThan(2 * bytes);
   expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
-  // What was asked for while the scripts were on their way is not asked for again.
+  // Prefetched requests are not repeated.
   expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(1);
   await page.context().close();
 });
 
-test("should ask the server for nothing twice until it is connected", async () => {
-  // The scripts are known already, so that all of them run before it is known who is signed in.
+test("repeats no request before it is connected", async () => {
+  // The scripts are cached, so they all run before the session is restored.
   const { page } = await conversation({ serviceWorkers: "block" });
   const requested: string[] = [];
   const note = (request: Request) => {
@@ -80,7 +80,7 @@ test("should ask the server for nothing twice until it is connected", async () =
     }
   };
   page.on("request", note);
-  // Then it asks again for what may have changed since.
+  // After connecting, the app refetches what may have changed.
   page.once("websocket", () => page.off("request", note));
   await page.reload();
   await message(page, "Here we are").waitFor();
@@ -89,7 +89,7 @@ test("should ask the server for nothing twice until it is connected", async () =
   await page.context().close();
 });
 
-test("should open without a network, and be the chat again when there is one", async () => {
+test("opens offline and recovers when the network returns", async () => {
   const { page, path } = await conversation();
   const context = page.context();
   await page.evaluate(async () => {
@@ -115,7 +115,7 @@ test("should open without a network, and be the chat again when there is one", a
   await context.close();
 });
 
-test("should keep with each script whatever that cannot run without", async () => {
+test("precaches the static imports of each precached script", async () => {
   const textOf = async (path: string) => (await fetch(url + path)).text();
   const stored = (await textOf("/sw.js")).match(/\/assets\/[\w-]+\.js/g) ?? [];
   const sources = await Promise.all(stored.map(textOf));
@@ -126,7 +126,7 @@ test("should keep with each script whatever that cannot run without", async () =
   expect(stored).toEqual(expect.arrayContaining(imports.map(([, name]) => `/assets/${name}`)));
 });
 
-test("should keep no answer of the server where the next person finds it", async () => {
+test("caches no API responses", async () => {
   const { page } = await conversation();
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   const stored = await page.evaluate(async () => {

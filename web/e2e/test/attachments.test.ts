@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should bring a picture and a document to the other one, and take them back", {
+test("sends an image and a document to another user, and deletes them", {
   tags: "journey",
 }, async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
@@ -43,7 +43,7 @@ test("should bring a picture and a document to the other one, and take them back
 
   const came = message(there.page, "From the park");
   const shown = came.getByRole("button", { name: "Enlarge 花見.png" });
-  // Its place was there before it, as large as it is.
+  // Space with the image's aspect ratio is reserved before it loads.
   const { width, height } = (await shown.boundingBox()) ?? { width: 0, height: 1 };
   expect(width / height).toBeCloseTo(1280 / 800, 1);
   await shown.click();
@@ -86,7 +86,7 @@ test("should bring a picture and a document to the other one, and take them back
 
 const focused = (page: Page) => page.locator(":focus");
 
-/** One page, half of it red. Readers of PDF do without its table of objects. */
+/** A one-page PDF that is half red. PDF readers tolerate the missing cross-reference table. */
 const PDF = `%PDF-1.4
 1 0 obj <</Type /Catalog /Pages 2 0 R>> endobj
 2 0 obj <</Type /Pages /Kids [3 0 R] /Count 1>> endobj
@@ -97,7 +97,7 @@ endstream endobj
 trailer <</Root 1 0 R>>
 `;
 
-test("should show the first page of a document", async () => {
+test("previews the first page of a PDF", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url);
@@ -121,7 +121,7 @@ test("should show the first page of a document", async () => {
   await page.context().close();
 });
 
-/** Somebody whose connection is slow, and a friend who sees what arrives. */
+/** Sets up a user with a throttled connection and a recipient. */
 async function slow(bytesPerSecond: number) {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
@@ -144,7 +144,9 @@ const SLOW_NETWORK = 10_000;
 
 const video = "花見 🌸.mp4";
 
-/** Adds a film of 6 MB; made in the page, as the way there is slow too. */
+/**
+ * Attaches a 6 MB video. It is generated in the page, because transferring it there is slow too.
+ */
 async function addVideo(page: Page): Promise<void> {
   await page.locator("[data-composer] input[type=file]").evaluate((input, name) => {
     const chosen = new DataTransfer();
@@ -159,7 +161,7 @@ async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
   return messages.map(({ content, files = [] }) => `${content}: ${files[0]?.name}`);
 }
 
-test("should go on after a reload where a file had stopped, and send its message", async () => {
+test("resumes an upload after a reload and sends its message", async () => {
   const { ken, roomId, visitor, page } = await slow(-1);
   // The first request carries 60 % of the file, and the following ones are held back.
   await page.evaluate(() => {
@@ -200,7 +202,7 @@ test("should go on after a reload where a file had stopped, and send its message
   await visitor.page.context().close();
 });
 
-test("should send a message when its files have arrived, whatever is open", async () => {
+test("sends a message once its files are uploaded, whichever room is open", async () => {
   const { ann, ken, roomId, page, limit } = await slow(SLOW_NETWORK);
   const other = await direct(ann, await account(url, "Mia"));
   await addVideo(page);

@@ -7,12 +7,12 @@ import { composer, delivery, launchWithProfile, sendMessage } from "../src/brows
 
 const url = inject("url");
 
-test("should sign in and chat in a browser that is set to block cookies", async () => {
+test("signs in and chats in a browser that blocks cookies", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
   const profile = await mkdtemp(join(tmpdir(), "kodama-profile-"));
   await mkdir(join(profile, "Default"));
-  // 2: block, for cookies and everything else that a page could keep.
+  // 2 means block, for cookies and all other site storage.
   const preferences = { profile: { default_content_setting_values: { cookies: 2 } } };
   await writeFile(join(profile, "Default/Preferences"), JSON.stringify(preferences));
   const context = await launchWithProfile(profile);

@@ -20,7 +20,7 @@ interface Call {
   readonly data: { readonly text?: string; readonly button?: string };
 }
 
-/** What the program says to a call; undefined where it fails. */
+/** Returns the bot's response to a call, or undefined to simulate a failure. */
 function responseTo({ type, data }: Call): object | undefined {
   if (type === "button") {
     return { text: "Thank *you*", message: { content: "Deployed to staging" } };
@@ -40,7 +40,7 @@ function responseTo({ type, data }: Call): object | undefined {
   }
 }
 
-/** A program that people call from the chat; its address. */
+/** Starts a bot server and returns its URL. */
 async function startBot(): Promise<string> {
   const server = createServer(async (request, response) => {
     const answer = responseTo(JSON.parse(Buffer.concat(await request.toArray()).toString()));
@@ -51,7 +51,7 @@ async function startBot(): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 }
 
-test("should have a bot do what people write and press", async () => {
+test("a bot handles slash commands and button presses", async () => {
   const admin = await registeredInBrowser(url, inject("admin"));
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;

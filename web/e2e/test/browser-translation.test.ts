@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should live on, and stay right, while the browser translates it", async () => {
+test("keeps working correctly while the browser translates the page", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -34,7 +34,7 @@ test("should live on, and stay right, while the browser translates it", async ()
   const header = page.getByRole("main").getByRole("banner").or(page.locator("main > header"));
   await header.getByText("‹Offline›").waitFor();
 
-  // Somebody comes, types, writes and reads.
+  // Another user comes online, types, sends and reads.
   await there.signIn(ken, `/r/${roomId}`);
   await composer(there.page).waitFor();
   await header.getByText("‹Online›").waitFor();
@@ -53,7 +53,7 @@ test("should live on, and stay right, while the browser translates it", async ()
   await sendMessage(page, "Gladly");
   await message(page, "Gladly").locator("[data-delivery=read]").waitFor();
 
-  // Rooms come, change their names and members, and go.
+  // A room is created, renamed, changes members, and is deleted.
   const group = await ken.api.createRoom({
     roomType: "group",
     name: "Tea",
@@ -72,7 +72,7 @@ test("should live on, and stay right, while the browser translates it", async ()
   await ken.api.deleteRoom(group.roomId);
   await composer(page).waitFor({ state: "detached" });
 
-  // He goes, and the first conversation is as it was.
+  // The other user goes offline, and the first conversation is unchanged.
   await there.page.context().close();
   await sidebar(page).getByRole("link", { name: "Ken" }).click();
   await header.getByText(/^‹(Offline|Last seen)/).waitFor();

@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should let two people register, find each other and talk", { tags: "journey" }, async () => {
+test("two users register, find each other and chat", { tags: "journey" }, async () => {
   const ann = await Visitor.open(browser, url);
   const ken = await Visitor.open(browser, url);
   const run = randomUUID().slice(0, 8);
@@ -36,7 +36,7 @@ test("should let two people register, find each other and talk", { tags: "journe
   await sendMessage(ann.page, "Good morning!");
   await delivery(ann.page, "Good morning!", "acked").waitFor();
 
-  // Nobody has read it yet, and the other one sees that there is something to read.
+  // The message is unread, and the recipient sees an unread badge.
   const item = sidebar(ken.page).getByRole("link", { name: `Ann ${run}` });
   await item.getByText("1 unread message").waitFor();
   await expect.poll(() => ken.page.title()).toBe("(1) Kodama");
@@ -51,7 +51,7 @@ test("should let two people register, find each other and talk", { tags: "journe
   await message(ann.page, "おはようございます。今日もよろしくお願いします🌿").waitFor();
   await delivery(ken.page, "おはようございます", "read").waitFor();
 
-  // Each sees both, in one order, on their own side.
+  // Both users see both messages in the same order.
   const names = (visitor: Visitor) =>
     messages(visitor.page).evaluateAll((all) => all.map((item) => item.getAttribute("aria-label")));
   expect(await names(ann)).toEqual([`Ann ${run}`, `健 ${run}`]);
@@ -59,7 +59,7 @@ test("should let two people register, find each other and talk", { tags: "journe
   await Promise.all([ann.page.context().close(), ken.page.context().close()]);
 });
 
-test("should stay at the end of a room in which much is said at once", async () => {
+test("follows the end of a room during a burst of messages", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -68,7 +68,7 @@ test("should stay at the end of a room in which much is said at once", async () 
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(page).waitFor();
 
-  // A few at a time, closer together than the page draws them.
+  // Small bursts, faster than the page renders them.
   const count = 36;
   for (let sent = 0; sent < count; sent += 3) {
     const burst = [1, 2, 3].map((n) =>
@@ -77,13 +77,13 @@ test("should stay at the end of a room in which much is said at once", async () 
     await Promise.all(burst);
   }
 
-  // Read is what was on the screen.
+  // Only messages that were on screen count as read.
   await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBe(count);
   expect(await jump(page).count()).toBe(0);
   await page.context().close();
 });
 
-test("should tell who is typing", async () => {
+test("shows who is typing", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const room = await direct(ann, ken);
@@ -93,7 +93,7 @@ test("should tell who is typing", async () => {
   await there.openSignedIn(ken, `/r/${room.roomId}`);
   await composer(here.page).waitFor();
 
-  // Typing is of the moment: what is typed before the connection stands is not told later.
+  // Typing indicators are transient: those from before the connection opened are not sent later.
   await expect
     .poll(
       async () => {
@@ -108,7 +108,7 @@ test("should tell who is typing", async () => {
   await Promise.all([here.page.context().close(), there.page.context().close()]);
 });
 
-test("should keep three tabs of one person together", async () => {
+test("keeps three tabs of one user in sync", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const room = await direct(ann, ken);
@@ -120,7 +120,7 @@ test("should keep three tabs of one person together", async () => {
   const third = await visitor.tab("/");
   await Promise.all([composer(first).waitFor(), composer(second).waitFor()]);
 
-  // What one tab sends is in the others.
+  // A message sent in one tab appears in the others.
   await sendMessage(first, "From the first tab");
   await message(second, "From the first tab").waitFor();
   await sidebar(third).getByRole("link", { name: "Ken" }).click();
@@ -134,10 +134,10 @@ test("should keep three tabs of one person together", async () => {
   expect(await messages(first).count()).toBe(2);
   expect(await messages(second).count()).toBe(2);
 
-  // Who writes has read it.
+  // Sending marks the room as read.
   await expect.poll(async () => (await ann.api.room(room.roomId)).readSeq).toBe(2);
 
-  // What is read in one tab is read in all.
+  // Reading in one tab marks the room as read in all.
   await first.goto("/");
   await second.goto("/");
   await ken.api.sendMessage(room.roomId, { clientId: randomUUID(), content: "Seen?" });
@@ -149,7 +149,7 @@ test("should keep three tabs of one person together", async () => {
     await sidebar(tab).getByText("1 unread message").waitFor({ state: "detached" });
   }
 
-  // Who signs out in one tab is out in all.
+  // Signing out in one tab signs out all.
   await signOut(second);
   for (const tab of [first, second, third]) {
     await tab.getByRole("button", { name: "Sign in" }).waitFor();
@@ -157,7 +157,7 @@ test("should keep three tabs of one person together", async () => {
   await visitor.page.context().close();
 });
 
-test("should renew the sign-in of three tabs at the same moment and stay signed in", async () => {
+test("stays signed in when three tabs refresh the session at once", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -167,7 +167,7 @@ test("should renew the sign-in of three tabs at the same moment and stay signed 
   const tabs = [visitor.page, await visitor.tab(path), await visitor.tab(path)];
   await Promise.all(tabs.map((tab) => composer(tab).waitFor()));
 
-  // A refresh token that is used twice ends the session: of the three, one may use it.
+  // Reusing a refresh token ends the session, so only one of the three tabs may use it.
   for (let round = 0; round < 2; round++) {
     await tabs[0]?.evaluate(letAccessTokenExpire);
     const before = visitor.requested.filter((address) => address.endsWith("/refresh")).length;
@@ -183,7 +183,7 @@ test("should renew the sign-in of three tabs at the same moment and stay signed 
   await visitor.page.context().close();
 });
 
-test("should stay signed in when the answer to a refresh is lost, or a proxy answers", async () => {
+test("stays signed in when a refresh response is lost or comes from a proxy", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
   const visitor = await Visitor.open(browser, url);
@@ -194,7 +194,7 @@ test("should stay signed in when the answer to a refresh is lost, or a proxy ans
   const answers = [
     (route: Route) => route.fulfill({ status: 401, contentType: "text/html", body }),
     (route: Route) => route.fulfill({ status: 200, contentType: "text/html", body }),
-    // The server has done it, and nobody hears of it.
+    // The server processes the request, but the response is lost.
     async (route: Route) => {
       await route.fetch();
       await route.abort("connectionreset");
@@ -214,7 +214,7 @@ test("should stay signed in when the answer to a refresh is lost, or a proxy ans
   await page.context().close();
 });
 
-test("should say that one device too many is connected, and connect when one has gone", async () => {
+test("reports the device limit and connects once a device leaves", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
   const devices = await Promise.all(
@@ -236,7 +236,7 @@ test("should say that one device too many is connected, and connect when one has
   await page.context().close();
 });
 
-/** A device that is connected and does nothing more. */
+/** Opens an idle connection. */
 function connected(token: string, deviceId: string): Promise<WebSocket> {
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(`${url.replace("http", "ws")}/ws`, "kodama.v1");
@@ -248,7 +248,7 @@ function connected(token: string, deviceId: string): Promise<WebSocket> {
   });
 }
 
-/** On the page: makes the sign-in that the tabs share look as after an hour. */
+/** Runs in the page and makes the shared session's access token look expired. */
 function letAccessTokenExpire(): Promise<void> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open("kodama");

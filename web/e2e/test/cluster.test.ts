@@ -22,11 +22,11 @@ afterAll(async () => {
   await cluster?.close();
 });
 
-/** Somebody at the page, and what the page's connections and its banner have told. */
+/** A signed-in page, with a record of its connections and access to its banner. */
 class Watched {
   readonly visitor: Visitor;
   readonly page: Page;
-  /** The gateways that said welcome, in order. */
+  /** The gateways that sent a welcome frame, in order. */
   readonly gateways: string[] = [];
 
   private constructor(visitor: Visitor) {
@@ -59,7 +59,7 @@ class Watched {
     return this.page.getByTestId("connection");
   }
 
-  /** Moves to a gateway other than that one. */
+  /** Reconnects until the page uses a different gateway. */
   async leave(gateway: string): Promise<void> {
     for (let tries = 0; this.gateway === gateway && tries < 10; tries++) {
       const before = this.gateways.length;
@@ -69,7 +69,7 @@ class Watched {
     expect(this.gateway).not.toBe(gateway);
   }
 
-  /** What the list shows of messages like `ann12`, from top to bottom. */
+  /** Returns the visible messages of the form `ann12`, from top to bottom. */
   async shown(): Promise<readonly string[]> {
     const texts = await messages(this.page).allInnerTexts();
     return texts.flatMap((text) => /\b(ann|ken)\d+\b/.exec(text)?.[0] ?? []);
@@ -80,7 +80,10 @@ async function stored(reader: Account, roomId: string): Promise<readonly string[
   return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
-/** Everything is read by the other one, and all see the same, in which each one's order is kept. */
+/**
+ * Asserts that each user has read the other's messages, and that both pages and the server have the
+ * same order, which preserves each sender's order.
+ */
 async function agree(
   [here, there]: readonly [Watched, Watched],
   [mine, theirs]: readonly [readonly string[], readonly string[]],
@@ -99,7 +102,7 @@ async function agree(
   expect(await there.shown()).toEqual(all);
 }
 
-test("should carry a conversation over the death of each gateway, once and in order", {
+test("delivers a conversation exactly once and in order while each gateway crashes", {
   timeout: 600_000,
 }, async (context) => {
   skipIfMissing(context, "redis", "rabbitmq", "postgresql", "nginx");
@@ -114,13 +117,13 @@ test("should carry a conversation over the death of each gateway, once and in or
   const both = [here, there] as const;
   const onServer = () => stored(ann, roomId);
 
-  // Through Nginx, each at a gateway of their own.
+  // Both connect through Nginx, to different gateways.
   await sendMessage(here.page, "ann1");
   await message(there.page, "ann1").waitFor();
   await sendMessage(there.page, "ken1");
   await message(here.page, "ken1").waitFor();
 
-  // One gateway dies in the middle of a sentence. Who is at the other one notices nothing.
+  // One gateway crashes mid-conversation. The user on the other one notices nothing.
   const [first, second] = [here.gateway, there.gateway];
   await sendMessage(here.page, "ann2");
   await cluster.kill(first);
@@ -137,7 +140,7 @@ test("should carry a conversation over the death of each gateway, once and in or
   expect(there.gateways.at(-1)).toBe(second);
   expect(await there.banner.count()).toBe(0);
 
-  // Then the other one: there is nobody to talk to, and the page says so for as long as it is so.
+  // Then the other crashes. No gateway is left, and the banner stays until one returns.
   await cluster.kill(second);
   await Promise.all(both.map(({ banner }) => banner.filter({ hasText: LOST }).waitFor()));
   for (const text of ["ann5", "ann6", "ann7"]) {

@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** A visitor who has a conversation open, and what the server has of it. */
+/** Opens a conversation and provides access to its stored messages. */
 async function conversation() {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
@@ -35,7 +35,7 @@ async function stored(reader: Account, roomId: string): Promise<readonly string[
   return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
-test("should not send at the Enter that commits a composition, and send at the next", async () => {
+test("does not send on the Enter that commits an IME composition, but on the next", async () => {
   const { visitor, page, stored } = await conversation();
   await composer(page).focus();
   await composer(page).evaluate((area) => {
@@ -51,7 +51,7 @@ test("should not send at the Enter that commits a composition, and send at the n
     selectionStart: 3,
     selectionEnd: 3,
   });
-  // The press alone: the input method keeps the character for itself.
+  // Only the raw key event, because the IME consumes the character.
   const enter = { key: "Enter", code: "Enter", windowsVirtualKeyCode: 13 };
   await devtools.send("Input.dispatchKeyEvent", { type: "rawKeyDown", ...enter });
   await devtools.send("Input.dispatchKeyEvent", { type: "keyUp", ...enter });
@@ -62,7 +62,7 @@ test("should not send at the Enter that commits a composition, and send at the n
   expect(await messages(page).count()).toBe(0);
 
   await page.keyboard.type("です");
-  // The next press of a person comes later than the page takes to be of the composition.
+  // Wait until the next press no longer counts as part of the composition.
   await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 60)));
   await page.keyboard.press("Enter");
 
@@ -72,7 +72,7 @@ test("should not send at the Enter that commits a composition, and send at the n
   await visitor.page.context().close();
 });
 
-test("should break the line at Shift+Enter and send nothing empty", async () => {
+test("inserts a line break on Shift+Enter and sends nothing empty", async () => {
   const { visitor, page, stored } = await conversation();
 
   await page.keyboard.press("Enter");
@@ -89,7 +89,7 @@ test("should break the line at Shift+Enter and send nothing empty", async () => 
   await visitor.page.context().close();
 });
 
-test("should show what is written as text, never as markup", async () => {
+test("renders HTML in a message as text", async () => {
   const { visitor, page } = await conversation();
 
   await sendMessage(
@@ -105,7 +105,7 @@ test("should show what is written as text, never as markup", async () => {
   await visitor.page.context().close();
 });
 
-test("should keep what is written and not sent, over a reload", async () => {
+test("keeps a draft across a reload", async () => {
   const { visitor, page } = await conversation();
 
   await composer(page).fill("まだ書きかけ");
@@ -121,7 +121,7 @@ test("should keep what is written and not sent, over a reload", async () => {
   await visitor.page.context().close();
 });
 
-test("should keep a long draft in one tab while another sends a short message", async () => {
+test("keeps a long draft in one tab while another sends a short message", async () => {
   const { visitor, page: long, stored } = await conversation();
   const path = new URL(long.url()).pathname;
   const before = await visitor.tab(path);
@@ -130,7 +130,7 @@ test("should keep a long draft in one tab while another sends a short message", 
   const after = await visitor.tab(path);
   await composer(after).waitFor();
 
-  // From a tab that was open before, and from one that was offered the draft.
+  // Send from a tab that was already open, and from one that was offered the draft.
   for (const [short, text] of [
     [before, "ok"],
     [after, "sure"],
@@ -146,7 +146,7 @@ test("should keep a long draft in one tab while another sends a short message", 
   await long.reload();
   await composer(long).waitFor();
   expect(await composer(long).inputValue()).toMatch(/^A long draft/);
-  // When its tab is gone, the next one has it.
+  // After its tab closes, the next tab gets the draft.
   await long.close();
   const next = await visitor.tab(path);
   await composer(next).waitFor();
@@ -155,14 +155,14 @@ test("should keep a long draft in one tab while another sends a short message", 
   await visitor.page.context().close();
 });
 
-test("should offer nothing in one tab that was sent from another", async () => {
+test("clears a draft in one tab when another tab sends it", async () => {
   const { visitor, page: writing, stored } = await conversation();
   await composer(writing).fill("On my way");
   const offered = await visitor.tab(new URL(writing.url()).pathname);
   await composer(offered).waitFor();
   expect(await composer(offered).inputValue()).toBe("On my way");
 
-  // What is offered follows what is written.
+  // The offered draft follows further typing.
   await composer(writing).fill("On my way home");
   await expect.poll(() => composer(offered).inputValue()).toBe("On my way home");
   await composer(offered).press("Enter");
@@ -170,7 +170,7 @@ test("should offer nothing in one tab that was sent from another", async () => {
   await expect.poll(() => composer(writing).inputValue()).toBe("");
   await composer(writing).press("Enter");
 
-  // And so it goes the other way round.
+  // The same works in the other direction.
   await composer(writing).fill("Soon there");
   await writing.reload();
   await offered.reload();
@@ -184,7 +184,7 @@ test("should offer nothing in one tab that was sent from another", async () => {
   await visitor.page.context().close();
 });
 
-test("should leave nothing that was written behind when somebody signs out", async () => {
+test("leaves no drafts behind after signing out", async () => {
   const { visitor, page } = await conversation();
   const other = await visitor.tab(new URL(page.url()).pathname);
   await composer(other).waitFor();

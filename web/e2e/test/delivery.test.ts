@@ -25,7 +25,7 @@ async function stored(reader: Account, roomId: string): Promise<readonly string[
   return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
-/** What the list shows of messages like `m12`, from top to bottom. */
+/** Returns the visible messages of the form `m12`, from top to bottom. */
 async function shown(visitor: Visitor): Promise<readonly string[]> {
   const texts = await messages(visitor.page).allInnerTexts();
   return texts.flatMap((text) => /\bm\d+\b/.exec(text)?.[0] ?? []);
@@ -74,7 +74,7 @@ for (const lost of ["send", "ack"] as const) {
   });
 }
 
-test("should send what was written while the server was dead, once and in order", async () => {
+test("sends messages written during a server outage exactly once and in order", async () => {
   const server = await KodamaServer.start();
   try {
     const ann = await account(server.url, "Ann");
@@ -87,7 +87,7 @@ test("should send what was written while the server was dead, once and in order"
     await sendMessage(here.page, "m1");
     await message(there.page, "m1").waitFor();
 
-    // In the middle of a sentence: nobody knows whether these have arrived.
+    // The server may or may not receive these before it is killed.
     await sendMessage(here.page, "m2");
     await sendMessage(here.page, "m3");
     await server.kill();

@@ -30,7 +30,7 @@ afterAll(async () => {
   await browser.close();
 });
 
-test("should let two people talk in the pages of an application", async () => {
+test("two users chat in a widget embedded in another application", async () => {
   const [seller, customer] = await Promise.all([
     Visitor.open(browser, url),
     Visitor.open(browser, url),
@@ -61,7 +61,7 @@ test("should let two people talk in the pages of an application", async () => {
   expect([...seller.consoleErrors, ...customer.consoleErrors]).toEqual([]);
 });
 
-test("should show in the README what the example runs", () => {
+test("the README shows the code that the example runs", () => {
   const readme = readFileSync(join(ROOT, "README.md"), "utf8");
   const example = ["backend.mjs", "widget.html", "page.html"]
     .map((name) => readFileSync(join(ROOT, "examples/embed", name), "utf8"))

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should bring a new emoji to who is there already, until it is removed", async () => {
+test("a new custom emoji reaches connected users until it is removed", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Ready?" });

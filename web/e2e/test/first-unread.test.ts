@@ -4,11 +4,11 @@ import { type Account, account, sendMany } from "../src/accounts.js";
 import { launch, message, messages, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
-/** Messages that the reader knows already. */
+/** The number of messages that are already read. */
 const READ = 200;
-/** Pixels by which what is read may move. */
+/** The tolerance for movement of the reading position, in pixels. */
 const TOLERANCE = 2;
-/** "Slow 4G", as the browser's own tools have it. */
+/** The "Slow 4G" preset of the browser's developer tools. */
 const SLOW = {
   offline: false,
   latency: 562.5,
@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([browser.close(), server.close()]));
 
-/** A room in which that many messages are new to Ken. */
+/** Creates a room in which Ken has this many unread messages. */
 async function roomWith(unread: number): Promise<string> {
   const { roomId } = await ann.api.createRoom({
     roomType: "group",
@@ -45,15 +45,18 @@ async function roomWith(unread: number): Promise<string> {
   return roomId;
 }
 
-/** Where the line of new messages is, in pixels. */
+/** The position of the unread divider. */
 interface Line {
-  /** From the upper edge of the window. */
+  /** The pixels from the top of the window. */
   readonly top: number;
-  /** From that of the list, in parts of the list's height. */
+  /** The distance from the top of the list, as a fraction of its height. */
   readonly part: number;
 }
 
-/** On the page: notes for each frame where the line is when it is drawn, which only these observers are told. */
+/**
+ * Runs in the page and records the divider's painted position in each frame, which only these
+ * observers report.
+ */
 function watchUnreadDivider(): void {
   const lines: Line[] = [];
   Object.assign(window, { lines });
@@ -81,13 +84,13 @@ function watchUnreadDivider(): void {
 interface Seen {
   readonly first: Line;
   readonly last: Line;
-  /** Between the highest and the lowest place. */
+  /** The distance between the highest and lowest positions. */
   readonly moved: number;
-  /** All places one after another, for who has to find out why. */
+  /** All positions in order, for the failure message. */
   readonly places: string;
 }
 
-/** Where the line was since the last time, once nothing has been loaded for a while. */
+/** Waits for the network to be idle, then returns the divider's positions since the last call. */
 async function seen(page: Page): Promise<Seen> {
   await page.waitForLoadState("networkidle");
   return page.evaluate(async () => {
@@ -139,12 +142,13 @@ for (const [unread, network] of [
 
     expect(moved, places).toBeLessThanOrEqual(TOLERANCE);
     if (unread === 3) {
-      // All of it fits, so the list is at its end.
+      // All unread messages fit, so the list is at its end.
       expect(first.part).toBeGreaterThan(0);
       expect(await below(page)).toBeLessThanOrEqual(1);
       await message(page, `h${READ + 3}`).waitFor();
     } else {
-      // A notice that comes above the list in this moment moves the list's edge, and not the line.
+      // A banner that appears above the list at this moment moves the list's edge, but not the
+      // divider.
       expect(first.part).toBeGreaterThan(0.27);
       expect(first.part).toBeLessThan(0.34);
     }
@@ -152,7 +156,7 @@ for (const [unread, network] of [
   });
 }
 
-test("should keep the first unread message in its place whatever happens around it", async () => {
+test("keeps the first unread message in place through layout changes", async () => {
   const roomId = await roomWith(300);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
@@ -162,7 +166,7 @@ test("should keep the first unread message in its place whatever happens around 
   await message(page, `h${READ + 1}`).waitFor();
   const { top } = (await seen(page)).last;
 
-  // Another font, as when one arrives; a narrower window; something above gets higher, as a picture does.
+  // Change the font, narrow the window, and grow a row above, as a loading image would.
   await page.getByRole("log").evaluate((log) => {
     log.style.fontFamily = "monospace";
   });
@@ -175,13 +179,13 @@ test("should keep the first unread message in its place whatever happens around 
       article.style.paddingBottom = "300px";
     });
   expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
-  // A keyboard that opens takes height away.
+  // An on-screen keyboard reduces the height.
   await page.setViewportSize({ width: 900, height: 500 });
   expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
   await page.context().close();
 });
 
-test("should open at the top on a phone", async () => {
+test("opens with the first unread message at the top on a phone", async () => {
   const roomId = await roomWith(30);
   const visitor = await Visitor.open(browser, url, { viewport: { width: 390, height: 780 } });
   const { page } = visitor;
@@ -195,7 +199,7 @@ test("should open at the top on a phone", async () => {
   await page.context().close();
 });
 
-test("should count as read only what stood in a focused window, and keep the line", async () => {
+test("marks messages as read only in a focused window, and keeps the divider", async () => {
   const roomId = await roomWith(30);
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;

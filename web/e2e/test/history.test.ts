@@ -6,7 +6,10 @@ import { delivery, jump, launch, message, messages, sendMessage, Visitor } from 
 import { KodamaServer } from "../src/server.js";
 
 const COUNT = 10_000;
-/** Pixels of one turn of the wheel; less than half of the list, so that a mark stays on the page. */
+/**
+ * The pixels per wheel step. Less than half the list's height, so that a reference message stays
+ * rendered.
+ */
 const TURN = 250;
 let server: KodamaServer;
 let url: string;
@@ -28,12 +31,12 @@ beforeAll(async () => {
     timeout: 120_000,
     interval: 100,
   });
-  // As a page does for what is written on it.
+  // The app does the same for messages that the user sends.
   await ann.api.markRead(roomId, COUNT);
 });
 afterAll(() => Promise.all([browser.close(), server.close()]));
 
-/** Lengths as people write them, so that heights can only be known by measuring. */
+/** Realistic, varying lengths, so that row heights must be measured. */
 function content(n: number): string {
   const word = n % 3 === 0 ? "また明日。" : "word ";
   return `h${n} ${word.repeat((n * 7919) % 41)}`.trim();
@@ -45,7 +48,10 @@ interface Position {
   readonly scrollTop: number;
 }
 
-/** Waits until the list stands still; then, where the message named so (or one in the middle) is. */
+/**
+ * Waits until the list is still, then returns the position of the named message, or of one in the
+ * middle.
+ */
 function settled(page: Page, name?: string): Promise<Position> {
   return page.getByRole("log").evaluate(async (log, requested) => {
     const measure = () => {
@@ -75,7 +81,10 @@ function settled(page: Page, name?: string): Promise<Position> {
   }, name);
 }
 
-/** The numbers of the messages on the page, once it stands still; they must follow each other. */
+/**
+ * Returns the numbers of the rendered messages once the list is still, and asserts that they are
+ * consecutive.
+ */
 async function numbers(page: Page): Promise<readonly number[]> {
   await settled(page);
   const texts = await messages(page).allInnerTexts();
@@ -84,14 +93,14 @@ async function numbers(page: Page): Promise<readonly number[]> {
   return all;
 }
 
-/** Moves by so many pixels at once, as who drags the scroll bar. */
+/** Scrolls by this many pixels at once, like dragging the scrollbar. */
 function drag(page: Page, pixels: number): Promise<void> {
   return page.getByRole("log").evaluate((log, by) => {
     log.scrollTop += by;
   }, pixels);
 }
 
-test("should open at the first unread message and count as read only what was seen", async () => {
+test("opens at the first unread message and marks only seen messages as read", async () => {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
   await visitor.openSignedIn(ken, `/r/${roomId}`);
@@ -101,7 +110,7 @@ test("should open at the first unread message and count as read only what was se
   await expect.poll(readSeq).toBeGreaterThan(0);
   expect(await readSeq()).toBeLessThan(50);
 
-  // Further down the line stays where reading began.
+  // The divider stays where reading began, so it scrolls out of view.
   await drag(page, 8_000);
   expect((await numbers(page))[0]).toBeGreaterThan(30);
   expect(await page.getByTestId("new-line").count()).toBe(0);
@@ -112,7 +121,7 @@ test("should open at the first unread message and count as read only what was se
   await page.context().close();
 });
 
-test("should scroll up through ten thousand messages without a jump", async () => {
+test("scrolls up through ten thousand messages without a jump", async () => {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
@@ -127,7 +136,7 @@ test("should scroll up through ten thousand messages without a jump", async () =
     const moved = after.top - mark.top;
     expect(Math.abs(moved - Math.min(TURN, mark.scrollTop)), `turn ${turn}`).toBeLessThan(3);
     oldest = Number(after.name.slice(1));
-    // Only what is near the screen is on the page.
+    // Only rows near the viewport are rendered.
     expect(await messages(page).count()).toBeLessThan(100);
   }
   expect(oldest).toBeLessThan(COUNT - 50);
@@ -138,7 +147,7 @@ test("should scroll up through ten thousand messages without a jump", async () =
   await page.context().close();
 });
 
-test("should go far up, back down and on, though it keeps only what is near", async () => {
+test("scrolls far up and back down while keeping only nearby messages", async () => {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
@@ -150,7 +159,7 @@ test("should go far up, back down and on, though it keeps only what is near", as
     oldest = (await numbers(page))[0] ?? 0;
   }
 
-  // Further down, the newest ones are not here any more, and come again in their order.
+  // The newest messages were evicted, and load again in order on the way down.
   let newest = 0;
   for (let turn = 0; newest < oldest + 2_500 && turn < 500; turn++) {
     await drag(page, 8_000);
@@ -158,7 +167,7 @@ test("should go far up, back down and on, though it keeps only what is near", as
   }
   expect(newest).toBeGreaterThanOrEqual(oldest + 2_500);
 
-  // What comes in meanwhile is told, and does not move what is read.
+  // A new message updates the jump button and does not move the reading position.
   const mark = await settled(page);
   const name = (await jump(page).getAttribute("aria-label")) ?? "";
   const more = Number(/([\d,]+) more/.exec(name)?.[1]?.replace(",", ""));
@@ -168,7 +177,7 @@ test("should go far up, back down and on, though it keeps only what is near", as
   await jump(page).click();
   await message(page, "from far below").waitFor();
 
-  // Who writes is taken to the end.
+  // Sending a message scrolls to the end.
   do {
     await drag(page, -1_000_000);
     [oldest] = (await numbers(page)) as [number];

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should save all conversations, and say how far it is", async () => {
+test("exports all conversations and shows progress", async () => {
   const here = await Visitor.open(browser, url);
   const { page } = here;
   await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
@@ -34,7 +34,7 @@ test("should save all conversations, and say how far it is", async () => {
   await told.first().waitFor();
 });
 
-test("should show an administrator what an export would bring, and then bring it", async () => {
+test("previews an import for an administrator and then runs it", async () => {
   const here = await Visitor.open(browser, url);
   const { page } = here;
   await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");

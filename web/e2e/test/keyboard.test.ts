@@ -14,7 +14,7 @@ import {
 } from "../src/browser.js";
 
 const url = inject("url");
-/** Nothing is farther than that many presses of Tab. */
+/** Every element must be reachable within this many Tab presses. */
 const MAX_TABS = 40;
 let browser: Browser;
 
@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Presses Tab until it is there, and sees to it that one can see where one is. */
+/** Presses Tab until the target has focus, and asserts that the focus is visible. */
 async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Tab"): Promise<void> {
   await target.waitFor();
   for (let i = 0; i < MAX_TABS; i++) {
@@ -36,7 +36,7 @@ async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Ta
   throw new Error(`${target} is not reached with ${key}`);
 }
 
-/** Whether what has the focus, or what is around it, is drawn as having it. */
+/** Whether the focused element or an ancestor shows a focus indicator. */
 function isMarked(page: Page): Promise<boolean> {
   return page.evaluate(() => {
     for (let at = document.activeElement; at && at !== document.body; at = at.parentElement) {
@@ -58,12 +58,12 @@ function focused(target: Locator): Promise<boolean> {
   );
 }
 
-/** Waits until the focus is there, or within. */
+/** Waits until focus is on or inside the target. */
 async function arrived(target: Locator): Promise<void> {
   await expect.poll(() => focused(target)).toBe(true);
 }
 
-test("should need no mouse for anything that people do all day", async () => {
+test("supports all everyday tasks without a mouse", async () => {
   const ken = await account(url, "Ken Keyboard");
   const name = `k-${randomUUID().slice(0, 8)}`;
   const visitor = await Visitor.open(browser, url);
@@ -72,7 +72,7 @@ test("should need no mouse for anything that people do all day", async () => {
   const dialog = page.getByRole("dialog");
   const newButton = page.getByRole("button", { name: "New conversation" });
 
-  // An account.
+  // Register an account.
   await page.goto("/register");
   await tabTo(page, page.getByLabel("Username"));
   await keyboard.type(name);
@@ -83,7 +83,7 @@ test("should need no mouse for anything that people do all day", async () => {
   await keyboard.press("Enter");
   await sidebar(page).waitFor();
 
-  // A channel: the menu, its second entry, the dialog, which keeps the focus inside.
+  // Create a channel through the menu's second item and the dialog, which traps focus.
   await tabTo(page, newButton);
   await keyboard.press("Enter");
   await arrived(page.getByRole("menuitem", { name: "New direct message" }));
@@ -101,7 +101,7 @@ test("should need no mouse for anything that people do all day", async () => {
   await keyboard.press("Enter");
   await page.getByRole("heading", { name: `${name}-one` }).waitFor();
 
-  // The composer has the focus: write, and break a line.
+  // The composer has focus. Type a message with a line break.
   await arrived(composer(page));
   await keyboard.type("First line");
   await keyboard.press("Shift+Enter");
@@ -109,7 +109,7 @@ test("should need no mouse for anything that people do all day", async () => {
   await keyboard.press("Enter");
   await delivery(page, "and second", "acked").waitFor();
 
-  // Somebody is found with Ctrl+K, and written to: Enter takes the first that the search finds.
+  // Find a user with Ctrl+K and write to them. Enter opens the first result.
   await keyboard.press("Control+k");
   await keyboard.type(ken.username);
   await keyboard.press("Enter");
@@ -119,7 +119,7 @@ test("should need no mouse for anything that people do all day", async () => {
   await keyboard.press("Enter");
   await delivery(page, "Hello Ken", "acked").waitFor();
 
-  // Rooms: with the search and arrows, with Alt and an arrow, and through the list.
+  // Switch rooms with the search and arrows, with Alt+arrow, and through the list.
   await keyboard.press("Control+k");
   await keyboard.type(name);
   await keyboard.press("ArrowDown");
@@ -138,7 +138,7 @@ test("should need no mouse for anything that people do all day", async () => {
   await page.getByRole("heading", { name: "Ken Keyboard" }).waitFor();
   await message(page, "Hello Ken").waitFor();
 
-  // Details open, and Escape closes them and goes back to the button.
+  // Open the details. Escape closes them and returns focus to the button.
   const opener = page.getByRole("main").getByRole("button", { name: "About this conversation" });
   await tabTo(page, opener, "Shift+Tab");
   await keyboard.press("Enter");
@@ -147,7 +147,7 @@ test("should need no mouse for anything that people do all day", async () => {
   await details(page).waitFor({ state: "detached" });
   await arrived(opener);
 
-  // From one part of the page to the next, and back.
+  // Move between regions, forward and back.
   await keyboard.press("Escape");
   await arrived(composer(page));
   await keyboard.press("F6");
@@ -157,13 +157,13 @@ test("should need no mouse for anything that people do all day", async () => {
   await keyboard.press("Shift+F6");
   await arrived(link);
 
-  // What else there is.
+  // Open the shortcuts dialog.
   await keyboard.press("Control+/");
   await dialog.getByText("Next unread conversation").waitFor();
   await keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
 
-  // A dialog that is given up goes back to where it was opened from.
+  // Dismissing a dialog returns focus to its opener.
   await tabTo(page, page.getByRole("link", { name: "Settings", exact: true }));
   await keyboard.press("Enter");
   const profile = page.getByRole("button", { name: "Edit profile" });
@@ -174,14 +174,14 @@ test("should need no mouse for anything that people do all day", async () => {
   await dialog.waitFor({ state: "detached" });
   await arrived(profile);
 
-  // Out.
+  // Sign out.
   await tabTo(page, page.getByRole("button", { name: "Sign out" }));
   await keyboard.press("Enter");
   await page.getByRole("button", { name: "Sign in" }).waitFor();
   await page.context().close();
 });
 
-test("should skip to the conversation, and let it be scrolled", async () => {
+test("skips to the conversation and scrolls it by keyboard", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Long" });
   for (let i = 1; i <= 30; i++) {

@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Where something begins and ends, from left to right. */
+/** Returns an element's left and right edges. */
 async function span(part: Locator): Promise<readonly [number, number]> {
   const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
   return [x, x + width];
@@ -34,7 +34,7 @@ function listed(page: Page): Promise<readonly (string | null)[]> {
     .evaluateAll((all) => all.map((item) => item.textContent));
 }
 
-test("should show who is in a room beside it, and never over it", async () => {
+test("shows the details panel next to the room, never over it", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Tea" });
   const visitor = await Visitor.open(browser, url);
@@ -60,7 +60,7 @@ test("should show who is in a room beside it, and never over it", async () => {
   await page.context().close();
 });
 
-test("should close one thing at a time with a phone's Back", async () => {
+test("closes one layer at a time with Back on a phone", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Tea" });
   const visitor = await Visitor.open(browser, url, PHONE);
@@ -82,7 +82,7 @@ test("should close one thing at a time with a phone's Back", async () => {
   await page.goBack();
   await sidebar(page).getByRole("link", { name: "Tea" }).waitFor();
 
-  // The arrow of the page leads up as well, and not down again.
+  // The in-page back arrow also goes up without adding a history entry.
   await sidebar(page).getByRole("link", { name: "Tea" }).tap();
   await page.getByRole("link", { name: "Back" }).tap();
   await sidebar(page).waitFor();
@@ -90,7 +90,7 @@ test("should close one thing at a time with a phone's Back", async () => {
   await page.context().close();
 });
 
-test("should have unread rooms first, and move none while somebody looks", async () => {
+test("lists unread rooms first and does not reorder them while the user looks", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const conversation = await direct(ann, ken);
@@ -107,7 +107,7 @@ test("should have unread rooms first, and move none while somebody looks", async
   const { page } = visitor;
   await visitor.openSignedIn(ann);
 
-  // Who calls, then who talks to her alone, then the rest.
+  // Mentions first, then direct rooms, then the rest.
   await expect.poll(() => listed(page)).toEqual(["Alpha", "Ken", "Zeta", "Beta"]);
   await sidebar(page).getByText("Ken mentioned you").waitFor();
   await sidebar(page).getByRole("link", { name: "Alpha" }).click();
@@ -119,13 +119,13 @@ test("should have unread rooms first, and move none while somebody looks", async
   await page.context().close();
 });
 
-test("should take what another app shares into a conversation", async () => {
+test("receives text shared by another app into a conversation", async () => {
   const ann = await account(url, "Ann");
   await direct(ann, await account(url, "Ken"));
   const visitor = await Visitor.open(browser, url, PHONE);
   const { page } = visitor;
 
-  // Also who has to sign in first.
+  // This also works if the user has to sign in first.
   await visitor.signIn(ann, "/share?title=Tea&url=https%3A%2F%2Fexample.org%2Ftea");
   await page.getByRole("link", { name: "Ken" }).tap();
 

@@ -22,7 +22,7 @@ async function group() {
   return { ken, aiko, roomId };
 }
 
-test("should send code and addresses as typed, and mention nobody in them", async () => {
+test("sends code and addresses as typed, without mentions in them", async () => {
   const { ken, aiko, roomId } = await group();
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
@@ -43,7 +43,7 @@ test("should send code and addresses as typed, and mention nobody in them", asyn
   await page.context().close();
 });
 
-test("should show a mention with the display name in lists and search results", async () => {
+test("shows a mention with the display name in lists and search results", async () => {
   const { ken, aiko, roomId } = await group();
   const content = `@${aiko.username} the **acorns** arrived`;
   const shown = "@Aiko Mori the acorns arrived";

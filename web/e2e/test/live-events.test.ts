@@ -8,7 +8,7 @@ import { launch, Visitor } from "../src/browser.js";
 import { skipIfMissing } from "../src/executables.js";
 import { API_KEY } from "../src/server.js";
 
-/** The examples of live events, as somebody starts them. */
+/** The live event examples, started as a user would. */
 const EXAMPLES = join(import.meta.dirname, "../../../examples/live");
 
 let browser: Browser;
@@ -18,7 +18,7 @@ beforeAll(async () => {
   browser = await launch();
 });
 afterEach(async () => {
-  // A page that stays open goes on drawing what its room says.
+  // A page that stays open keeps rendering its room's events.
   await Promise.all(browser.contexts().map((context) => context.close()));
   if (running) {
     running.kill();
@@ -30,7 +30,7 @@ afterAll(async () => {
   await browser.close();
 });
 
-/** Starts an example, and says where its page is. */
+/** Starts an example and returns its URL. */
 async function start(name: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
   running = spawn(process.execPath, [join(EXAMPLES, name, "start.mjs")], {
     env: { ...process.env, KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0", ...env },
@@ -49,7 +49,7 @@ async function visit(url: string): Promise<Page> {
 
 const visitTwice = (url: string) => Promise.all([visit(url), visit(url)]);
 
-test("should show a live room with a score, hearts and a chat", async () => {
+test("shows a live room with a score, hearts and a chat", async () => {
   const [page, other] = await visitTwice(await start("show", { GOAL_MS: "500" }));
   await other.getByText("2 watch").waitFor();
   await page.getByRole("textbox").fill("What a goal!");
@@ -60,19 +60,19 @@ test("should show a live room with a score, hearts and a chat", async () => {
   await expect.poll(() => other.locator("#score").textContent()).not.toBe("0 : 0");
 });
 
-test("should show 500 prices at once, and how they change", async () => {
+test("shows 500 prices and their changes", async () => {
   const page = await visit(await start("prices"));
   await expect.poll(() => page.locator("#count").textContent()).toBe("500");
   await page.locator(".down").first().waitFor();
   await expect.poll(() => page.locator("#rate").textContent().then(Number)).toBeGreaterThan(0);
 });
 
-test("should show more than 100 price changes a second", { tags: "long" }, async () => {
+test("shows more than 100 price changes per second", { tags: "long" }, async () => {
   const page = await visit(await start("prices"));
   await expect.poll(() => page.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
 });
 
-test("should draw what sensors say by MQTT, and raise an alarm", async (context) => {
+test("charts MQTT sensor readings and raises an alarm", async (context) => {
   skipIfMissing(context, "mosquitto");
   const page = await visit(await start("sensors"));
   await expect.poll(() => page.locator("polyline").count()).toBe(3);
@@ -91,7 +91,7 @@ async function openDocument(): Promise<readonly [Page, Page]> {
   return pages;
 }
 
-test("should let two people write in one document, also without a network", async () => {
+test("two users edit one document, also offline", async () => {
   const [page, other] = await openDocument();
   await text(page).fill("桜\n満開");
   await expect.poll(() => text(other).inputValue()).toBe("桜\n満開");
@@ -108,9 +108,9 @@ test("should let two people write in one document, also without a network", asyn
   await expect.poll(() => text(other).inputValue()).toBe(merged);
 });
 
-test("should keep emoji of a document whole, and pack its old changes together", async () => {
+test("keeps a document's emoji intact and compacts its old changes", async () => {
   const [page, other] = await openDocument();
-  // The first two differ in their second half only, the last two in their first.
+  // The first two differ only in their low surrogate, and the last two in their high surrogate.
   for (const emoji of ["😀", "😁", "🈁"]) {
     await text(page).fill(emoji);
     await expect.poll(() => text(other).inputValue()).toBe(emoji);

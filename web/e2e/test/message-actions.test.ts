@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** A room of both, with what each has said. */
+/** Creates a room for both users with these messages. */
 async function openConversation(
   ...contents: readonly (readonly [Account, string])[]
 ): Promise<string> {
@@ -42,7 +42,7 @@ async function open(
   return visitor.page;
 }
 
-/** Both look at the room. */
+/** Opens the room for both users. */
 const both = (roomId: string) => Promise.all([open(ann, roomId), open(ken, roomId)]);
 
 /** Stops the page's `Date`, so that the time to undo a deletion never runs out. */
@@ -57,7 +57,7 @@ async function choose(page: Page, text: string, name: string): Promise<void> {
   await page.getByRole("menuitem", { name }).click();
 }
 
-test("should let people react with one tap, and show everybody who did", {
+test("adds a reaction with one tap and shows who reacted", {
   tags: "journey",
 }, async () => {
   const roomId = await openConversation([ken, "Lunch at noon?"]);
@@ -77,7 +77,7 @@ test("should let people react with one tap, and show everybody who did", {
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should show the actions of a message that was under the pointer before they loaded", async () => {
+test("shows the actions of a message that was hovered before they loaded", async () => {
   const roomId = await openConversation([ken, "Already here"]);
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
   const { page } = visitor;
@@ -95,7 +95,7 @@ test("should show the actions of a message that was under the pointer before the
   await page.context().close();
 });
 
-test("should let who wrote a message write it anew, while the next one waits", {
+test("lets the author edit a message while keeping their draft", {
   tags: "journey",
 }, async () => {
   const roomId = await openConversation([ken, "When?"], [ann, "At nine"]);
@@ -120,7 +120,7 @@ test("should let who wrote a message write it anew, while the next one waits", {
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should leave the files where the text beside them is taken away", async () => {
+test("keeps the attachments when an edit removes the text", async () => {
   const roomId = await openConversation([ken, "The plan?"]);
   const bytes = new Blob(["Meet at ten."], { type: "text/plain" });
   const { fileId } = await ann.api.files.send(roomId, bytes, { name: "plan.txt" });
@@ -143,7 +143,7 @@ test("should leave the files where the text beside them is taken away", async ()
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should delete a message for everybody, unless that is taken back", async () => {
+test("deletes a message for all users unless it is undone", async () => {
   const roomId = await openConversation([ann, "Too early"], [ann, "Not for here"]);
   const [mine, theirs] = await both(roomId);
   await stopClock(mine);
@@ -154,7 +154,7 @@ test("should delete a message for everybody, unless that is taken back", async (
   await choose(mine, "Not for here", "Delete");
   await message(mine, "Message deleted").waitFor();
   expect(await message(theirs, "Not for here").count()).toBe(1);
-  // Who leaves does not take it back.
+  // Leaving the page commits the deletion.
   await mine.context().pages()[0]?.goto("about:blank");
 
   await message(theirs, "Message deleted").waitFor();
@@ -163,7 +163,7 @@ test("should delete a message for everybody, unless that is taken back", async (
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should show what is pinned below the title, and go there", async () => {
+test("shows pinned messages below the title and jumps to them", async () => {
   const roomId = await openConversation([ken, "The address"], [ken, "The menu"]);
   const [mine, theirs] = await both(roomId);
   await choose(mine, "The address", "Pin");
@@ -188,7 +188,7 @@ test("should show what is pinned below the title, and go there", async () => {
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should do all of it by keyboard", async () => {
+test("supports all message actions by keyboard", async () => {
   const roomId = await openConversation([ken, "By hand"], [ann, "Or by key"]);
   const [mine, theirs] = await both(roomId);
 
@@ -210,7 +210,7 @@ test("should do all of it by keyboard", async () => {
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should show what one does offline at once, and others when it is sent", async () => {
+test("shows offline changes immediately, and to others once they are sent", async () => {
   const roomId = await openConversation(
     [ken, "Are you there?"],
     [ann, "On a trian"],
@@ -243,7 +243,7 @@ test("should show what one does offline at once, and others when it is sent", as
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should offer it on a phone where a finger rests", async () => {
+test("opens message actions with a long press on a phone", async () => {
   const roomId = await openConversation([ken, "A long press"]);
   const page = await open(ann, roomId, {
     viewport: { width: 390, height: 780 },

@@ -74,7 +74,7 @@ async function run(seed: number, rounds: number): Promise<void> {
       world.log.push("compare");
       const message = `seed ${seed}, round ${round}, after:\n${world.log.slice(-25).join("\n")}\n`;
       await settle(devices, message);
-      // Frames may still be on their way, so a difference counts only if it stays.
+      // Frames may still be in flight, so a difference counts only if it persists.
       await vi.waitFor(async () => {
         await settle(devices);
         const [ofAnn, ofKen] = await Promise.all([ann, ken].map(freshSnapshot));

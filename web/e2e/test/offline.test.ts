@@ -31,7 +31,7 @@ async function conversation(options: BrowserContextOptions = {}) {
   return { page: visitor.page, context: visitor.page.context() };
 }
 
-test("should open the settings for the first time offline, and sign out", async () => {
+test("opens the settings for the first time offline, and signs out", async () => {
   const { page, context } = await conversation();
   await expect
     .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
@@ -44,7 +44,7 @@ test("should open the settings for the first time offline, and sign out", async 
   await context.close();
 });
 
-test("should sign out offline without a service worker", async () => {
+test("signs out offline without a service worker", async () => {
   const { page, context } = await conversation({ serviceWorkers: "block" });
   await context.setOffline(true);
 
@@ -58,7 +58,7 @@ test("should sign out offline without a service worker", async () => {
   await context.close();
 });
 
-test("should explain a panel that cannot be loaded, and show it when the network returns", async () => {
+test("explains a panel that cannot be loaded, and shows it when the network returns", async () => {
   const { page, context } = await conversation({ serviceWorkers: "block" });
   const dialog = page.getByRole("dialog", { name: NOT_LOADED });
   await context.setOffline(true);
@@ -77,7 +77,7 @@ test("should explain a panel that cannot be loaded, and show it when the network
   await context.close();
 });
 
-test("should keep working if the script of the unsent text banner cannot be loaded", async () => {
+test("keeps working if the script of the unsent text banner cannot be loaded", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });

@@ -11,7 +11,7 @@ import { composer, launch, message, sendMessage, Visitor } from "../src/browser.
 import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort, KodamaServer } from "../src/server.js";
 
-/** What people copy. */
+/** The manual, from which administrators copy the proxy configuration. */
 const MANUAL = readFileSync(join(import.meta.dirname, "../../../docs/operations.md"), "utf8");
 
 let browser: Browser;
@@ -32,7 +32,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
 });
 
-/** A block of the manual that has a text in it. */
+/** Returns the manual's code block that contains a text. */
 function copied(text: string): string {
   const blocks = [...MANUAL.matchAll(/```(?:nginx)?\n([^`]+)```/g)].map(([, block]) => block ?? "");
   const block = blocks.find((item) => item.includes(text));
@@ -92,14 +92,17 @@ async function caddy(server: KodamaServer): Promise<string> {
   return `https://localhost:${https}`;
 }
 
-/** A browser fetches no service worker by a certificate that nobody vouches for, whatever it was told. */
+/**
+ * Browsers refuse to load a service worker with an untrusted certificate, even when told to ignore
+ * HTTPS errors.
+ */
 function errorsOf(visitor: Visitor): string[] {
   return visitor.consoleErrors.filter((item) => !item.includes("SSL certificate error"));
 }
 
 const BEHIND = ["--http.trusted-proxies", "127.0.0.1"];
 
-/** Somebody makes an account, writes, and finds it again by its address. */
+/** Registers a user, sends a message, and finds it again after a reload. */
 async function use(url: string, path = ""): Promise<void> {
   const visitor = await Visitor.open(browser, url, { ignoreHTTPSErrors: true });
   const { page } = visitor;
@@ -131,7 +134,7 @@ async function use(url: string, path = ""): Promise<void> {
   await page.context().close();
 }
 
-test("should serve people behind Nginx as the manual has it", async (context) => {
+test("works behind Nginx as configured in the manual", async (context) => {
   skipIfMissing(context, "nginx");
   const server = await KodamaServer.start(...BEHIND);
   try {
@@ -141,7 +144,7 @@ test("should serve people behind Nginx as the manual has it", async (context) =>
   }
 });
 
-test("should serve people behind Caddy as the manual has it", async (context) => {
+test("works behind Caddy as configured in the manual", async (context) => {
   skipIfMissing(context, "caddy");
   const server = await KodamaServer.start(...BEHIND);
   try {
@@ -151,7 +154,7 @@ test("should serve people behind Caddy as the manual has it", async (context) =>
   }
 });
 
-test("should serve people under a path, whether the proxy takes it off or leaves it", async (context) => {
+test("works under a base path, whether or not the proxy strips it", async (context) => {
   skipIfMissing(context, "nginx");
   const server = await KodamaServer.start(...BEHIND, "--http.base-path", "/team/chat");
   try {

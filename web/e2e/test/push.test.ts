@@ -24,7 +24,10 @@ beforeEach(async () => {
 });
 afterEach(() => service.close());
 
-/** A browser subscribes with its maker's service, which is not there offline: ours is. */
+/**
+ * Makes the browser subscribe to the local push service, because its vendor's service is
+ * unreachable offline.
+ */
 async function subscribeWith(page: Page, subscription: object): Promise<void> {
   await page.addInitScript((json) => {
     let isSubscribed = false;
@@ -44,7 +47,7 @@ async function subscribeWith(page: Page, subscription: object): Promise<void> {
   }, subscription);
 }
 
-/** Gives the service worker what the browser would, once it has decrypted it. */
+/** Delivers a decrypted push message to the service worker, as the browser would. */
 async function deliver(page: Page, data: string): Promise<void> {
   const devtools = await page.context().newCDPSession(page);
   const registration = new Promise<string>((resolve) => {
@@ -63,7 +66,10 @@ async function deliver(page: Page, data: string): Promise<void> {
   });
 }
 
-/** Run by the service worker. Only a person may bring a page to the front; all else happens. */
+/**
+ * Simulates a notification click in the service worker. Everything happens except focusing the
+ * window, which needs a real user gesture.
+ */
 const PRESS = `registration.getNotifications().then(([notification]) => {
   dispatchEvent(new NotificationEvent("notificationclick", { notification }));
 })`;
@@ -75,7 +81,7 @@ function shown(page: Page) {
   });
 }
 
-test("should show what was written while nobody looked, and open it", async () => {
+test("shows a notification for a message received in the background, and opens it", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -87,12 +93,12 @@ test("should show what was written while nobody looked, and open it", async () =
   await visitor.openSignedIn(ann);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
 
-  // Offered once, in the page's own words; from then on it is a setting.
+  // Push is offered once by an in-app prompt. Afterwards it is a setting.
   await page.getByRole("button", { name: "Turn on" }).click();
   await page.getByRole("button", { name: "Turn on" }).waitFor({ state: "detached" });
   await openSettings(page);
   await page.getByRole("switch", { name: "On this device", checked: true }).waitFor();
-  // Nobody looks: the page says of nothing that it shows it.
+  // Hide the page, so that it reports no message as seen.
   await page.evaluate(() => {
     Object.defineProperty(document, "visibilityState", { get: () => "hidden" });
   });
@@ -129,7 +135,7 @@ test("should show what was written while nobody looked, and open it", async () =
   await page.context().close();
 });
 
-test("should let a room be silent", async () => {
+test("mutes a room", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);

@@ -4,7 +4,7 @@ import WebSocket from "ws";
 import { chat } from "../../../server/src/test/resources/releases/1/programs/chat.js";
 import { helpDesk } from "../../../server/src/test/resources/releases/2/programs/help-desk.js";
 
-it("should run a program of release 1", async () => {
+it("runs a client program written for release 1", async () => {
   const text = await chat(
     inject("url"),
     WebSocket as unknown as typeof globalThis.WebSocket,
@@ -14,7 +14,7 @@ it("should run a program of release 1", async () => {
   expect(text).toEqual(["1 こんにちは", "2 Hello"]);
 });
 
-it("should run a program of release 2", async () => {
+it("runs a client program written for release 2", async () => {
   const messages = await helpDesk(
     inject("url"),
     WebSocket as unknown as typeof globalThis.WebSocket,

@@ -44,12 +44,12 @@ async function open(path: string, options: BrowserContextOptions = {}): Promise<
 
 const thread = (page: Page) => page.getByRole("complementary", { name: "Thread" });
 
-test("should answer with a quote and in a thread by keyboard, and find again what was put aside", {
+test("quotes and replies in a thread by keyboard, and finds saved messages", {
   tags: "journey",
 }, async () => {
   const lines = Array.from({ length: 60 }, (_, i) => `Line ${i + 1}`);
   const roomId = await openConversation("Who has the key?", ...lines);
-  // The address of a message leads to it, also by way of signing in.
+  // A message's URL leads to the message, even through a sign-in.
   const page = await open(`/r/${roomId}/1`);
   const question = message(page, "Who has the key?").first();
   await question.waitFor();
@@ -83,7 +83,7 @@ test("should answer with a quote and in a thread by keyboard, and find again wha
   await page.context().close();
 });
 
-test("should tell who is named or answered what is new, and show a thread as a phone's page", async () => {
+test("shows new mentions and replies, and opens a thread as a page on a phone", async () => {
   const roomId = await openConversation("Lunch?");
   const send = (content: string, threadSeq?: number) =>
     ken.api.sendMessage(roomId, { clientId: randomUUID(), content, threadSeq });
@@ -104,7 +104,7 @@ test("should tell who is named or answered what is new, and show a thread as a p
   await page.getByRole("radio", { name: "Threads" }).tap();
   await page.getByRole("link", { name: "At noon" }).tap();
   await thread(page).getByRole("article").filter({ hasText: "Where?" }).waitFor();
-  // The conversation lies under it.
+  // The conversation is underneath and inert.
   expect(await page.locator("[inert] #main").count()).toBe(1);
   await page.goBack();
   await page.getByRole("radio", { name: "Threads", exact: true }).waitFor();

@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Chooses from the menu of a member in the details. */
+/** Selects an item from a member's menu in the details panel. */
 async function act(page: Page, name: string, item: string): Promise<void> {
   await details(page)
     .getByRole("button", { name: `Actions for ${name}` })
@@ -31,7 +31,7 @@ async function act(page: Page, name: string, item: string): Promise<void> {
   await page.getByRole("menuitem", { name: item }).click();
 }
 
-test("should let an owner run a group, and each member see it happen", async () => {
+test("an owner manages a group, and each member sees the changes", async () => {
   const ken = await account(url, "Ken");
   const mei = await account(url, "Mei");
   const here = await Visitor.open(browser, url);
@@ -41,7 +41,7 @@ test("should let an owner run a group, and each member see it happen", async () 
   await here.openSignedIn(await account(url, "Ann"));
   await there.openSignedIn(ken);
 
-  // A group with Ken, who has it at once; then Mei is invited.
+  // Create a group with Ken, who sees it immediately, then invite Mei.
   await page.getByRole("button", { name: "New conversation" }).click();
   await page.getByRole("menuitem", { name: "New private group" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("Tea");
@@ -58,7 +58,7 @@ test("should let an owner run a group, and each member see it happen", async () 
   await dialog.getByRole("button", { name: "Invite 1 person" }).click();
   await details(page).getByText(`@${mei.username}`).waitFor();
 
-  // Who has read it is told.
+  // Read receipts are shown.
   const { roomId } = (await mei.api.rooms()).rooms[0] ?? { roomId: "" };
   await sendMessage(page, "Who is in?");
   await message(there.page, "Who is in?").waitFor();
@@ -68,7 +68,7 @@ test("should let an owner run a group, and each member see it happen", async () 
   await readers.filter({ hasText: /Ken and Mei|Mei and Ken/ }).waitFor();
   await there.page.getByText("3 members").waitFor();
 
-  // Another name, another rank.
+  // Rename the room and change a member's role.
   await details(page).getByRole("button", { name: "Rename" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("Coffee");
   await dialog.getByRole("button", { name: "Save" }).click();
@@ -80,7 +80,7 @@ test("should let an owner run a group, and each member see it happen", async () 
   await act(page, "Ken", "Make ordinary member");
   await details(there.page).getByRole("button", { name: "Rename" }).waitFor({ state: "detached" });
 
-  // Out: who is removed is told so, and sees nothing of it any more.
+  // A removed member is notified and loses access to the room.
   await act(page, "Ken", "Remove");
   await dialog.getByRole("button", { name: "Remove" }).click();
   await there.page.getByText("Coffee").first().waitFor();
@@ -93,7 +93,7 @@ test("should let an owner run a group, and each member see it happen", async () 
   await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
 });
 
-test("should let anybody find a channel, look at it, join it and leave", async () => {
+test("any user can find, preview, join and leave a channel", async () => {
   const owner = await account(url, "Owner");
   const name = `tea-${randomUUID().slice(0, 8)}`;
   const { roomId } = await owner.api.createRoom({ roomType: "channel", name });
@@ -103,13 +103,13 @@ test("should let anybody find a channel, look at it, join it and leave", async (
   const dialog = page.getByRole("dialog");
   await visitor.openSignedIn(await account(url, "Ann"), `/r/${roomId}`);
 
-  // By its address, before being in it.
+  // Open the channel by URL before joining.
   await page.getByRole("main").getByRole("button", { name: "Join" }).waitFor();
   expect(await messages(page).count()).toBe(0);
   await page.goto("/");
   await page.getByRole("button", { name: "New conversation" }).click();
   await page.getByRole("menuitem", { name: "Browse channels" }).click();
-  // Who sees no channel for what they have to say makes one.
+  // A user who finds no suitable channel can create one.
   await dialog.getByRole("listitem").first().waitFor();
   await dialog.getByRole("button", { name: "New channel" }).click();
   await dialog.getByRole("heading", { name: "Create a channel" }).waitFor();
@@ -132,7 +132,7 @@ test("should let anybody find a channel, look at it, join it and leave", async (
   await page.context().close();
 });
 
-test("should lead to the room of a link, also who makes an account on the way", async () => {
+test("a room link still opens the room after registering", async () => {
   const owner = await account(url, "Owner");
   const name = `tea-${randomUUID().slice(0, 8)}`;
   const { roomId } = await owner.api.createRoom({ roomType: "channel", name });

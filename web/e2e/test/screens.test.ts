@@ -37,7 +37,10 @@ const HARD = [
   "```\na line of code that is much too long for a telephone, and that must scroll by itself\n```",
 ];
 
-/** What sticks out to the right of the screen, where nothing cuts or scrolls it, or breaks where it must not. */
+/**
+ * Returns the elements that overflow the screen without being clipped or scrollable, or that wrap
+ * where they must not.
+ */
 function overflowing(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const cut = (element: Element) => {
@@ -63,7 +66,7 @@ function overflowing(page: Page): Promise<readonly string[]> {
   });
 }
 
-/** A look at every screen, one after the other, as somebody who knows Ken. */
+/** Visits every screen in turn, as a user who chats with Ken. */
 async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> {
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
@@ -76,7 +79,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
     const layers: number = await page.evaluate(() => history.state?.layers ?? 0);
     await page.keyboard.press("Escape");
     await dialog.waitFor({ state: "detached" });
-    // Its step back comes a moment later, and would take along whoever went elsewhere meanwhile.
+    // The dialog's back navigation is asynchronous and would undo a navigation started before it.
     await page.waitForFunction((n) => n === 0 || (history.state?.layers ?? 0) < n, layers);
   };
 
@@ -103,7 +106,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   for (const text of HARD) {
     await sendMessage(page, text);
   }
-  // Short ones of somebody else, one right after the other.
+  // Several short messages in a row from another user.
   const { roomId } = (await ken.api.rooms()).rooms[0] ?? { roomId: "" };
   for (const content of ["ok", "👍", "ok?"]) {
     await ken.api.sendMessage(roomId, { clientId: randomUUID(), content });
@@ -181,13 +184,13 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
     yield name;
     await giveUp();
   }
-  // Closing a dialog goes a step back, which may still be under way and then wins.
+  // Closing a dialog navigates back, which may still be in progress and cancel this navigation.
   await page.goto("/r/1").catch(() => page.goto("/r/1"));
   await page.getByText("does not exist").waitFor();
   yield "a room that is not there";
 }
 
-/** The same for what only administrators see. */
+/** Visits the screens that only administrators see. */
 async function* offices(visitor: Visitor): AsyncGenerator<string> {
   const { page } = visitor;
   await visitor.openSignedIn(admin, "/ops");
@@ -215,7 +218,7 @@ async function* offices(visitor: Visitor): AsyncGenerator<string> {
   yield "log";
 }
 
-test("should have nothing serious for axe to find, on any screen in any colours", async () => {
+test("has no serious axe violations on any screen in either theme", async () => {
   const ken = await account(url, "Ken with a rather long name that does not fit everywhere");
   const visitor = await Visitor.open(browser, url);
   const found: string[] = [];
@@ -232,9 +235,9 @@ test("should have nothing serious for axe to find, on any screen in any colours"
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
-test("should fit a phone in width on every screen", async () => {
+test("fits the width of a phone on every screen", async () => {
   const ken = await account(url, "KenWithANameThatHasNoSpaceAnywhereAndGoesOnAndOnAndOn");
-  // The smallest there is; a desk's window that is zoomed to 400 % is no wider.
+  // The smallest phone, which is as wide as a desktop window zoomed to 400%.
   const visitor = await Visitor.open(browser, url, {
     ...PHONE,
     viewport: { width: 320, height: 640 },
@@ -252,7 +255,7 @@ test("should fit a phone in width on every screen", async () => {
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
-test("should show the list or the conversation on a phone, not both", {
+test("shows either the list or the conversation on a phone", {
   tags: "journey",
 }, async () => {
   const ken = await account(url, "Ken");
@@ -270,7 +273,7 @@ test("should show the list or the conversation on a phone, not both", {
   await page.context().close();
 });
 
-test("should speak to nobody but its own server", async () => {
+test("makes requests only to its own server", async () => {
   const ken = await account(url, "Ken");
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
@@ -291,7 +294,7 @@ test("should speak to nobody but its own server", async () => {
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
-test("should be chat in Japanese where the browser is", { tags: "journey" }, async () => {
+test("uses Japanese if the browser does", { tags: "journey" }, async () => {
   const visitor = await Visitor.open(browser, url, { locale: "ja-JP" });
   const { page } = visitor;
 

@@ -4,7 +4,7 @@ import { launch, openSearch, searchField, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
-test("should find pasted text of several lines and of any length, with US times", async () => {
+test("searches pasted multi-line text of any length, with US time formats", async () => {
   const browser = await launch();
   onTestFinished(() => browser.close());
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);

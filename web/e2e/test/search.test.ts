@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Two people in a group in which one of them has said something, which can be found by now. */
+/** Creates a group of two users with these messages, and waits until they are indexed. */
 async function talk(name: string, texts: readonly string[]) {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken Mori")]);
   const { roomId } = await ann.api.createRoom({
@@ -31,7 +31,7 @@ async function found({ api }: Account, text: string, count: number): Promise<voi
   await expect.poll(find).toBe(count);
 }
 
-test("should find what was said in a conversation, lead there and come back, in Japanese", {
+test("searches a conversation in Japanese, opens a result and returns", {
   tags: "journey",
 }, async () => {
   const filler = "打ち合わせの記録です。".repeat(60);
@@ -53,7 +53,7 @@ test("should find what was said in a conversation, lead there and come back, in 
   expect(await hits.first().textContent()).toContain("…");
   expect(await hits.first().getByText("川の東側").isVisible()).toBe(true);
 
-  // A filter is chosen in words, and written into the field.
+  // Selecting a filter chip writes its syntax into the field.
   await page.getByRole("button", { name: "送信者" }).click();
   await page.getByRole("button", { name: "Ken Mori" }).click();
   expect(await searchField(page).inputValue()).toMatch(/ 花見 from:u[a-z0-9]+ $/);
@@ -67,7 +67,7 @@ test("should find what was said in a conversation, lead there and come back, in 
   await expect.poll(() => hits.count()).toBe(2);
   expect(await searchField(page).inputValue()).toContain(`from:${ken.username}`);
 
-  // It is among the last ones until it is taken out.
+  // The query stays in the recent searches until it is removed.
   await page.getByRole("button", { name: "検索キーワードを消す" }).click();
   await page.getByRole("button", { name: /を履歴から消す/ }).click();
   await page.getByText("最近の検索").waitFor({ state: "detached" });
@@ -75,7 +75,7 @@ test("should find what was said in a conversation, lead there and come back, in 
   await page.context().close();
 });
 
-test("should be a page of its own on a phone, with more as one scrolls", {
+test("is a separate page with infinite scrolling on a phone", {
   tags: "journey",
 }, async () => {
   const word = `w${randomUUID().slice(0, 8)}`;
@@ -100,7 +100,7 @@ test("should be a page of its own on a phone, with more as one scrolls", {
   await requested.tap();
   await message(page, `${word} number 20`).waitFor();
 
-  // The way back leads to the same place among the results, and from there to the list.
+  // Back returns to the same position in the results, and then to the room list.
   await page.getByRole("link", { name: "Back to the search" }).tap();
   await expect.poll(() => hits.count()).toBe(70);
   const { y = -1 } = (await requested.boundingBox()) ?? {};

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import { launch, sidebar, Visitor } from "../src/browser.js";
 
-/** Browsers know passkeys only of servers that have a name. */
+/** Passkeys require a host name rather than an IP address. */
 const url = inject("url").replace("127.0.0.1", "localhost");
 let browser: Browser;
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** A window on a device that keeps passkeys, and recognises its person. */
+/** Opens a browser context with a virtual authenticator that verifies its user. */
 async function withPasskeys(): Promise<Visitor> {
   const visitor = await Visitor.open(browser, url);
   const { page } = visitor;
@@ -31,7 +31,7 @@ async function withPasskeys(): Promise<Visitor> {
   return visitor;
 }
 
-test("should let somebody in with a passkey, without name and password", async () => {
+test("signs in with a passkey, without a username or password", async () => {
   const ann = await account(url, "Ann");
   const visitor = await withPasskeys();
   const { page } = visitor;
@@ -50,7 +50,7 @@ test("should let somebody in with a passkey, without name and password", async (
   expect(visitor.consoleErrors).toEqual([]);
 });
 
-test("should let the invited have a passkey instead of a password", async () => {
+test("lets an invited user register with a passkey instead of a password", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Garden" });
   const { code } = await ann.api.invite({ roomIds: [roomId], uses: 1 });

@@ -11,13 +11,13 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Ann has read what Ken wrote to her. */
+/** Opens a conversation in which Ann has read all of Ken's messages. */
 async function openConversation() {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   await write(ken, roomId, 1, 80);
   await ann.api.markRead(roomId, 80);
-  // A worker would make requests of its own, which cannot be held.
+  // A service worker's requests cannot be intercepted.
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(visitor.page, "h80").waitFor();
@@ -32,7 +32,10 @@ function write(who: Account, roomId: string, first: number, last: number): Promi
 const ROOMS = /\/rooms(\?|$)/;
 const HISTORY = /\/messages(\?|$)/;
 
-/** From now on the page gets no answer; what is returned lets them all through, the `first` before the others. */
+/**
+ * Holds all API responses. The returned function releases them, those that match `first` before the
+ * others.
+ */
 async function holdResponses(page: Page, first: RegExp): Promise<() => Promise<void>> {
   const [early, late] = [gate(), gate()];
   await page.route("**/api/**", async (route) => {
@@ -64,7 +67,7 @@ test.for([
   async ([, first]) => {
     const { ken, roomId, page } = await openConversation();
     const address = page.url();
-    // What comes in while somebody looks is read at once, so nobody does.
+    // Leave the page, because messages that arrive while it is open are read immediately.
     await page.goto("about:blank");
     await write(ken, roomId, 81, 140);
     const release = await holdResponses(page, first);
@@ -73,7 +76,7 @@ test.for([
     await sidebar(page).getByRole("link", { name: "Ken" }).waitFor();
     await composer(page).fill("half a sen");
     await release();
-    // What is new is read from its beginning, and who was writing goes on.
+    // The room reopens at the first new message, and typing continues uninterrupted.
     await page.getByTestId("new-line").waitFor();
     await message(page, "h81").waitFor();
     await composer(page).pressSequentially("tence");
@@ -82,7 +85,7 @@ test.for([
   },
 );
 
-test("should keep nothing for the next person, nor for the same one after they signed out", async () => {
+test("keeps no cached data after signing out", async () => {
   const { roomId, page } = await openConversation();
   await page.reload();
   await message(page, "h80").waitFor();

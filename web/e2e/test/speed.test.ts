@@ -4,7 +4,7 @@ import { account, direct, registeredInBrowser } from "../src/accounts.js";
 import { delivery, launch, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-/** From an address to a conversation that can be read and written in. */
+/** The budget from navigation to a conversation that the user can read and write in. */
 const MAX_USABLE_MS = 1_000;
 const TRIES = 7;
 let browser: Browser;
@@ -14,12 +14,12 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should show a usable conversation within a second of its address", {
+test("shows a usable conversation within a second of navigation", {
   tags: "long",
 }, async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
-  // Everything over the wire: no cache, and no worker that has one.
+  // Load everything over the network, without the HTTP cache or the service worker.
   const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await sendMessage(visitor.page, "Here we are");
@@ -53,7 +53,7 @@ test("should show a usable conversation within a second of its address", {
   await context.close();
 });
 
-test("should reject the token of a deactivated user within a second", {
+test("rejects the token of a deactivated user within a second", {
   tags: "long",
 }, async () => {
   const admin = await registeredInBrowser(url, inject("admin"));

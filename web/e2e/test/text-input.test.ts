@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** A conversation with somebody called 佐藤 はる. */
+/** Opens a conversation with a user named 佐藤 はる. */
 async function conversation(options = {}) {
   const ann = await account(url, "Ann");
   const haru = await account(url, "佐藤 はる");
@@ -32,7 +32,7 @@ async function conversation(options = {}) {
   return { page: visitor.page, haru, stored };
 }
 
-/** Pastes as the browser does, with what another program has put on the clipboard. */
+/** Dispatches a paste event with this clipboard content. */
 async function paste(page: Page, content: { readonly [type: string]: string }): Promise<void> {
   await composer(page).evaluate((area, given) => {
     const clipboardData = new DataTransfer();
@@ -44,7 +44,7 @@ async function paste(page: Page, content: { readonly [type: string]: string }): 
   }, content);
 }
 
-test("should copy messages as they were typed", async () => {
+test("copies messages as they were typed", async () => {
   const { page } = await conversation({ permissions: ["clipboard-read", "clipboard-write"] });
   const typed = [
     "C:\\Users\\ann\\.ssh and **bold**",
@@ -68,7 +68,7 @@ test("should copy messages as they were typed", async () => {
   await page.context().close();
 });
 
-test("should name people by a part of their name, and emoji by theirs", async () => {
+test("autocompletes mentions by part of a name, and emoji by shortcode", async () => {
   const { page, haru, stored } = await conversation();
   await composer(page).pressSequentially("はい@ha");
   await page.getByRole("option", { name: "佐藤 はる" }).waitFor();
@@ -86,7 +86,7 @@ test("should name people by a part of their name, and emoji by theirs", async ()
   await page.context().close();
 });
 
-test("should break the line on the keyboard of a phone", async () => {
+test("inserts a line break on Enter on a phone", async () => {
   const { page, stored } = await conversation({
     viewport: { width: 390, height: 800 },
     hasTouch: true,
@@ -102,7 +102,7 @@ test("should break the line on the keyboard of a phone", async () => {
   await page.context().close();
 });
 
-test("should send pasted cells as a table, and show a long text in part", async () => {
+test("sends pasted cells as a table, and collapses a long text", async () => {
   const { page } = await conversation();
   await paste(page, {
     "text/plain": "部材\t数量\n杉\t48\n",
@@ -111,7 +111,7 @@ test("should send pasted cells as a table, and show a long text in part", async 
   await page.getByText("Table, 2 × 2").waitFor();
   await sendMessage(page, "見積です");
   await delivery(page, "見積です", "acked").waitFor();
-  // The parser comes with the first text that needs it.
+  // The parser loads with the first text that needs it.
   await message(page, "見積です").locator("td").first().waitFor();
   expect(await message(page, "見積です").locator("td").allTextContents()).toEqual(["杉", "48"]);
 

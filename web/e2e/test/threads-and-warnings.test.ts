@@ -62,7 +62,7 @@ function onScreen(article: Locator): Promise<void> {
   return expect.poll(() => article.evaluate(isInside)).toBe(true);
 }
 
-test("should reach any reply of a long thread from a pin, also while it is open", async () => {
+test("reaches any reply of a long thread from a pin, also while it is open", async () => {
   const roomId = await longThread();
   await ann.api.changes.pin(roomId, 2);
   await ann.api.changes.delete(roomId, 1);
@@ -79,7 +79,7 @@ test("should reach any reply of a long thread from a pin, also while it is open"
   await pin.click();
   await onScreen(reply(page, "Reply 1."));
 
-  // Scrolling loads the next page, and a new reply of one's own leads to the end.
+  // Scrolling loads the next page, and sending a reply scrolls to the end.
   await reply(page, "Reply 50.").scrollIntoViewIfNeeded();
   await reply(page, "Reply 51.").waitFor();
   await onScreen(reply(page, "Reply 50."));
@@ -89,7 +89,7 @@ test("should reach any reply of a long thread from a pin, also while it is open"
   await page.context().close();
 });
 
-test("should open a thread on a phone at the first unread reply, or at a linked one", async () => {
+test("opens a thread on a phone at the first unread reply, or at a linked one", async () => {
   const roomId = await longThread();
   const readSeq = async () =>
     (await ann.api.threads.list()).threads.find((thread) => thread.message.roomId === roomId)
@@ -111,7 +111,7 @@ test("should open a thread on a phone at the first unread reply, or at a linked 
   await page.context().close();
 });
 
-test("should warn the sender of users whom a message does not reach", async () => {
+test("warns the sender about users that a message does not reach", async () => {
   const [admin, mei, namesake] = await Promise.all([
     registeredInBrowser(url, inject("admin")),
     account(url, "Mei"),

@@ -53,7 +53,7 @@ const box = (page: Page, text: string) =>
       };
     });
 
-test("should be a column to read in a group, and bubbles to talk in with one person", async () => {
+test("uses a column layout in groups and bubbles in direct rooms", async () => {
   const long = "and this one goes on and on ".repeat(9);
   const group = await groupOf(ken);
   const { roomId } = await direct(ann, ken);
@@ -74,7 +74,7 @@ test("should be a column to read in a group, and bubbles to talk in with one per
   await message(page, "so be it").waitFor();
   const theirs = await box(page, "hello");
   expect((await box(page, "so be it")).right).toBeGreaterThan(theirs.right);
-  // As wide as its longest line, and still of as many lines.
+  // The bubble is as wide as its longest line and still wraps.
   const lines = await message(page, "hello")
     .locator("[data-prose] p")
     .evaluate((text) => {
@@ -87,7 +87,7 @@ test("should be a column to read in a group, and bubbles to talk in with one per
   await page.context().close();
 });
 
-test("should show each reader once, at the last message that they read", async () => {
+test("shows each reader once, at the last message they read", async () => {
   const room = await groupOf(ken, mei);
   await send(ann, room, "one");
   await send(ann, room, "two");
@@ -107,7 +107,7 @@ test("should show each reader once, at the last message that they read", async (
   await page.context().close();
 });
 
-test("should tell between the messages who came and went, with one question a page", async () => {
+test("shows membership events between messages, with one request per page", async () => {
   const room = await groupOf(ken);
   await send(ann, room, "before");
   await ann.api.putMember(room, mei.userId, "member");
@@ -128,7 +128,7 @@ test("should tell between the messages who came and went, with one question a pa
   await page.context().close();
 });
 
-test("should say that a message waits when no answer comes, and go on without a word", {
+test("shows a waiting label while there is no ack, and recovers silently", {
   tags: "journey",
 }, async () => {
   const { roomId } = await direct(ann, ken);
@@ -149,7 +149,7 @@ test("should say that a message waits when no answer comes, and go on without a 
   await page.context().close();
 });
 
-test("should go from message to message with the arrows", async () => {
+test("moves between messages with the arrow keys", async () => {
   const room = await groupOf(ken);
   for (let i = 1; i <= 40; i++) {
     await send(ken, room, `line ${i}.`);
@@ -169,7 +169,7 @@ test("should go from message to message with the arrows", async () => {
   await page.keyboard.press("ArrowDown");
   expect(await focused()).toContain("line 7.");
 
-  // From where somebody writes, too, and back again.
+  // This also works from the composer and back.
   await jump(page).click();
   await expect.poll(() => message(page, "line 40.").isVisible()).toBe(true);
   await composer(page).focus();
@@ -188,7 +188,7 @@ async function signedIn(who: Account, path: string): Promise<Visitor> {
   return visitor;
 }
 
-test("should print all that is loaded of a conversation", async () => {
+test("prints all loaded messages of a conversation", async () => {
   const roomId = await groupOf(ken);
   for (let n = 1; n <= 40; n++) {
     await send(ken, roomId, `Point ${n}, and a word about it`);

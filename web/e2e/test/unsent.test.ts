@@ -38,7 +38,7 @@ async function startEditing() {
   return { visitor, page, roomId };
 }
 
-test("should keep an edit through a reload and a conflict with another device", async () => {
+test("keeps an edit through a reload and a conflict with another device", async () => {
   const { visitor, page, roomId } = await startEditing();
   await page.keyboard.type(" with @");
   await page.getByRole("option", { name: /Ken/ }).click();
@@ -60,7 +60,7 @@ test("should keep an edit through a reload and a conflict with another device", 
   await page.context().close();
 });
 
-test("should recover rejected text in an archived room and after the room is deleted", async () => {
+test("recovers rejected text in an archived room and after the room is deleted", async () => {
   const { page, roomId } = await startEditing();
   await page.context().setOffline(true);
   await page.getByTestId("connection").waitFor();

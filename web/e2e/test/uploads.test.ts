@@ -24,7 +24,7 @@ afterAll(() => server.close());
 
 interface Sent {
   readonly upload: Upload;
-  /** The id of the file that it became. */
+  /** The ID of the resulting file. */
   readonly fileId: Promise<string>;
 }
 
@@ -35,7 +35,7 @@ function send(bytes: Buffer, name: string, options: UploadOptions = {}): Sent {
       endpoint: `${server.url}/api/v1/rooms/${roomId}/uploads`,
       headers: { Authorization: `Bearer ${ann.token}` },
       metadata: { filename: name, filetype: "application/octet-stream" },
-      retryDelays: Array.from({ length: 500 }, () => 300), // a busy machine takes long to start a server
+      retryDelays: Array.from({ length: 500 }, () => 300), // a busy machine is slow to restart the server
       onError: reject,
       onSuccess: ({ lastResponse }) => resolve(lastResponse.getHeader("Kodama-File-Id") ?? "none"),
       ...options,
@@ -53,7 +53,7 @@ async function expectKept(fileId: string, bytes: Buffer): Promise<void> {
 test.each([
   ["empty.txt", 0],
   ["花見の写真 🌸👩‍👩‍👧.bin", 3_000_000],
-])("should take %s from a client of tus", async (name, size) => {
+])("accepts %s from a tus client", async (name, size) => {
   const bytes = randomBytes(size);
   const { upload, fileId } = send(bytes, name);
   await expectKept(await fileId, bytes);
@@ -61,7 +61,7 @@ test.each([
   expect(await ann.api.files.uploaded(address)).toMatchObject({ fileId: await fileId, name, size });
 });
 
-test("should go on after a pause, in another client too", async () => {
+test("resumes after a pause, also from another client", async () => {
   const bytes = randomBytes(30_000_000);
   let isPaused = () => {};
   const paused = new Promise<void>((resolve) => {
@@ -85,7 +85,7 @@ test("should go on after a pause, in another client too", async () => {
   expect(before[0]).toBeGreaterThanOrEqual(10_000_000);
 });
 
-/** Between a client and the server; its connections can be cut. */
+/** Starts a TCP proxy to the server whose connections can be cut. */
 async function line(): Promise<{ readonly port: number; cut(): void; close(): void }> {
   const sockets = new Set<Socket>();
   const between: Server = createServer((client) => {
@@ -112,7 +112,7 @@ async function line(): Promise<{ readonly port: number; cut(): void; close(): vo
   };
 }
 
-test("should go on after its connection was cut", async () => {
+test("resumes after the connection is cut", async () => {
   const bytes = randomBytes(40_000_000);
   const between = await line();
   let cuts = 0;
@@ -130,7 +130,7 @@ test("should go on after its connection was cut", async () => {
   between.close();
 });
 
-test("should go on after the server died", async () => {
+test("resumes after a server crash", async () => {
   const bytes = randomBytes(60_000_000);
   let restarted: Promise<void> | undefined;
   const offsets: number[] = [];
@@ -148,6 +148,6 @@ test("should go on after the server died", async () => {
   });
   await expectKept(await fileId, bytes);
   await restarted;
-  // What had arrived was not sent again.
+  // Bytes that had arrived were not sent again.
   expect(offsets[0]).toBeGreaterThan(8_000_000);
 });

@@ -13,7 +13,7 @@ import {
 import { KodamaServer } from "../src/server.js";
 
 let browser: Browser;
-/** Of its own: what these tests change holds for everybody on it. */
+/** A dedicated server, because these tests change server-wide settings. */
 let server: KodamaServer;
 let ada: Account;
 
@@ -24,7 +24,7 @@ afterAll(async () => {
   await Promise.all([browser.close(), server.close()]);
 });
 
-test("should lead the first person of a server to an invitation", async () => {
+test("guides the first user of a server to an invitation", async () => {
   const visitor = await Visitor.open(browser, server.url);
   const { page } = visitor;
 
@@ -54,7 +54,7 @@ test("should lead the first person of a server to an invitation", async () => {
   await Promise.all([visitor, invited].map((visitor) => visitor.page.context().close()));
 });
 
-test("should let somebody in by an invitation, and nobody without one", async () => {
+test("admits a user by invitation and rejects registration without one", async () => {
   const { roomId } = await ada.api.createRoom({ roomType: "group", name: "Tea" });
   await ada.api.admin.changeSettings({ name: "Morino", registration: "invite" });
   const { code } = await ada.api.invite({ roomIds: [roomId], uses: 1 });
@@ -83,7 +83,7 @@ test("should let somebody in by an invitation, and nobody without one", async ()
   await Promise.all([visitor, late].map((visitor) => visitor.page.context().close()));
 });
 
-test("should let who forgot their password choose another by a link, once", async () => {
+test("resets a forgotten password with a single-use link", async () => {
   const ken = (await ada.api.admin.createUsers([{ username: "ken" }]))[0];
   const { code } = await ada.api.admin.resetPassword(ken?.userId ?? "");
   const { page } = await Visitor.open(browser, server.url);
@@ -100,7 +100,7 @@ test("should let who forgot their password choose another by a link, once", asyn
   await page.context().close();
 });
 
-test("should let an administrator show somebody out, and back in, and remove them", async () => {
+test("lets an administrator deactivate, reactivate and remove a user", async () => {
   await ada.api.admin.changeSettings({ registration: "open" });
   const eve = await account(server.url, "Eve");
   const visitor = await Visitor.open(browser, server.url);
@@ -130,7 +130,7 @@ test("should let an administrator show somebody out, and back in, and remove the
   await page.context().close();
 });
 
-test("should show everybody at once how somebody looks now", async () => {
+test("shows profile changes to other users immediately", async () => {
   const [ann, ken] = [await account(server.url, "Ann"), await account(server.url, "Ken")];
   await direct(ann, ken);
   const [visitor, other] = [

@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should let a program write into a conversation until its address is deleted", async () => {
+test("an incoming webhook posts to a conversation until it is deleted", async () => {
   const here = await Visitor.open(browser, url);
   const { page } = here;
   const dialog = page.getByRole("dialog");
@@ -53,7 +53,7 @@ test("should let a program write into a conversation until its address is delete
   expect((await write()).status).toBe(404);
 });
 
-test("should show a paused outgoing webhook to members, and let an admin resume it", async () => {
+test("shows a paused outgoing webhook to members, and lets an admin resume it", async () => {
   const ann = await account(url, "Ann");
   const bob = await account(url, "Bob");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Archive" });
@@ -79,7 +79,7 @@ test("should show a paused outgoing webhook to members, and let an admin resume 
   expect(listener?.paused).toBeUndefined();
 });
 
-test("should say who took care of an alert", async () => {
+test("shows who acknowledged an alert", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Alerts" });
   const port = await freePort();
@@ -108,7 +108,7 @@ test("should say who took care of an alert", async () => {
   expect((await ended).stdout).toBe("Ann takes care of it.\n");
 });
 
-test("should take what the examples send", async () => {
+test("accepts the payloads of the examples", async () => {
   const here = await Visitor.open(browser, url);
   const ann = await account(url, "Ann");
   await here.openSignedIn(ann);

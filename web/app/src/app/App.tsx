@@ -13,7 +13,7 @@ import { PLUGINS } from "./plugins";
 
 const goHome = () => navigate({ page: "home" }, "up");
 
-// `early.ts` has the first two on their way.
+// `early.ts` has already started loading one of the first two.
 const ChatPage = lazyPage(() => import("./ChatPage"));
 const AuthPage = lazyPage(() => import("../features/signin/AuthPage"));
 const InvitePage = lazyPage(withTexts(() => import("../features/signin/InvitePage")));
@@ -33,8 +33,8 @@ const OperationsPage = lazyPage(
 );
 
 /**
- * Who is not signed in signs in; who is sees the page they asked for. Until that is there it shows nothing, and so
- * leaves the place to the sign of `index.html`.
+ * Shows the sign-in page to signed-out users and the requested page to signed-in users. While that
+ * page loads it renders nothing, so the splash screen in `index.html` stays visible.
  */
 export function App({ session }: { readonly session: Session }) {
   const route = useRoute();
@@ -53,14 +53,15 @@ export function App({ session }: { readonly session: Session }) {
     state.status !== "restoring" &&
     (route.page === "invite" || route.page === "reset" || route.page === "company")
   ) {
-    // Also for who is signed in, or becomes so there.
+    // These pages also apply to users who are signed in or who sign in on them.
     const Page = { invite: InvitePage, reset: ResetPasswordPage, company: SsoCallbackPage }[
       route.page
     ];
     return <Page key={route.code} session={session} code={route.code} />;
   }
   if (serverInfo?.first && state.status !== "restoring") {
-    // Who sets the server up is signed in on the way, and sees it through.
+    // The first administrator is signed in during setup and stays on this page until it is
+    // complete.
     return (
       <SetupPage
         session={session}
@@ -115,12 +116,12 @@ export function App({ session }: { readonly session: Session }) {
   }
 }
 
-/** Whether a page is only for who is not signed in. */
+/** Whether a page is only for signed-out users. */
 function isSignedOutRoute({ page }: Route): boolean {
   return page === "register" || page === "forgotten";
 }
 
-/** What the person came for, also after they went to make an account first. */
+/** Returns the page the user originally requested, even after a detour through registration. */
 function destinationOf(route: Route): Route {
   const requested = isSignedOutRoute(route) ? previousRoute() : route;
   return isSignedOutRoute(requested) ? { page: "home" } : requested;
@@ -135,7 +136,7 @@ function SignedIn({
   readonly session: Session;
   readonly userId: string;
   readonly route: Route;
-  /** The person signs out by themselves. */
+  /** Called when the user signs out explicitly. */
   readonly onLeave: () => void;
 }) {
   const [chat, setChat] = useState<Chat | null>(null);
@@ -150,7 +151,7 @@ function SignedIn({
       user,
       async () => {
         leave.current();
-        await unsubscribePush().catch(() => undefined); // The server ends them too.
+        await unsubscribePush().catch(() => undefined); // The server also removes the push subscriptions.
       },
       PLUGINS,
     );
@@ -158,14 +159,14 @@ function SignedIn({
     opened.start();
     const requested = parseRoute(location.pathname);
     if (requested.page === "room" && !opened.store.getState().rooms.has(requested.roomId)) {
-      // While the page that shows it is on its way.
+      // Fetch the room while the page's code is still loading.
       void opened.timelines.preload(
         requested.roomId,
         requested.panel === undefined ? requested.seq : undefined,
       );
     }
     renewPush(opened.client.api, userId, useLanguage.getState().language).catch(() => {
-      // Notifications stay as they were; the settings show how.
+      // The push subscription is unchanged, and the settings page shows its state.
     });
     setChat(opened);
     return () => {

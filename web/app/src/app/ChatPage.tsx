@@ -28,8 +28,8 @@ import { usePageShortcuts } from "./usePageShortcuts";
 const ShortcutsDialog = lazyComponent(() => import("../features/settings/ShortcutsDialog"));
 
 /**
- * The list of rooms, a sheet of paper with a conversation or a page, and a panel beside that. On a
- * phone there is one of them at a time; where there is room for two, an open panel folds the list.
+ * The main layout: the room list, a conversation or page, and a side panel. Phones show one at a
+ * time. If only two fit, an open panel collapses the room list.
  */
 export default function ChatPage(props: { readonly route: Route }) {
   return (
@@ -50,7 +50,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
   );
   const panelRoute =
     room && room.role !== null && route.page === "room" && route.panel ? route : undefined;
-  // On a phone the list is a page of its own; elsewhere it stands beside one.
+  // On phones the room list is a separate page. On wider screens it is a sidebar.
   const listAlone = width === "narrow" && route.page === "home";
   const isCovered = width === "narrow" && panelRoute !== undefined;
   const [showsShortcuts, setShowsShortcuts] = useState(false);

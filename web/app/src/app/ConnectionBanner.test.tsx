@@ -39,14 +39,14 @@ afterEach(() => {
 });
 
 describe("ConnectionBanner", () => {
-  it("shouldBeSilentWhileConnected", () => {
+  it("shows nothing while connected", () => {
     const { pass } = show();
     pass(10_000);
     expect(screen.queryByTestId("connection")).toBeNull();
     expect(screen.getByRole("status")).toBeEmptyDOMElement();
   });
 
-  it("shouldNotFlashForAQuickReconnect", () => {
+  it("does not flash during a quick reconnect", () => {
     const { become, pass } = show();
     become({ status: "connecting", attempt: 1 });
     pass(500);
@@ -55,7 +55,7 @@ describe("ConnectionBanner", () => {
     expect(screen.queryByTestId("connection")).toBeNull();
   });
 
-  it("shouldCountDownAndLetThePersonTryAtOnce", () => {
+  it("counts down and offers an immediate retry", () => {
     const { client, become, pass } = show();
     become(waiting(9_000));
     pass(1_000);
@@ -67,7 +67,7 @@ describe("ConnectionBanner", () => {
     expect(client.reconnectNow).toHaveBeenCalledOnce();
   });
 
-  it("shouldSayThatItIsBack", () => {
+  it("announces the reconnect", () => {
     const { become, pass } = show();
     become(waiting(9_000));
     pass(1_000);
@@ -76,7 +76,7 @@ describe("ConnectionBanner", () => {
     expect(screen.getByRole("status")).toHaveTextContent("Connected again");
   });
 
-  it("shouldSayThatTooManyDevicesAreConnectedUntilOneHasGone", () => {
+  it("reports the device limit until a connection succeeds", () => {
     const { become, pass } = show();
     become({ ...waiting(9_000), closeCode: 1013, reason: "too_many_devices" });
     pass(1_000);
@@ -90,7 +90,7 @@ describe("ConnectionBanner", () => {
     expect(screen.getByTestId("connection")).not.toHaveTextContent("Close one");
   });
 
-  it("shouldOfferToTakeTheConnectionBack", () => {
+  it("offers to reconnect after the connection was replaced", () => {
     const { client, become, pass } = show();
     become({ status: "stopped", reason: "replaced" });
     pass(1_000);

@@ -6,12 +6,12 @@ import { useT } from "../i18n/i18n";
 import { Button } from "../ui/Button";
 import { Mascot } from "../ui/Mascot";
 
-/** A quick reconnect is not worth a word. */
+/** Reconnects shorter than this show no banner. */
 const RECONNECT_GRACE_MS = 800;
-/** Nor is a first connection, which what is on the page need not wait for. */
+/** The first connection gets longer, because the visible content does not depend on it. */
 const FIRST_CONNECT_GRACE_MS = 3_000;
 
-/** Says how the connection stands, when it does not stand; silent otherwise. */
+/** Shows the connection status while disconnected, and nothing otherwise. */
 export function ConnectionBanner() {
   const t = useT();
   const chat = useChat();
@@ -44,7 +44,10 @@ export function ConnectionBanner() {
       {shown && (
         <div className="rise flex min-h-10 shrink-0 items-center justify-center gap-2.5 px-4 py-1 text-fine text-ink-soft">
           <Mascot asleep className="size-7.5 shrink-0" />
-          {/* A countdown that is read out every second helps nobody: it is not the status above. */}
+          {/*
+           * The countdown is outside the live region above, so screen readers do not announce it
+           * every second.
+           */}
           <p data-testid="connection" className="phrases leading-snug">
             {hasNetwork && !stopped && !isOverDeviceLimit && seconds !== null && seconds > 0
               ? t("connection.reconnecting.in", { seconds })
@@ -65,7 +68,10 @@ export function ConnectionBanner() {
   );
 }
 
-/** Whether the server has no place for one more device; that stays so during the next attempt. */
+/**
+ * Whether the server rejected the connection because of the device limit. Stays true during the
+ * next attempt.
+ */
 function useDeviceLimitReached(connection: ConnectionState): boolean {
   const refused = connection.status === "waiting" && connection.reason === "too_many_devices";
   const [latest, setLatest] = useState(refused);
@@ -75,7 +81,7 @@ function useDeviceLimitReached(connection: ConnectionState): boolean {
   return latest;
 }
 
-/** Whether something has been so at any time before. */
+/** Whether the condition has ever been true. */
 function useEverTrue(holds: boolean): boolean {
   const [ever, setEver] = useState(false);
   useEffect(() => {
@@ -86,7 +92,7 @@ function useEverTrue(holds: boolean): boolean {
   return ever;
 }
 
-/** Whether something has been so for that long. */
+/** Whether the condition has been true for at least `ms`. */
 function useTrueFor(holds: boolean, ms: number): boolean {
   const [past, setPast] = useState(false);
   useEffect(() => {
@@ -100,7 +106,7 @@ function useTrueFor(holds: boolean, ms: number): boolean {
   return past;
 }
 
-/** Whole seconds until a time; null without one. */
+/** Returns the whole seconds until a time, or null if there is none. */
 function useCountdown(atMs: number | null): number | null {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {

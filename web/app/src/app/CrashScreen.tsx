@@ -3,7 +3,7 @@ import { currentTranslator } from "../i18n/i18n";
 import { Button } from "../ui/Button";
 import { Empty } from "../ui/Notice";
 
-/** What is shown instead of a page that failed: never a blank one. */
+/** An error boundary that shows a reload prompt instead of a blank page. */
 export class CrashScreen extends Component<
   { readonly children: ReactNode },
   { readonly crashed: boolean }

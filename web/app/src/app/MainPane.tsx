@@ -12,7 +12,7 @@ import { useT } from "../i18n/i18n";
 import { lazyComponent } from "../ui/lazy";
 import { MESSAGE_SLOTS, plainEmojiSlot, Tools } from "./messageSlots";
 
-// What is not needed for a talk comes when it is asked for.
+// Components that a basic conversation does not need are loaded lazily.
 const UserDirectoryPage = lazyComponent(() => import("../features/users/UserDirectoryPage"));
 const UserListActions = lazyComponent(() => import("./UserListActions"));
 const MaintenanceSummary = lazyComponent(

@@ -20,7 +20,7 @@ function closePanel({ roomId }: Room): void {
   navigate({ page: "room", roomId }, "up");
 }
 
-/** Beside the conversation, on a phone in its place: what there is to know about it, or a thread. */
+/** The side panel with the room details or a thread. On phones it covers the conversation. */
 export function SidePanel({
   room,
   route,

@@ -9,7 +9,7 @@ import { cx } from "../ui/classes";
 import { Link } from "../ui/Link";
 import { Tab } from "../ui/Tab";
 
-/** Above the rooms: what concerns a person, and what they have put aside. */
+/** The sidebar links above the room list: mentions and threads, and saved messages. */
 export function SidebarLinks({ rail }: { readonly rail: boolean }) {
   const t = useT();
   const { saved } = useChat();
@@ -37,7 +37,7 @@ export function SidebarLinks({ rail }: { readonly rail: boolean }) {
   );
 }
 
-/** The same on a phone, at the foot of the list. */
+/** The same links as bottom tabs, for phones. */
 export function SidebarTabs() {
   const t = useT();
   const { mentions, threads } = useUnreadActivity();
@@ -69,7 +69,7 @@ function SidebarLink({
   readonly to: Route;
   readonly label: string;
   readonly count: number;
-  /** Whether it counts what is new. */
+  /** Whether the count is of unread items. */
   readonly isNew?: boolean;
   readonly rail: boolean;
   readonly children: ReactNode;

@@ -3,7 +3,7 @@ import { useChat, useChatState } from "../chat/context";
 
 const DURATION_MS = 5_000;
 
-/** What is told in passing, at the foot of the page for a few seconds; it stays while it is pointed at. */
+/** Shows a toast at the bottom of the page for a few seconds. It stays visible while hovered. */
 export function Toasts() {
   const chat = useChat();
   const notice = useChatState((state) => state.toast);

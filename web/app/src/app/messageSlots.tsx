@@ -46,7 +46,7 @@ function Footer(props: FooterProps) {
   );
 }
 
-/** As high as what comes in its place. */
+/** Placeholders with the height of the content that replaces them. */
 const LINE_PLACEHOLDER = <span className="block h-6.5" />;
 const BUTTONS_PLACEHOLDER = <span className="block h-12 md:h-9.5" />;
 
@@ -75,7 +75,7 @@ function Text(props: ComponentProps<MessageSlots["Text"]>) {
 }
 
 export const MESSAGE_SLOTS: MessageSlots = { Text, Footer, Quote, Thread };
-/** In a thread it goes without saying what it is. */
+/** Replies inside a thread need no thread marker. */
 export const REPLY_SLOTS: MessageSlots = {
   ...MESSAGE_SLOTS,
   Footer: ReplyFooter,
@@ -88,7 +88,7 @@ const emojiSlot = (onChoose: (emoji: string) => void) => (
   </Suspense>
 );
 
-/** For where other programs read the emoji too, which know none of the server's own. */
+/** A picker without custom emoji, for text that other applications also display. */
 export const plainEmojiSlot = (onChoose: (emoji: string) => void) => (
   <Suspense fallback={<Loading />}>
     <EmojiPicker hidesQuickReplies plain onChoose={onChoose} />

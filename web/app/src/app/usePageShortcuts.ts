@@ -3,7 +3,10 @@ import { navigate, type Route } from "../browser/router";
 import { focusPage } from "../ui/focus";
 import { onShortcuts } from "../ui/shortcuts";
 
-/** The list, the messages, where one writes, the panel: where F6 stops, or else where that is not. */
+/**
+ * The regions that F6 cycles through: room list, messages, composer and panel. Each has a preferred
+ * selector and optionally a fallback.
+ */
 const REGIONS = [
   ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
   ["#main [role=log]", "#main:not(:has([role=log]))"],
@@ -11,7 +14,7 @@ const REGIONS = [
   ["[data-part=panel] textarea", "[data-part=panel] button"],
 ];
 
-/** Those that are on the page, from left to right. */
+/** Returns the visible regions, from left to right. */
 function visibleRegions(): readonly HTMLElement[] {
   return REGIONS.flatMap((selectors) => {
     const found = selectors.flatMap((selector) => [
@@ -21,7 +24,7 @@ function visibleRegions(): readonly HTMLElement[] {
   });
 }
 
-/** Puts the focus on the next part of the page, or the one before. */
+/** Moves focus to the next or previous region. */
 function focusRegion(step: 1 | -1): void {
   const parts = visibleRegions();
   const active = document.activeElement;

@@ -1,5 +1,5 @@
-/** What stands before every path of the chat where its address has other things as well, such as `/chat`. */
+/** The base path if the app is served under a subpath, such as `/chat`. */
 export const BASE = document.documentElement.dataset["base"] ?? "";
 
-/** Where the server is. */
+/** The server's base URL. */
 export const SERVER = location.origin + BASE;

@@ -13,6 +13,6 @@ it.each([
   ],
   ["Java-http-client/25", "Java-http-client"],
   ["", ""],
-])("should call %s what people do", (userAgent, name) => {
+])("derives a readable name from %s", (userAgent, name) => {
   expect(clientName(userAgent)).toBe(name);
 });

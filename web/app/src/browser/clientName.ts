@@ -15,7 +15,10 @@ const SYSTEMS: readonly (readonly [RegExp, string])[] = [
   [/Linux/, "Linux"],
 ];
 
-/** What people call a client, from its `User-Agent`: `Firefox, Linux`. Empty when it tells nothing. */
+/**
+ * Returns a readable client name for a `User-Agent`, such as `Firefox, Linux`, or an empty string
+ * if unknown.
+ */
 export function clientName(userAgent: string): string {
   const name = (known: typeof BROWSERS) => known.find(([form]) => form.test(userAgent))?.[1];
   const browser = name(BROWSERS) ?? userAgent.split(/[/ ]/, 1)[0];

@@ -1,11 +1,11 @@
 import { downloadFile } from "./download";
 
-/** What a spreadsheet takes for the beginning of a formula, in any width. */
+/** Matches text that a spreadsheet treats as a formula, including full-width forms. */
 const FORMULA = /^[\s\p{Cc}]*[=+\-@＝＋－＠]/u;
 
 /**
- * A table as a file that spreadsheets open: Excel knows the letters by the mark at its beginning, and every cell stays
- * the text that it is.
+ * Formats rows as CSV. The byte order mark lets Excel detect UTF-8, and formula-like cells are
+ * escaped to stay text.
  */
 export function toCsv(rows: readonly (readonly string[])[]): string {
   return `\ufeff${rows.map((row) => `${row.map(cell).join(",")}\r\n`).join("")}`;
@@ -16,7 +16,7 @@ function cell(text: string): string {
   return /[",\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
 }
 
-/** Has the browser save a table. */
+/** Downloads rows as a CSV file. */
 export function downloadCsv(name: string, rows: readonly (readonly string[])[]): void {
   downloadFile(name, new Blob([toCsv(rows)], { type: "text/csv" }));
 }

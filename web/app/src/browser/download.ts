@@ -1,4 +1,4 @@
-/** Has the browser save what an address gives, as it comes. */
+/** Starts a streaming download of a URL. */
 export function downloadUrl(url: string): void {
   const link = document.createElement("a");
   link.href = url;
@@ -6,7 +6,7 @@ export function downloadUrl(url: string): void {
   link.click();
 }
 
-/** Has the browser save a file. */
+/** Downloads a blob as a file. */
 export function downloadFile(name: string, file: Blob): void {
   const url = URL.createObjectURL(file);
   const link = document.createElement("a");

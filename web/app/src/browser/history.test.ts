@@ -7,7 +7,7 @@ const HOME = { page: "home" } as const;
 const ROOM = { page: "room", roomId: "1" } as const;
 const ABOUT = { ...ROOM, panel: "about" } as const;
 
-/** The browser takes a step back later, and tells when it has. */
+/** Goes back and waits for the asynchronous `popstate` event. */
 async function back(): Promise<void> {
   const gone = new Promise((resolve) => addEventListener("popstate", resolve, { once: true }));
   history.back();
@@ -44,7 +44,7 @@ test.each<[string, Route]>([
   ["/r/1/thread/5/57", { ...ROOM, panel: "thread", root: 5, seq: 57 }],
   ["/r/a%2Fb", { page: "room", roomId: "a/b" }],
   ["/settings", { page: "settings" }],
-])("%s is a place with an address", (path, route) => {
+])("parses and formats the route %s", (path, route) => {
   expect(parseRoute(path)).toEqual(route);
   expect(pathOf(route)).toBe(path);
 });
@@ -56,7 +56,7 @@ test.each(["/r/%", "/r/", "/nowhere", "/r/1/nowhere", "/r/1/thread", "/r/1/0"])(
   },
 );
 
-test("Back closes one thing at a time: the dialog, the details, the room", async () => {
+test("Back closes the dialog, then the details, then the room", async () => {
   navigate(ROOM);
   navigate(ABOUT);
   const close = vi.fn();
@@ -71,7 +71,7 @@ test("Back closes one thing at a time: the dialog, the details, the room", async
   expect(location.pathname).toBe("/");
 });
 
-test("a dialog that was closed by hand leaves no step behind", async () => {
+test("closing a dialog directly leaves no history entry", async () => {
   navigate(ROOM);
   open()();
   await until(() => expect(history.state?.layers ?? 0).toBe(0));
@@ -80,7 +80,7 @@ test("a dialog that was closed by hand leaves no step behind", async () => {
   expect(location.pathname).toBe("/");
 });
 
-test("a dialog in the place of another takes its step", async () => {
+test("a dialog that replaces another reuses its history entry", async () => {
   navigate(ROOM);
   const closeSecond = vi.fn();
   open()();
@@ -93,7 +93,7 @@ test("a dialog in the place of another takes its step", async () => {
   expect(location.pathname).toBe("/r/1");
 });
 
-test("a dialog that leads elsewhere is closed, and Back returns to where it was opened", async () => {
+test("navigating closes the dialog, and Back returns to the page below it", async () => {
   const close = vi.fn();
   open(close);
   navigate(ROOM);
@@ -105,7 +105,7 @@ test("a dialog that leads elsewhere is closed, and Back returns to where it was 
   expect(history.state?.layers ?? 0).toBe(0);
 });
 
-test("up goes back to where one came from, and there only", async () => {
+test("up goes back only if the user came from the target", async () => {
   navigate(ROOM);
   navigate(ABOUT);
   navigate(ROOM, "up");

@@ -1,15 +1,15 @@
-/** What the browser keeps with a place in its history. */
+/** The state stored with a browser history entry. */
 interface HistoryState {
-  /** The path that was left for this one. */
+  /** The previous path. */
   readonly from?: string;
-  /** How many layers lie over the page. */
+  /** The number of open overlays. */
   readonly layers?: number;
 }
 
 const listeners = new Set<() => void>();
-/** What lies over the page, the uppermost last: how each is closed. */
+/** The close callbacks of the open overlays, topmost last. */
 const layers: (() => void)[] = [];
-/** What to do once a step back, which was asked for, has happened. */
+/** Callbacks to run once a requested back navigation has completed. */
 let afterBack: (() => void)[] | null = null;
 
 function currentState(): HistoryState {
@@ -20,7 +20,7 @@ function depth(): number {
   return currentState().layers ?? 0;
 }
 
-/** Goes back that many steps, and then does something. */
+/** Goes back by a number of entries, then runs a callback. */
 function goBack(steps: number, then: () => void = () => undefined): void {
   afterBack = [...(afterBack ?? []), then];
   if (afterBack.length === 1) {
@@ -45,7 +45,7 @@ function onPopState(): void {
   }
 }
 
-/** As many steps of history as there are layers: one that is gone leaves none behind. */
+/** Keeps one history entry per open overlay, so that a closed overlay leaves none behind. */
 function syncHistory(): void {
   if (afterBack !== null) {
     return;
@@ -60,7 +60,7 @@ function syncHistory(): void {
 
 globalThis.addEventListener?.("popstate", onPopState);
 
-/** Tells of each new place, also when the person goes back or forth. */
+/** Subscribes to location changes, including back and forward navigation. */
 export function onLocationChange(listener: () => void): () => void {
   listeners.add(listener);
   return () => {
@@ -69,8 +69,8 @@ export function onLocationChange(listener: () => void): () => void {
 }
 
 /**
- * Something lies over the page from now on, as a dialog does. It is one step of history: the browser's
- * Back calls `close` and leads nowhere else. The answer ends that; call it when the layer is gone.
+ * Registers an overlay such as a dialog as one history entry, so that Back calls `close` instead of
+ * navigating. Call the returned function when the overlay has closed.
  */
 export function openLayer(close: () => void): () => void {
   layers.push(close);
@@ -79,13 +79,13 @@ export function openLayer(close: () => void): () => void {
     const at = layers.lastIndexOf(close);
     if (at >= 0) {
       layers.splice(at, 1);
-      // One that opens in its place takes over its step.
+      // Deferred, so that an overlay that replaces this one reuses its entry.
       setTimeout(syncHistory);
     }
   };
 }
 
-/** Closes what lies over the page, and then does something. */
+/** Closes all overlays, then runs a callback. */
 function closeLayersThen(act: () => void): void {
   if (afterBack === null && depth() === 0) {
     act();
@@ -100,7 +100,7 @@ function closeLayersThen(act: () => void): void {
   });
 }
 
-/** Goes to another path; what lies over the page is closed by that. */
+/** Navigates to a path and closes all overlays. */
 export function goTo(path: string, how: "push" | "replace"): void {
   closeLayersThen(() => {
     if (path === location.pathname) {
@@ -109,7 +109,7 @@ export function goTo(path: string, how: "push" | "replace"): void {
     if (how === "push") {
       history.pushState({ from: location.pathname } satisfies HistoryState, "", path);
     } else {
-      // Whoever led to the one before has led to this one.
+      // The replacement inherits the previous path.
       const { from } = currentState();
       history.replaceState(from === undefined ? null : ({ from } satisfies HistoryState), "", path);
     }
@@ -119,7 +119,7 @@ export function goTo(path: string, how: "push" | "replace"): void {
   });
 }
 
-/** Leaves for what lies above: one step back if the person came from there. */
+/** Navigates to a parent page, by going back if the user came from there. */
 export function goUp(path: string): void {
   closeLayersThen(() => {
     if (currentState().from === path) {
@@ -130,7 +130,7 @@ export function goUp(path: string): void {
   });
 }
 
-/** The path that the person was at before this one, as far as it was in here; a reload keeps that. */
+/** Returns the previous path within the app, if any. Survives a reload. */
 export function previousPath(): string | undefined {
   return currentState().from;
 }

@@ -44,12 +44,12 @@ function subscribeNetwork(listener: () => void): () => void {
   };
 }
 
-/** Whether the browser believes that there is a network. */
+/** Whether the browser reports being online. */
 export function useHasNetwork(): boolean {
   return useSyncExternalStore(subscribeNetwork, () => navigator.onLine);
 }
 
-/** Whether the page is as a media query says; changes with it. */
+/** Whether a media query matches. Re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
   const media = useMemo(() => matchMedia(query), [query]);
   const subscribeTo = useCallback(
@@ -62,10 +62,10 @@ export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(subscribeTo, () => media.matches);
 }
 
-/** One pane; two, of which the list gives way to a panel; or three beside each other. */
+/** The layout: one pane, two panes (a panel displaces the room list), or three panes. */
 export type Width = "narrow" | "middle" | "wide";
 
-/** How much there is room for, by the page's own width; the styles have the same two steps. */
+/** Returns the layout for the viewport width. The stylesheet uses the same two breakpoints. */
 export function useWidth(): Width {
   const beside = useMediaQuery("(width >= 44rem)");
   const wide = useMediaQuery("(width >= 78rem)");

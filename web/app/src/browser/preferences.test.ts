@@ -9,7 +9,7 @@ async function opened() {
   return await import("./preferences");
 }
 
-test("Enter sends unless somebody wants it otherwise", async () => {
+test("Enter sends by default and the preference persists", async () => {
   const first = await opened();
   expect(first.usePreferences.getState().enterSends).toBe(true);
 
@@ -19,7 +19,7 @@ test("Enter sends unless somebody wants it otherwise", async () => {
   expect((await opened()).usePreferences.getState()).toEqual({ enterSends: false, sound: "block" });
 });
 
-test("what another tab chooses holds here", async () => {
+test("applies preferences changed in another tab", async () => {
   const { usePreferences, syncPreferences } = await opened();
   syncPreferences();
 

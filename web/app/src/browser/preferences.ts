@@ -1,12 +1,15 @@
 import { create } from "zustand";
 import { readStorage, writeStorage } from "./storage";
 
-/** What new messages sound like while the page is open. */
+/** The sound played for new messages while the page is open. */
 export type Sound = "block" | "drop" | "none";
 
-/** How this person likes to use this browser. */
+/** The user's preferences for this browser. */
 export interface Preferences {
-  /** Whether Enter sends a message; otherwise it breaks the line, and Ctrl or ⌘ with it sends. */
+  /**
+   * Whether Enter sends the message. Otherwise Enter inserts a line break, and Ctrl+Enter or
+   * ⌘+Enter sends.
+   */
   readonly enterSends: boolean;
   readonly sound: Sound;
 }
@@ -14,7 +17,7 @@ export interface Preferences {
 const KEY = "kodama.preferences";
 const DEFAULTS: Preferences = { enterSends: true, sound: "block" };
 
-/** The preferences; a change is kept, and holds in all tabs. */
+/** The preferences store. Changes are persisted and apply to all tabs. */
 export const usePreferences = create<Preferences>(() => parse(readStorage(KEY)));
 
 export function setPreferences(change: Partial<Preferences>): void {
@@ -22,7 +25,7 @@ export function setPreferences(change: Partial<Preferences>): void {
   writeStorage(KEY, JSON.stringify(usePreferences.getState()));
 }
 
-/** Takes over what is chosen in other tabs; call once. */
+/** Applies changes made in other tabs. Call once. */
 export function syncPreferences(): void {
   addEventListener("storage", (event) => {
     if (event.key === KEY) {
@@ -31,7 +34,7 @@ export function syncPreferences(): void {
   });
 }
 
-/** What can be made sense of; the rest is as by default. */
+/** Parses stored preferences, with defaults for missing or invalid values. */
 function parse(text: string | null): Preferences {
   try {
     const { enterSends, sound } = (JSON.parse(text ?? "{}") ?? {}) as Record<string, unknown>;

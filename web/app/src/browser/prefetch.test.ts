@@ -4,7 +4,7 @@ import { clearPrefetched, fetchOrUsePrefetched, prefetch } from "./prefetch";
 const ROOMS = "https://chat.example/rooms";
 const get = { method: "GET" };
 
-/** The network, and how often it was asked. */
+/** Stubs `fetch` with these responses and returns the mock. */
 function network(...answers: (() => Response)[]) {
   const requested = vi.fn(async () => (answers.shift() ?? (() => new Response("fresh")))());
   vi.stubGlobal("fetch", requested);
@@ -13,7 +13,7 @@ function network(...answers: (() => Response)[]) {
 
 afterEach(clearPrefetched);
 
-test("an answer that was asked for ahead is given to both, and once", async () => {
+test("a prefetched response goes to both callers and is reused only once", async () => {
   const requested = network(() => new Response("early"));
   const early = await prefetch(ROOMS, get);
   expect(await early.text()).toBe("early");
@@ -22,7 +22,7 @@ test("an answer that was asked for ahead is given to both, and once", async () =
   expect(await (await fetchOrUsePrefetched(ROOMS, get)).text()).toBe("fresh");
 });
 
-test("what is no answer, or old, or asked for in another way is asked for anew", async () => {
+test("fetches again after an error, after invalidation or for another method", async () => {
   network(() => new Response("busy", { status: 503 }));
   await prefetch(ROOMS, get);
   expect(await (await fetchOrUsePrefetched(ROOMS, get)).text()).toBe("fresh");

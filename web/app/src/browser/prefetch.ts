@@ -1,20 +1,20 @@
-/** Answers that were asked for before the page was there that wants them; by address, each given once. */
+/** Responses prefetched before the app loaded, by URL. Each is used once. */
 const prefetched = new Map<string, Promise<Response | undefined>>();
 
-/** As `fetch`, for who begins before that page. */
+/** Like `fetch`, but also keeps the response for the app. */
 export const prefetch: typeof fetch = (input, init) => {
   const answer = fetch(input, init);
   prefetched.set(
     String(input),
     answer.then(
       (response) => (response.ok ? response.clone() : undefined),
-      () => undefined, // The page asks for itself.
+      () => undefined, // The app repeats the request.
     ),
   );
   return answer;
 };
 
-/** As `fetch`, for the page: with an answer that is here already, or on its way. */
+/** Like `fetch`, but uses a prefetched or in-flight response if there is one. */
 export const fetchOrUsePrefetched: typeof fetch = async (input, init) => {
   const address = String(input);
   const answer = init?.method === "GET" ? prefetched.get(address) : undefined;
@@ -22,7 +22,7 @@ export const fetchOrUsePrefetched: typeof fetch = async (input, init) => {
   return (await answer) ?? fetch(input, init);
 };
 
-/** From now on the page hears of changes, and what was answered before may be old. */
+/** Discards prefetched responses, which may be stale once the app receives live updates. */
 export function clearPrefetched(): void {
   prefetched.clear();
 }

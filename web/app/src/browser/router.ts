@@ -2,19 +2,19 @@ import { useSyncExternalStore } from "react";
 import { BASE } from "./base";
 import { goTo, goUp, onLocationChange, previousPath } from "./history";
 
-/** What stands beside a conversation; on a phone in its place. */
+/** The side panel of a conversation. On phones it replaces the conversation. */
 export type Panel = "about" | "thread";
 
-/** Where in the app the person is; each has an address that can be reloaded and shared. */
+/** A location in the app. Each route has a URL that can be reloaded and shared. */
 export type Route =
   | { readonly page: "home" }
   | {
       readonly page: "room";
       readonly roomId: string;
       readonly panel?: Panel;
-      /** The message that begins the thread, where that is the panel. */
+      /** The thread's root message, if the panel is a thread. */
       readonly root?: number;
-      /** A message to be seen; in the thread, where there is one. */
+      /** The message to scroll to, within the thread if one is open. */
       readonly seq?: number;
     }
   | { readonly page: "invite" | "reset" | "company"; readonly code: string }
@@ -93,8 +93,8 @@ function locationOf(route: Route): string {
 export const REVISIT_EVENT = "revisit";
 
 /**
- * Goes to a place. `up` is for leaving to what lies above, as from a room to the list: whoever came
- * from there goes back, so that the browser's own Back does not lead down again.
+ * Navigates to a route. Use `up` for a parent page, such as from a room to the list: it goes back
+ * if the user came from there, so that the browser's Back button does not return to the child page.
  */
 export function navigate(route: Route, how: "push" | "replace" | "up" = "push"): void {
   if (pathOf(route) === location.pathname) {
@@ -107,7 +107,7 @@ export function navigate(route: Route, how: "push" | "replace" | "up" = "push"):
   }
 }
 
-/** Opens links to conversations and messages of this server here, which people post as addresses. */
+/** Opens posted links to this server's rooms and messages in the current tab. */
 export function handleInternalLink(event: {
   readonly target: EventTarget;
   readonly nativeEvent: MouseEvent;
@@ -123,7 +123,7 @@ export function handleInternalLink(event: {
   }
 }
 
-/** Where the person was before this page, as far as it was in here; a reload keeps that. */
+/** Returns the previous route within the app. Survives a reload. */
 export function previousRoute(): Route {
   return parseRoute(previousPath() ?? "/");
 }

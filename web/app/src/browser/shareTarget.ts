@@ -3,7 +3,10 @@ import { readStorage, writeStorage } from "./storage";
 
 const KEY = "kodama.shared";
 
-/** Keeps what another app shares with this one, until the person has signed in and chosen a room. */
+/**
+ * Stores content received through the Web Share Target until the user has signed in and chosen a
+ * room.
+ */
 export function storeSharedText(): void {
   if (location.pathname === `${BASE}/share` && location.search !== "") {
     const given = new URLSearchParams(location.search);

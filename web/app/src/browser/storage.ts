@@ -1,10 +1,16 @@
-/** For all tabs, over restarts; or for one tab, over reloads. */
+/**
+ * `localStorage` is shared by all tabs and survives restarts. `sessionStorage` is per tab and
+ * survives reloads.
+ */
 type StorageArea = "localStorage" | "sessionStorage";
 
-/** What the next visit begins with; there is nothing where nobody has been signed in. */
+/** The key of the cached state for the next visit. Absent unless a user has signed in. */
 export const SNAPSHOT_KEY = "kodama.lastVisit";
 
-/** Keeps a text, or nothing where the browser has switched storage off: then choices last a page. */
+/**
+ * Stores or removes a value. Does nothing if storage is disabled, so preferences then last until
+ * the next reload.
+ */
 export function writeStorage(
   key: string,
   value: string | null,
@@ -17,7 +23,7 @@ export function writeStorage(
       globalThis[area].setItem(key, value);
     }
   } catch {
-    // Nothing is lost but the memory of a preference.
+    // Only a saved preference is lost.
   }
 }
 
@@ -38,7 +44,7 @@ export function storageKeys(prefix: string, area: StorageArea = "localStorage"):
   }
 }
 
-/** Forgets whatever has a key that begins so. */
+/** Removes all keys with a prefix. */
 export function clearStorage(prefix: string, area: StorageArea = "localStorage"): void {
   for (const key of storageKeys(prefix, area)) {
     writeStorage(key, null, area);

@@ -1,9 +1,9 @@
 import { create } from "zustand";
 
-/** What the server writes into the page for previews of links, it is called here too. */
+/** The initial name comes from the Open Graph title that the server writes into the HTML. */
 const initialName = document.querySelector<HTMLMetaElement>('meta[property="og:title"]')?.content;
 
-/** What the team is called; who changes that on this page says so. */
+/** The team name. Code that renames the team must update this store. */
 export const useTeamName = create<{ readonly name: string }>(() => ({
   name: initialName || "Kodama",
 }));

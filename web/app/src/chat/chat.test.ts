@@ -6,7 +6,7 @@ import { entry, member, message, OTHER, room, SELF } from "../../test/values";
 import { draftsOf } from "../features/drafts/plugin";
 import { clearSnapshot, saveSnapshot } from "./store/snapshot";
 
-/** What stands for the SDK: events are given by hand, calls answer what a test says. */
+/** A fake SDK. Tests emit its events and stub its responses. */
 const fake = vi.hoisted(() => {
   const listeners = new Map<string, Set<(value: never) => void>>();
   return {
@@ -81,7 +81,7 @@ beforeEach(() => {
 });
 
 describe("Chat", () => {
-  it("shouldTakeLiveMessagesAndReadMarksIn", async () => {
+  it("applies live messages and read markers", async () => {
     const { state } = await open([room({ lastSeq: 1, readSeq: 1, lastMessage: message(1) })]);
     emit("message", message(2));
     emit("message", message(3));
@@ -90,7 +90,7 @@ describe("Chat", () => {
     expect(state().rooms.get("r1")?.unread).toBe(0);
   });
 
-  it("shouldTellTheServerThatOnesOwnMessagesAreRead", async () => {
+  it("marks own messages as read on the server", async () => {
     await open([room({ lastSeq: 1, readSeq: 1, lastMessage: message(1) })]);
     const sent = {
       clientId: "c1",
@@ -105,19 +105,19 @@ describe("Chat", () => {
     expect(fake.read).toHaveBeenCalledExactlyOnceWith("r1", 2);
   });
 
-  it("shouldReadARoomThatIsHeardOfForTheFirstTime", async () => {
+  it("fetches an unknown room when it receives a message", async () => {
     const { state } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9", name: "new" }));
     emit("message", message(1, { roomId: "r9" }));
     await until(() => expect(state().rooms.get("r9")?.name).toBe("new"));
   });
 
-  it("shouldFindRoomsThatAreOnNoPageYet", async () => {
+  it("searches for rooms that are not loaded yet", async () => {
     const { chat, state } = await open([room()]);
     const { signal } = new AbortController();
     fake.api.rooms.mockClear();
     await chat.rooms.find("tea", signal);
-    expect(fake.api.rooms).not.toHaveBeenCalled(); // All are here.
+    expect(fake.api.rooms).not.toHaveBeenCalled(); // All rooms are loaded.
 
     chat.store.setState({ roomsCursor: "more" });
     fake.api.rooms.mockResolvedValue({ rooms: [room({ roomId: "r7", name: "Tea" })] });
@@ -127,7 +127,7 @@ describe("Chat", () => {
     expect(state().roomsCursor).toBe("more");
   });
 
-  it("shouldBeginWithTheRoomsOfTheLastVisitUntilTheServerTellsWhichThereAre", async () => {
+  it("shows the cached rooms until the server returns the room list", async () => {
     const left = room({ roomId: "r8", name: "left since" });
     const self = { userId: SELF, username: "self", displayName: "Self" };
     const rooms = new Map(
@@ -150,7 +150,7 @@ describe("Chat", () => {
     clearSnapshot();
   });
 
-  it("shouldRememberThatARoomIsNotThereUntilItIsAdded", async () => {
+  it("remembers a missing room until the user is added to it", async () => {
     const { chat, state } = await open([]);
     fake.api.room.mockRejectedValueOnce(new ProblemError(404, "not_found", "", undefined));
     await chat.rooms.loadOne("r9");
@@ -161,7 +161,7 @@ describe("Chat", () => {
     expect(state().missingRooms.has("r9")).toBe(false);
   });
 
-  it("shouldAskForARoomAndItsNewestMessagesAtTheSameTime", async () => {
+  it("requests a room and its latest messages in parallel", async () => {
     const { chat } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9" }));
     await chat.timelines.preload("r9");
@@ -171,7 +171,7 @@ describe("Chat", () => {
     expect(chat.timelines.open("r9")).not.toBe(early);
   });
 
-  it("shouldOpenARoomAtWhatIsUnreadAlsoWhereItsEndWasAskedFor", async () => {
+  it("opens a room at the first unread message even if its end was prefetched", async () => {
     const { chat } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9", lastSeq: 9, readSeq: 3, unread: 6 }));
     await chat.timelines.preload("r9");
@@ -181,7 +181,7 @@ describe("Chat", () => {
     expect(chat.timelines.open("r9")).toBe(unread);
   });
 
-  it("shouldAskOnceForARoomThatTwoLookForAtTheSameTime", async () => {
+  it("coalesces concurrent lookups of the same room", async () => {
     const { chat } = await open([]);
     fake.timeline.mockClear();
     fake.api.room.mockClear();
@@ -191,28 +191,28 @@ describe("Chat", () => {
     expect(fake.api.room).toHaveBeenCalledOnce();
   });
 
-  it("shouldLookAgainWhereTheServerDidNotAnswerWhoLookedBefore", async () => {
+  it("retries a lookup if the concurrent one failed", async () => {
     const { chat, state } = await open([]);
     fake.api.room.mockRejectedValueOnce(new TypeError()).mockResolvedValue(room({ roomId: "r9" }));
     await Promise.all([chat.timelines.preload("r9"), chat.timelines.preload("r9")]);
     expect(state().rooms.has("r9")).toBe(true);
   });
 
-  it("shouldNotWaitForMessagesThatSomebodyMayNotRead", async () => {
+  it("closes the prefetched timeline of a room that the user cannot read", async () => {
     const { chat } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9", role: null }));
     await chat.timelines.preload("r9");
     expect(fake.timeline.mock.results.at(-1)?.value.close).toHaveBeenCalledOnce();
   });
 
-  it("shouldDropARoomAndSaySoWhenRemoved", async () => {
+  it("drops a room and shows a notice when the user is removed", async () => {
     const { state } = await open([room()]);
     emit("room", { roomId: "r1", change: "removed" });
     expect(state().rooms.size).toBe(0);
     expect(state().toast?.text).toContain("general");
   });
 
-  it("shouldMoveReadersMarksAndForgetWhoLeft", async () => {
+  it("advances member read markers and drops members who left", async () => {
     const { chat, state } = await open([room()]);
     fake.api.members.mockResolvedValueOnce({
       members: [member(SELF), member(OTHER), member("u3")],
@@ -226,7 +226,7 @@ describe("Chat", () => {
     expect(state().members.get("r1")?.byId.get(OTHER)?.readSeq).toBe(4);
   });
 
-  it("shouldLookOnceForSomebodyNewWhoWrites", async () => {
+  it("reloads members only once for an unknown sender", async () => {
     const { chat, state } = await open([room()]);
     fake.api.members.mockResolvedValueOnce({ members: [member(SELF), member(OTHER)] });
     await chat.members.load("r1");
@@ -244,13 +244,13 @@ describe("Chat", () => {
     await until(() => expect(calls).toHaveLength(count + 1));
   });
 
-  it("shouldWatchThosePeopleWhoseDotsAreShown", async () => {
+  it("subscribes to the presence of visible users", async () => {
     const peer = { userId: OTHER, username: "other", displayName: "Other" };
     await open([room({ roomType: "direct", name: null, peer })]);
     expect(fake.watchPresence).toHaveBeenLastCalledWith([OTHER]);
   });
 
-  it("shouldReadAgainWhatMayHaveBeenMissedAfterAConnect", async () => {
+  it("refetches state after a reconnect", async () => {
     const { state } = await open([room()]);
     fake.api.rooms.mockResolvedValue({ rooms: [room({ lastSeq: 7, unread: 7 })] });
     emit("welcome", {
@@ -267,7 +267,7 @@ describe("Chat", () => {
     await until(() => expect(state().rooms.get("r1")?.unread).toBe(7));
   });
 
-  it("shouldKeepNothingOfARoomThatEndsWhileItsMembersAreRead", async () => {
+  it("keeps no members for a room that is deleted while they load", async () => {
     const { chat, state } = await open([room()]);
     const gone = new ProblemError(404, "not_found", "no such room", undefined);
     fake.api.members.mockImplementationOnce(async () => {
@@ -278,7 +278,7 @@ describe("Chat", () => {
     expect(state().members.size).toBe(0);
   });
 
-  it("shouldTakeTheEndOfARoomForWhatItIsAndShowOtherFailures", async () => {
+  it("ignores errors about a deleted room and reports other errors", async () => {
     const shown = vi.fn();
     vi.stubGlobal("reportError", shown);
     await open([room()]);
@@ -294,7 +294,7 @@ describe("Chat", () => {
     expect(shown.mock.calls).toEqual(others.map((error) => [error]));
   });
 
-  it("shouldForgetDraftsOnSigningOut", async () => {
+  it("clears drafts on sign-out", async () => {
     const { chat, session } = await open([room()]);
     draftsOf(chat).put("r1", "secret");
     await chat.signOut();
@@ -334,7 +334,7 @@ describe("unread state", () => {
     expect(state().rooms.get("r1")).toMatchObject({ readSeq: 0, unread: 1 });
   });
 
-  it("discards a response that an event has overtaken, and asks again", async () => {
+  it("discards a response that is older than an event and refetches", async () => {
     const { chat, state, runTimers } = await open([room({ lastSeq: 4, readSeq: 4 })]);
     fake.api.room.mockImplementationOnce(async () => {
       emit("unread", { roomId: "r1", readSeq: 2, unread: 2 });

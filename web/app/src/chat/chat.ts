@@ -24,7 +24,7 @@ import { syncUserState } from "./store/userState";
 import { UserCache } from "./store/users";
 import { TimelineLoader } from "./timelineLoader";
 
-/** Who missed more of a room than that, in an absence, reads it as history. */
+/** After a disconnect, a room with more missed messages than this is loaded as history instead. */
 const MAX_CATCH_UP = 500;
 
 /** Ties a feature's state to the lifecycle of a chat. */
@@ -35,15 +35,15 @@ export interface ChatPlugin {
   signOut(chat: Chat): unknown;
 }
 
-/** For tests: the network and the timers. */
+/** Lets tests replace the network and the timers. */
 interface ChatOptions extends Partial<ClientOptions> {
   readonly schedule?: Schedule;
 }
 
 /**
- * The chat of one signed-in person in one tab: the live connection, and the state the screens show.
- * Events go into the store in the order in which they come; what an event does not tell whole is
- * read from the HTTP API, and read again after each connect.
+ * The chat of one signed-in user in one tab: the live connection and the state that the UI shows.
+ * Events are applied to the store in arrival order. Data that events do not fully carry is fetched
+ * from the HTTP API, and again after each reconnect.
  */
 export class Chat {
   readonly client: KodamaClient;
@@ -66,7 +66,7 @@ export class Chat {
   readonly #cleanups: (() => void)[] = [];
   #toastCount = 0;
 
-  /** `onSignOut` is called, and waited for, when the person signs out by themselves. */
+  /** `onSignOut` is called and awaited when the user signs out explicitly. */
   constructor(
     session: Session,
     self: Self,
@@ -130,7 +130,7 @@ export class Chat {
     void this.rooms.load();
   }
 
-  /** Ends the connection; what waits to be sent is kept for the next time. */
+  /** Closes the connection. Unsent messages are kept for the next visit. */
   close(): void {
     for (const end of this.#cleanups.splice(0)) {
       end();
@@ -138,7 +138,7 @@ export class Chat {
     this.client.close();
   }
 
-  /** Signs out everywhere in this browser, and forgets what it kept of this person. */
+  /** Signs out in all tabs of this browser and clears the user's local data. */
   async signOut(): Promise<void> {
     await this.client.changes.flush();
     await this.#onSignOut();
@@ -148,14 +148,14 @@ export class Chat {
     await this.#session.logout();
   }
 
-  /** Changes how this person looks to others, and to themselves. */
+  /** Updates the user's profile on the server and in the store. */
   async changeProfile(change: (api: KodamaApi) => Promise<Self>): Promise<void> {
     const self = await change(this.client.api);
     this.store.setState({ self });
     this.users.update([self]);
   }
 
-  /** Does something, on the server as a rule, and says so where that was not possible. */
+  /** Runs an action, usually a request, and shows a notice if it fails. */
   async attempt(call: () => unknown): Promise<boolean> {
     try {
       await call();
@@ -170,7 +170,9 @@ export class Chat {
     this.store.setState({ toast: { key: ++this.#toastCount, text } });
   }
 
-  /** Nobody will be there to take back a deletion. */
+  /**
+   * Flushes pending changes when the page closes, because a deletion can no longer be undone then.
+   */
   #flushOnPageHide(): () => void {
     const gone = () => void this.client.changes.flush();
     addEventListener("pagehide", gone);

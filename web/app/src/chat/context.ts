@@ -7,7 +7,7 @@ const ChatContext = createContext<Chat | null>(null);
 
 export const ChatProvider = ChatContext.Provider;
 
-/** The chat of the person who is signed in. */
+/** Returns the signed-in user's chat. */
 export function useChat(): Chat {
   const chat = useContext(ChatContext);
   if (chat === null) {
@@ -16,7 +16,7 @@ export function useChat(): Chat {
   return chat;
 }
 
-/** A part of the state; the component renders again when that part changes. */
+/** Selects part of the chat state and re-renders when it changes. */
 export function useChatState<T>(part: (state: ChatState) => T): T {
   return useStore(useChat().store, part);
 }

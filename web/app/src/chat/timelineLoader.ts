@@ -7,9 +7,11 @@ export class TimelineLoader {
   readonly #client: KodamaClient;
   readonly #store: ChatStore;
   readonly #rooms: RoomList;
-  /** The one that was opened last. */
+  /** The most recently opened timeline. */
   #timeline: Timeline | null = null;
-  /** Of a room that is being looked for, and where it will be opened; undefined at its end. */
+  /**
+   * A prefetched timeline and the position at which it opens; undefined means the end of the room.
+   */
   #preloaded: { readonly timeline: Timeline; readonly from: number | undefined } | undefined;
   #preloading: { readonly roomId: string; readonly done: Promise<void> } | undefined;
 
@@ -26,8 +28,8 @@ export class TimelineLoader {
   }
 
   /**
-   * Reads a room that somebody wants to see, and at the same time the messages with which it opens: its
-   * newest, unless one is wanted or something is unread.
+   * Fetches a room in parallel with its opening messages: those at the requested position, at the
+   * first unread message, or else the latest.
    */
   async preload(roomId: string, targetSeq?: number): Promise<void> {
     if (this.#preloading?.roomId === roomId) {
@@ -72,7 +74,9 @@ export class TimelineLoader {
     return targetSeq ?? (room && room.unread > 0 ? room.readSeq + 1 : undefined);
   }
 
-  /** A room as it is read: around a message that is wanted, from the first unread one on, or at its end. */
+  /**
+   * Opens a room's timeline at the requested message, at the first unread message, or at the end.
+   */
   open(roomId: string, targetSeq?: number): Timeline {
     const from = this.#startSeqOf(roomId, targetSeq);
     const preloaded = this.#preloaded;
@@ -86,10 +90,10 @@ export class TimelineLoader {
     return this.#timeline;
   }
 
-  /** A message of the room that is open. */
+  /** Returns a loaded message of the open room. */
   findMessage(roomId: string, seq: number): Message | undefined {
     const messages = this.#timeline?.roomId === roomId ? this.#timeline.get().messages : [];
-    // There are no gaps.
+    // Sequence numbers are contiguous.
     return messages[seq - (messages[0]?.seq ?? 0)];
   }
 }

@@ -1,19 +1,19 @@
 import { type Language, type Translate, useCurrentLanguage, useT } from "./i18n";
 import { once } from "./once";
 
-/** Times of day, days and spans, as a reader of one language expects them; local time. */
+/** Formats times, dates and durations for one language, in local time. */
 export interface Dates {
   /** `14:05` or `2:05 PM` */
   time(date: Date): string;
-  /** For a list: the time today, else the day. */
+  /** For lists: the time if it is today, otherwise the day. */
   brief(date: Date, now: Date): string;
-  /** A day separator: today, yesterday, or the whole date. */
+  /** A day label: today, yesterday, or the full date. */
   day(date: Date, now: Date): string;
-  /** The same between messages, where today has its date too. */
+  /** The day label between messages, which includes the date for today too. */
   separator(date: Date, now: Date): string;
   /** `14 March 2027` */
   date(date: Date): string;
-  /** Everything, for a tooltip. */
+  /** The full date and time, for tooltips. */
   full(date: Date): string;
   /** `3 d 4 h` */
   span(seconds: number): string;
@@ -93,13 +93,13 @@ export function dates(language: Language, t: Translate): Dates {
   };
 }
 
-/** Whole local days from one time to another; 0 on the same day. */
+/** Returns the number of local calendar days between two times, or 0 on the same day. */
 export function daysBetween(from: Date, to: Date): number {
   const midnight = (date: Date) => Date.UTC(date.getFullYear(), date.getMonth(), date.getDate());
   return Math.round((midnight(to) - midnight(from)) / 86_400_000);
 }
 
-/** Making them takes a millisecond, and each message on the page tells its time. */
+/** Cached, because creating the formatters takes a millisecond and every message shows a time. */
 const cache = new Map<Language, Dates>();
 
 export function useDates(): Dates {

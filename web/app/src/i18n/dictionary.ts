@@ -1,17 +1,17 @@
 import type { en } from "./en";
 import type { enLazy } from "./enLazy";
 
-/** A text with a count; `other` serves where a language does not distinguish. */
+/** The plural forms of a text. `other` is used if a language makes no distinction. */
 export type Plural = { readonly one?: string; readonly other: string };
 
 type English = typeof en & typeof enLazy;
 
 export type Key = keyof English;
 
-/** A text as English has it, with the names that are filled in. */
+/** The English text of a key, including its placeholders. */
 export type Text<K extends Key> = English[K];
 
-/** The texts of one language: those of `from`, each under the same key. */
+/** The translations of one language, with the same keys as `From`. */
 export type Translated<From> = {
   readonly [K in keyof From]: From[K] extends string ? string : Plural;
 };

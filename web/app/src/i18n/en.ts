@@ -16,9 +16,9 @@ import { texts as users } from "../features/users/texts/en";
 import { texts as common } from "./texts/en";
 
 /**
- * The English texts that the page begins with; those of what opens later are in `enMore.ts`. A text with a
- * count has the forms that English distinguishes; `{name}` marks what is filled in. `ja.ts` has the same
- * keys, which the type checker and a test see to.
+ * The English texts needed at startup. Lazily loaded ones are in `enMore.ts`. A text with a count
+ * has plural forms, and `{name}` is a placeholder. `ja.ts` has the same keys, which the type
+ * checker and a test enforce.
  */
 export const en = {
   ...admin,

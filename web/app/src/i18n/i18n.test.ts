@@ -15,7 +15,7 @@ const marks = (entry: Entry): string[] =>
   [...new Set((typeof entry === "string" ? entry : entry.other).match(/\{\w+\}/g))].sort();
 
 describe("the dictionaries", () => {
-  it("shouldHaveTheSameKeys", () => {
+  it("have the same keys", () => {
     expect(Object.keys(firstInJapanese).sort()).toEqual(Object.keys(first).sort());
     expect(Object.keys(jaLazy).sort()).toEqual(Object.keys(enLazy).sort());
     expect(Object.keys(first).filter((key) => key in enLazy)).toEqual([]);
@@ -30,20 +30,20 @@ describe("the dictionaries", () => {
     expect(keys.sort()).toEqual(Object.keys(en).sort());
   });
 
-  it("shouldFillInTheSameNames", () => {
+  it("use the same placeholders", () => {
     for (const [key, entry] of Object.entries(en)) {
       expect(marks(ja[key as keyof typeof ja]), key).toEqual(marks(entry));
     }
   });
 
-  it("shouldHaveNoEmptyText", () => {
+  it("have no empty text", () => {
     for (const entry of [...Object.values(en), ...Object.values(ja)] as Entry[]) {
       const forms = typeof entry === "string" ? [entry] : Object.values(entry);
       expect(forms.every((form) => form.trim() !== "")).toBe(true);
     }
   });
 
-  it("shouldSayEverythingInJapanese", () => {
+  it("are fully translated into Japanese", () => {
     const sameInBoth = new Set(["app.name", "ops.cpu"]);
     for (const [key, entry] of Object.entries(ja)) {
       const text = typeof entry === "string" ? entry : entry.other;
@@ -53,13 +53,13 @@ describe("the dictionaries", () => {
 });
 
 describe("translator", () => {
-  it("shouldChooseThePluralForm", () => {
+  it("selects the plural form", () => {
     expect(translator("en")("room.members", { count: 1 })).toBe("1 member");
     expect(translator("en")("room.members", { count: 1234 })).toBe("1,234 members");
     expect(translator("ja")("room.members", { count: 1 })).toBe("メンバー1人");
   });
 
-  it("shouldNotInterpretWhatIsFilledIn", () => {
+  it("does not interpret interpolated values", () => {
     expect(translator("en")("typing.one", { name: "{name} $& $1" })).toBe(
       "{name} $& $1 is writing",
     );
@@ -67,7 +67,7 @@ describe("translator", () => {
 });
 
 describe("browserLanguage", () => {
-  it("shouldTakeTheFirstThatThereIs", () => {
+  it("picks the first supported language", () => {
     expect(browserLanguage(["fr-FR", "ja-JP", "en"])).toBe("ja");
     expect(browserLanguage(["en-US", "ja"])).toBe("en");
     expect(browserLanguage(["de"])).toBe("en");
@@ -77,12 +77,12 @@ describe("browserLanguage", () => {
 describe("dates", () => {
   const now = new Date(2026, 2, 10, 12, 0);
 
-  it("shouldCountLocalDays", () => {
+  it("counts local calendar days", () => {
     expect(daysBetween(new Date(2026, 2, 9, 23, 59), now)).toBe(1);
     expect(daysBetween(new Date(2026, 2, 10, 0, 0), now)).toBe(0);
   });
 
-  it("shouldNameDaysAsAReaderExpects", () => {
+  it("formats day labels for each language", () => {
     const inEnglish = dates("en", translator("en"));
     expect(inEnglish.day(now, now)).toBe("Today");
     expect(inEnglish.separator(now, now)).toBe("Today, Tuesday 10 March");

@@ -6,7 +6,7 @@ import { once } from "./once";
 
 export type Language = "en" | "ja";
 
-/** The names in braces of a text, which must be given to fill it in. */
+/** The placeholder names of a text, all of which must be supplied. */
 type Placeholders<T> = T extends string
   ? T extends `${string}{${infer Name}}${infer Rest}`
     ? Name | Placeholders<Rest>
@@ -17,15 +17,15 @@ type Placeholders<T> = T extends string
 type Values<K extends Key> = { readonly [N in Placeholders<Text<K>>]: string | number };
 type Arguments<K extends Key> = [Placeholders<Text<K>>] extends [never] ? [] : [Values<K>];
 
-/** Says a text in one language. */
+/** Translates a key into one language. */
 export type Translate = <K extends Key>(key: K, ...values: Arguments<K>) => string;
 
 const KEY = "kodama.language";
 const dictionaries = new Map<Language, Dictionary>();
-/** From when on a part of the page is wanted that has texts of its own. */
+/** Set once a component has requested the lazily loaded texts. */
 let lazyTextsLoading: Promise<void> | undefined;
 
-/** Loads the texts of a language. Until that is done, those of another stand for them. */
+/** Loads the texts of a language. Until then, another loaded language is the fallback. */
 export async function loadLanguage(language: Language): Promise<void> {
   const first = async () =>
     language === "ja" ? (await import("./ja")).ja : (await import("./en")).en;
@@ -35,12 +35,12 @@ export async function loadLanguage(language: Language): Promise<void> {
   dictionaries.set(language, { ...dictionaries.get(language), ...texts[0], ...texts[1] });
 }
 
-/** Loads also those that the page does not begin with, of this and of each language that is chosen later. */
+/** Also loads the lazy texts, for the current language and for any selected later. */
 export function loadLazyTexts(): Promise<void> {
   lazyTextsLoading ??= Promise.resolve()
     .then(() => loadLanguage(useLanguage.getState().language))
     .catch((failure: unknown) => {
-      lazyTextsLoading = undefined; // The next caller tries again.
+      lazyTextsLoading = undefined; // The next call retries.
       throw failure;
     });
   return lazyTextsLoading;
@@ -61,7 +61,7 @@ export function translator(language: Language): Translate {
     const given = values[0] as Record<string, string | number> | undefined;
     const entry: string | Plural | undefined = dictionaryOf(language)[key];
     if (entry === undefined) {
-      return ""; // `later` waits for the texts of a part.
+      return ""; // Lazily loaded components wait for their texts.
     }
     const text =
       typeof entry === "string"
@@ -79,7 +79,7 @@ export function translator(language: Language): Translate {
   };
 }
 
-/** The first of the browser's languages that there is a dictionary for. */
+/** Returns the first of the browser's languages that has a dictionary. */
 export function browserLanguage(languages: readonly string[] = navigator.languages): Language {
   for (const tag of languages) {
     const language = parse(tag.slice(0, 2).toLowerCase());
@@ -91,7 +91,7 @@ export function browserLanguage(languages: readonly string[] = navigator.languag
 }
 
 interface LanguageState {
-  /** What was chosen; null is the browser's language. */
+  /** The user's choice, or null to follow the browser. */
   readonly chosen: Language | null;
   readonly language: Language;
   choose(language: Language | null): void;
@@ -117,28 +117,31 @@ const translators: { readonly [L in Language]: Translate } = {
 
 const LanguageContext = createContext<Language | null>(null);
 
-/** Around the page, which is drawn anew in the language that is chosen. */
+/** Provides the current language and re-renders the app when it changes. */
 export function LanguageProvider({ children }: { readonly children: ReactNode }) {
   const language = useLanguage((state) => state.language);
   return createElement(LanguageContext, { value: language }, children);
 }
 
-/** The language that is chosen now. Each message asks several times: a context costs less than a store. */
+/**
+ * Returns the current language. Every message calls this several times, and a context is cheaper
+ * than a store.
+ */
 export function useCurrentLanguage(): Language {
   return use(LanguageContext) ?? useLanguage.getState().language;
 }
 
-/** The texts in it. */
+/** Returns the translator for the current language. */
 export function useT(): Translate {
   return translators[useCurrentLanguage()];
 }
 
-/** The same, for what is not a component. */
+/** Returns the translator for the current language, outside components. */
 export function currentTranslator(): Translate {
   return translators[useLanguage.getState().language];
 }
 
-/** Keeps `<html lang>` right, here and in all tabs; call once. */
+/** Keeps `<html lang>` in sync with the language, across tabs. Call once. */
 export function syncLanguage(): void {
   const apply = () => {
     document.documentElement.lang = useLanguage.getState().language;

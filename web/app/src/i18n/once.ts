@@ -1,4 +1,4 @@
-/** What takes the browser a while to make, and is made when it is first asked for. */
+/** Defers creating an expensive object until its first use. */
 export function once<T extends object>(make: () => T): () => T {
   let created: T | undefined;
   return () => {

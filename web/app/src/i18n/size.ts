@@ -3,7 +3,7 @@ import { useCurrentLanguage } from "./i18n";
 
 const UNITS = ["byte", "kilobyte", "megabyte", "gigabyte"] as const;
 
-/** Sizes of files as people read them: 2.4 MB. */
+/** Returns a formatter for file sizes, such as 2.4 MB. */
 export function useFormatSize(): (bytes: number) => string {
   const language = useCurrentLanguage();
   return useMemo(() => {

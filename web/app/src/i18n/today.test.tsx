@@ -23,7 +23,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it("shouldCallADayYesterdayAfterMidnight", () => {
+it("relabels today as yesterday after midnight", () => {
   act(() => vi.advanceTimersByTime(29_000));
   expect(screen.getByText("Today")).toBeInTheDocument();
   expect(drawn).toBe(1);
@@ -33,7 +33,7 @@ it("shouldCallADayYesterdayAfterMidnight", () => {
   expect(screen.getByText("Tuesday 12 May")).toBeInTheDocument();
 });
 
-it("shouldKnowItAfterTheMachineSleptOverMidnight", () => {
+it("updates after the machine slept past midnight", () => {
   vi.setSystemTime(new Date(2026, 4, 13, 8));
   expect(screen.getByText("Today")).toBeInTheDocument();
   act(() => document.dispatchEvent(new Event("visibilitychange")));

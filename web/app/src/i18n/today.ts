@@ -4,7 +4,7 @@ const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 let today = new Date();
 
-/** The same until the date is another one. */
+/** Returns the same object until the date changes. */
 function get(): Date {
   const now = new Date();
   if (now.toDateString() !== today.toDateString()) {
@@ -27,7 +27,7 @@ function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   if (listeners.size === 1) {
     check();
-    // A machine that sleeps over midnight keeps its timers waiting.
+    // Timers are suspended while the machine sleeps past midnight.
     document.addEventListener("visibilitychange", check);
   }
   return () => {
@@ -39,7 +39,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** A moment of this day, by which others are called "today" or "yesterday"; another one after midnight. */
+/** Returns the reference time for "today" and "yesterday" labels. It changes at midnight. */
 export function useToday(): Date {
   return useSyncExternalStore(subscribe, get);
 }

@@ -20,19 +20,19 @@ import type { Align, Block, Inline, Item } from "./tree";
 
 const NO_MENTIONS: readonly Mention[] = [];
 
-/** Long texts that somebody wanted to see whole; they stay so while the list scrolls. */
+/** The long texts that the user has expanded. They stay expanded while the list scrolls. */
 const expanded = new Set<string>();
 
 /**
- * A message's text. It becomes elements one by one, so that no text can ever become markup. Of a long
- * one the beginning is shown until somebody wants the rest.
+ * Renders a message's Markdown as React elements, so text can never become HTML. A long text is
+ * collapsed until the user expands it.
  */
 export const Markdown = memo(function Markdown({
   source,
   mentions = NO_MENTIONS,
 }: {
   readonly source: string;
-  /** Who is named where in it. */
+  /** The positions of the mentions in the text. */
   readonly mentions?: readonly Mention[] | undefined;
 }) {
   const t = useT();
@@ -63,7 +63,10 @@ export const Markdown = memo(function Markdown({
   );
 });
 
-/** A text that changes is drawn anew as a whole: a translator may have replaced any part of it. */
+/**
+ * A changed text is remounted as a whole, because browser translation may have replaced any of its
+ * nodes.
+ */
 function Text({
   whole,
   shown,
@@ -88,7 +91,7 @@ function Text({
         }
       }}
       dir="auto"
-      // Font and line breaks depend on it, on English pages too.
+      // Font selection and line breaking depend on this, also on English pages.
       lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(shown) ? "ja" : undefined}
       data-typed
     >
@@ -97,12 +100,12 @@ function Text({
   );
 }
 
-/** How names are shown; who they are is not known here. */
+/** Supplies the component that renders mentions. This module has no user data. */
 export const MentionContext = createContext<
   ComponentType<{ readonly text: string; readonly userId: string | null }>
 >(({ text }) => <strong>{text}</strong>);
 
-/** How a text with a colon in it is shown, which may have emoji of the server's own. */
+/** Supplies the component that renders text with colons, which may contain custom emoji. */
 export const EmojiTextContext = createContext<ComponentType<{ readonly text: string }>>(
   ({ text }) => text,
 );
@@ -155,7 +158,7 @@ function renderBlock(block: Block, index: number): ReactNode {
   }
 }
 
-/** Most points are one paragraph, which needs no element of its own. */
+/** Most list items are a single paragraph, which needs no wrapper element. */
 function renderItem({ children }: Item): ReactNode {
   return children.map((block, index) =>
     index === 0 && block.kind === "paragraph" ? (
@@ -166,14 +169,17 @@ function renderItem({ children }: Item): ReactNode {
   );
 }
 
-/** A list with the numbers that were typed: the browser counts, and is corrected where it is wrong. */
+/**
+ * An ordered list that keeps the typed numbers. The browser's numbering is overridden where it
+ * differs.
+ */
 function OrderedList({ items }: { readonly items: readonly Item[] }) {
   const start = Number.parseInt(items[0]?.marker ?? "1", 10);
   const widest = Math.max(...items.map(({ marker }) => marker.length));
   return (
     <ol
       start={start}
-      // A folded text cuts off what sticks out.
+      // A collapsed text clips overflowing markers.
       style={widest > 2 ? { paddingInlineStart: `${widest + 0.5}ch` } : undefined}
       className="list-decimal typed pl-6 not-first:mt-1 [:is(ul,ol)+&]:pt-[1lh]"
     >
@@ -199,7 +205,7 @@ const ALIGN = {
   none: "text-start",
 } as const satisfies Record<Align, string>;
 
-/** A table that is wider than its message scrolls within its frame. */
+/** A table that scrolls horizontally if it is wider than its message. */
 function Table({
   align,
   rows: [head = [], ...body],

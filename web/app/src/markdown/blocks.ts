@@ -1,27 +1,29 @@
 import { MAX_DEPTH, QUOTE } from "./lines";
 
 /**
- * Which lines begin something in a chat, where people type signs that Markdown would take away. A line
- * begins
- *  - a quote with `> ` and something to quote: not `>_<`, `>:(` or `>>> print(1)`;
- *  - a point of a list with `- `, `* ` or a number, if another point of its kind stands next to it or
- *    around it: a lone one is a dash, a footnote or a date.
+ * Determines which lines start a block. In chat, users type characters that standard Markdown would
+ * consume. A quote needs `> ` followed by text, so `>_<`, `>:(` and `>>> print(1)` are literal. A
+ * list item needs `- `, `* ` or a number, and an adjacent or enclosing item of the same kind; a
+ * lone one is a dash, a footnote or a date.
  */
 export interface Lines {
-  /** Offsets of signs that could begin something, and do not. */
+  /** The offsets of block markers that are literal text. */
   readonly literal: readonly number[];
-  /** Numbers of the lines that may be rows of a table, from 1. */
+  /** The one-based numbers of the lines that may be table rows. */
   readonly rows: ReadonlySet<number>;
 }
 
 const LIST_ITEM = /^([ \t]*)([-*]|\d{1,9}([.)]))[ \t]+(?=\S)/;
-/** What Markdown would take for the beginning of a list or a quote. */
+/** Matches what Markdown would treat as the start of a list or quote. */
 const BLOCK_MARKER = /^[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])(?=\s|$))/;
 
 interface ListItem {
   readonly indent: number;
   readonly kind: string;
-  /** Its sign and those of lone points within it, which are literal with it; none once it has company. */
+  /**
+   * The offsets of its marker and of lone items nested in it, which are literal if it is. Empty
+   * once it has a sibling.
+   */
   lone: readonly number[];
   hasSiblings: boolean;
 }
@@ -31,7 +33,7 @@ export function linesOf(source: string): Lines {
   const lines = source.split("\n");
   const literal: number[] = [];
   const rows = new Set<number>();
-  /** The points that the next one may stand next to, by indentation. */
+  /** The open items that the next one may be a sibling of, by indentation. */
   const open: ListItem[] = [];
   let depthBefore = 0;
   const leave = (until: number) => {
@@ -83,7 +85,7 @@ export function linesOf(source: string): Lines {
         literal.push(...markersOf(text.slice(point[0].length), offset + at + point[0].length));
       } else {
         const isBlank = text.trim() === "";
-        // A list may go on below a blank line.
+        // A list may continue after a blank line.
         leave(isBlank ? (open[0]?.hasSiblings ? Number.POSITIVE_INFINITY : 0) : text.search(/\S/));
         literal.push(...markersOf(text, offset + at));
       }
@@ -94,13 +96,13 @@ export function linesOf(source: string): Lines {
   return { literal, rows };
 }
 
-/** How many quotes a line stands in, and where its own text begins. */
+/** Returns a line's quote depth and the offset of its content. */
 function quoted(line: string, before: number): { readonly depth: number; readonly at: number } {
   let depth = 0;
   let at = 0;
   for (; depth < MAX_DEPTH; depth++) {
     const quote = QUOTE.exec(line.slice(at));
-    // Nothing is quoted by a lone sign, unless the quote has begun above.
+    // A marker without text starts no quote, but continues an open one.
     if (quote === null || (depth >= before && line.slice(at + quote[0].length).trim() === "")) {
       break;
     }
@@ -109,7 +111,7 @@ function quoted(line: string, before: number): { readonly depth: number; readonl
   return { depth, at };
 }
 
-/** The sign at the beginning of a text, if there is one. */
+/** Returns the offset of the block marker at the start of a text, if there is one. */
 function markersOf(text: string, offset: number): readonly number[] {
   const emoji = BLOCK_MARKER.exec(text);
   return emoji ? [offset + emoji[0].length - 1] : [];

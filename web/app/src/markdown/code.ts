@@ -68,7 +68,7 @@ export function codeIn(text: string, lines: readonly Line[], isTyping: boolean):
   return [...spans, ...inlineCode(text, runs, isTyping)];
 }
 
-/** Returns the number of backticks of a fence, or 0 if the line is none. */
+/** Returns the number of backticks of a fence, or 0 if the line is not a fence. */
 function fence(pattern: RegExp, { content }: Line): number {
   return pattern.exec(content)?.[1]?.length ?? 0;
 }
@@ -111,8 +111,8 @@ function inlineCode(text: string, runs: readonly Run[], isTyping: boolean): Code
 }
 
 /**
- * Whether backticks cannot open code: they are escaped, or a single one is an apostrophe (it`s), a unit
- * (5` 6`), quoted ("`") or part of a face (´・ω・`).
+ * Whether backticks cannot open code: they are escaped, or a single one is an apostrophe (it`s), a
+ * unit (5` 6`), quoted ("`") or part of an emoticon (´・ω・`).
  */
 function isLiteral(text: string, { from, to }: Range): boolean {
   let backslashes = 0;

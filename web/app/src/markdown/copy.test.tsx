@@ -41,12 +41,12 @@ describe("copying", () => {
     expect(copied(container, container)).toBe(source);
   });
 
-  it("shouldGiveBackSeveralMessages", () => {
+  it("copies the source of several messages", () => {
     const { container } = render(TYPED.map((source) => <Markdown key={source} source={source} />));
     expect(copied(container, container)).toBe(TYPED.join("\n"));
   });
 
-  it("shouldGiveBackTheUserNameForWhichAnotherNameIsShown", () => {
+  it("copies the username of a mention shown as a display name", () => {
     const source = "**Hi** @aiko, 5*3";
     const { container } = render(
       <MentionContext value={Name}>
@@ -60,7 +60,7 @@ describe("copying", () => {
     expect(copied(name.firstChild as Node, name.firstChild as Node)).toBe("@aiko");
   });
 
-  it("shouldLeaveWhatThePageSaysItselfToTheBrowser", () => {
+  it("leaves interface text to the browser", () => {
     const { container } = render(<Markdown source={"a\n```js\nb\n```"} />);
     const language = container.querySelector("figcaption span") as Element;
     expect(copied(language, language)).toBeUndefined();
@@ -78,7 +78,7 @@ describe("copying", () => {
     ["> one\n> two", "one\ntwo", "> one\n> two"],
     ["x `a` y", "x a", "x `a`"],
     ["1\\*2 \\*x\\*", "x*", "x\\*"],
-  ])("of %j should copy %j as %j", (source, selected, expected) => {
+  ])("in %j, selecting %j copies %j", (source, selected, expected) => {
     const reading = parseWithSource(source);
     const shown = reading.shown.map(({ from, to }) => source.slice(from, to)).join("");
     const from = shown.indexOf(selected);

@@ -1,25 +1,28 @@
 import { parseWithSource } from "./parse";
 import type { Marks, ParsedText, Range } from "./tree";
 
-/** What was typed for an element of the page. */
+/** The Markdown source of a rendered element. */
 interface SourceText {
   readonly whole: string;
-  /** Of a long text, the part that is shown. */
+  /** The visible part of a collapsed text. */
   readonly shown: string;
 }
 
 const sources = new WeakMap<Element, SourceText>();
 const MESSAGES = "[data-typed]";
-/** What the page says among people's words. */
+/** Marks interface text inside a message. */
 const DECORATION = "[data-aside]";
-/** What is shown in place of a part of them, which the attribute has. */
+/** The attribute that holds the source of a substituted element. */
 const SOURCE_ATTRIBUTE = "data-for";
 
 export function registerSource(element: Element, typed: SourceText): void {
   sources.set(element, typed);
 }
 
-/** Copies messages, and parts of them, as they were typed: with their marks, numbers, blanks and breaks. */
+/**
+ * Makes copying a message, or part of one, yield its source, including Markdown syntax, list
+ * numbers, spaces and line breaks.
+ */
 export function installCopyHandler(): void {
   document.addEventListener("copy", (event) => {
     const selection = getSelection();
@@ -36,7 +39,7 @@ export function installCopyHandler(): void {
     const texts = [...document.querySelectorAll(MESSAGES)]
       .filter((element) => range.intersectsNode(element))
       .map((element) => selectedIn(element, range));
-    // The browser copies what the page says itself, and what a translator has put in the place of a text.
+    // Leave interface text, and text replaced by browser translation, to the browser.
     if (texts.some((text) => text !== "") && !texts.includes(null)) {
       event.clipboardData.setData("text/plain", texts.filter((text) => text !== "").join("\n"));
       event.clipboardData.setData("text/html", htmlOf(range));
@@ -58,7 +61,7 @@ function selectedIn(element: Element, range: globalThis.Range): string | null {
   return from === 0 && to === length ? typed.whole : sourceSlice(typed.shown, reading, from, to);
 }
 
-/** Which of the characters that an element shows are selected, and how many there are. */
+/** Returns the selected range of an element's visible characters, and their total count. */
 function shownIn(element: Element, range: globalThis.Range) {
   const nodes = document.createTreeWalker(
     element,
@@ -74,7 +77,7 @@ function shownIn(element: Element, range: globalThis.Range) {
   let to = 0;
   for (let node = nodes.nextNode(); node; node = nodes.nextNode()) {
     const size = sizeOf(node);
-    // In an element, these count its children.
+    // For an element, the range offsets count children rather than characters.
     const isText = node instanceof Text;
     const begin = isText && node === range.startContainer ? range.startOffset : 0;
     const end = isText && node === range.endContainer ? range.endOffset : size;
@@ -87,7 +90,7 @@ function shownIn(element: Element, range: globalThis.Range) {
   return { from: Math.min(from, to), to, length };
 }
 
-/** How many characters of the text it shows, or stands for. */
+/** Returns the number of source characters that a node shows or represents. */
 function sizeOf(node: Node): number {
   if (node instanceof Element) {
     return node.nodeName === "BR" ? 1 : (node.getAttribute(SOURCE_ATTRIBUTE)?.length ?? 0);
@@ -99,7 +102,7 @@ function lengthOf(parts: readonly Range[]): number {
   return parts.reduce((sum, { from, to }) => sum + to - from, 0);
 }
 
-/** What was typed for the characters shown from one to before another. */
+/** Returns the source of a half-open range of visible characters. */
 export function sourceSlice(source: string, reading: ParsedText, from: number, to: number): string {
   if (from >= to) {
     return "";
@@ -108,7 +111,7 @@ export function sourceSlice(source: string, reading: ParsedText, from: number, t
   let begin = sourceOffsetOf(shown, from);
   let end = sourceOffsetOf(shown, to - 1) + 1;
   if (source.slice(begin, end).includes("\n")) {
-    // Whole lines take along what they begin and end with: `- `, `> ` or `|`.
+    // Whole lines include their leading and trailing syntax: `- `, `> ` or `|`.
     const before = from === 0 ? 0 : sourceOffsetOf(shown, from - 1) + 1;
     const after = to === lengthOf(shown) ? source.length : sourceOffsetOf(shown, to);
     const lineEnd = source.indexOf("\n", end);
@@ -128,7 +131,7 @@ export function sourceSlice(source: string, reading: ParsedText, from: number, t
   return without(unpairedMarks(marks, begin, end), source, begin, end);
 }
 
-/** Where the character stands that is shown as the one of that number. */
+/** Maps the index of a visible character to its source offset. */
 function sourceOffsetOf(shown: readonly Range[], index: number): number {
   let left = index;
   for (const { from, to } of shown) {
@@ -140,7 +143,7 @@ function sourceOffsetOf(shown: readonly Range[], index: number): number {
   return shown.at(-1)?.to ?? 0;
 }
 
-/** Marks within a part whose other half is outside. */
+/** Returns the delimiters inside a range whose counterpart is outside it. */
 function unpairedMarks(marks: readonly Marks[], begin: number, end: number): readonly Range[] {
   const within = ({ from, to }: Range) => from >= begin && to <= end;
   return marks
@@ -159,7 +162,9 @@ function without(parts: readonly Range[], source: string, begin: number, end: nu
   return text + source.slice(at, end);
 }
 
-/** For programs that take more than text: structure and links, and nothing of how the page looks. */
+/**
+ * Returns the selection as HTML for rich text targets, with structure and links but no styling.
+ */
 function htmlOf(range: globalThis.Range): string {
   const holder = document.createElement("div");
   holder.append(range.cloneContents());

@@ -2,32 +2,32 @@ import { UNSPACED_SCRIPTS } from "./scripts";
 import type { Marks, Range } from "./tree";
 
 /**
- * Finds what is emphasized. Markdown's own rules know words of Latin letters only, and take stars out of
- * sums and names of files. Here a mark counts at the edge of a word: it has a blank, a bracket or
- * punctuation on its one side and a word on the other. `**`, which is hardly ever meant literally, also
- * works between letters that are written without blanks, as in これは**大事**です.
+ * Finds emphasis. Standard Markdown's rules assume Latin words and remove asterisks from formulas
+ * and file names. Here a delimiter counts only at a word boundary, with a space, bracket or
+ * punctuation on one side and a word on the other. `**` is rarely literal, so it also works inside
+ * scripts written without spaces, as in これは**大事**です.
  */
 
 const RUN = /\*+|_+|~+/g;
-/** Stands for a link, code or an escaped sign. */
+/** A placeholder for a link, code or an escaped character. */
 export const PLACEHOLDER = "\uFFFC";
 
 const WORD = /[\p{L}\p{N}\p{M}\uFFFC]/u;
 const DIGIT = /\p{N}/u;
 const BLANK = /^$|[\s|]/u;
-/** What stands before a word, outside the mark. */
+/** The characters allowed before an opening delimiter. */
 const BEFORE =
   /^$|[\s|\p{Ps}\p{Pi}\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・」』）】》〉]/u;
-/** What stands after a word, outside the mark. */
+/** The characters allowed after a closing delimiter. */
 const AFTER =
   /^$|[\s|\p{Pe}\p{Pf}\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・「『（【《〈]/u;
-/** How something emphasized begins, and how it ends. */
+/** The characters that emphasized text may start and end with. */
 const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡]/u;
 const LAST =
   /[\p{L}\p{N}\p{M}\p{Pe}\p{Pf}\p{Sc}\p{Extended_Pictographic}\uFFFC"'.!?…。！？:：%％+#]/u;
-/** Of so many marks without an end, an end is looked for. */
+/** The maximum number of unclosed delimiters that are tracked. */
 const MAX_OPEN = 32;
-/** These are parts of faces: (*ﾟ∀ﾟ*). */
+/** These characters occur in emoticons: (*ﾟ∀ﾟ*). */
 const EMOTICON = /[\uff9e\uff9f]/;
 
 interface Run {
@@ -36,12 +36,15 @@ interface Run {
   readonly length: number;
   readonly opens: boolean;
   readonly closes: boolean;
-  /** What stands around all marks that touch each other here. */
+  /** The characters around the whole group of adjacent delimiters. */
   readonly before: string;
   readonly after: string;
-  /** How many blank lines stand above. */
+  /** The number of blank lines before the run. */
   readonly part: number;
-  /** How many of its signs are used already: as closing ones from its start, as opening ones from its end. */
+  /**
+   * The number of characters already consumed: as closers from its start, and as openers from its
+   * end.
+   */
   closed: number;
   opened: number;
 }
@@ -49,8 +52,9 @@ interface Run {
 export type Emphasis = Marks & { readonly kind: "strong" | "emphasis" | "strike" };
 
 /**
- * @param text the part of a message in which marks count; what is no text in it is `THING`
- * @param offset where that part begins
+ * @param text the part of a message in which delimiters count, with non-text replaced by the
+ * placeholder
+ * @param offset the start of that part in the message
  */
 export function emphasisIn(text: string, offset: number): readonly Emphasis[] {
   const found: Emphasis[] = [];
@@ -101,7 +105,7 @@ function runsOf(text: string): readonly Run[] {
   const all = [...text.matchAll(RUN)].map((match) => ({ at: match.index, run: match[0] }));
   const gaps = [...text.matchAll(/\n[ \t]*\n/g)].map((match) => match.index);
   let part = 0;
-  // Marks that touch each other stand together between two characters.
+  // Adjacent delimiter runs share the same surrounding characters.
   for (let first = 0, next = 0; first < all.length; first = next) {
     let end = all[first]?.at ?? 0;
     for (next = first; all[next]?.at === end; next++) {
@@ -153,7 +157,7 @@ function mayClose(mark: string, length: number, before: string, after: string, n
   if (!LAST.test(before) || EMOTICON.test(before)) {
     return false;
   }
-  // Within `__init__.py` a word goes on.
+  // In `__init__.py` the word continues.
   const ends =
     AFTER.test(after) && !(/[.\-:]/.test(after) && WORD.test(next) && !UNSPACED_SCRIPTS.test(next));
   if (mark === "*" && length > 1) {
@@ -164,7 +168,9 @@ function mayClose(mark: string, length: number, before: string, after: string, n
   return ends || (mark !== "_" && UNSPACED_SCRIPTS.test(after) && !DIGIT.test(after));
 }
 
-/** Whether two marks belong to a name in a program, as in `__main__`, `__FILE__` or `__init__.py`. */
+/**
+ * Whether two delimiters are part of an identifier, as in `__main__`, `__FILE__` or `__init__.py`.
+ */
 function isIdentifier(opener: Run | undefined, run: Run, text: string): boolean {
   if (opener?.mark !== run.mark || opener.length !== run.length) {
     return false;
@@ -185,7 +191,7 @@ function matches(opener: Run, closer: Run, text: string): boolean {
     return false;
   }
   if (opener.mark === "*" && opener.length > 1) {
-    // Powers: 縦**2 + 横**2, f(**a)**b
+    // Exponents: 縦**2 + 横**2, f(**a)**b
     return (
       !(WORD.test(opener.before) && DIGIT.test(opener.after) && DIGIT.test(closer.after)) &&
       !(
@@ -205,6 +211,6 @@ function characterAt(text: string, index: number, skipped = 0): string {
 }
 
 function characterBefore(text: string, index: number): string {
-  const end = text[index - 1] === "\uFE0F" ? index - 1 : index; // after an emoji
+  const end = text[index - 1] === "\uFE0F" ? index - 1 : index; // skips an emoji's variation selector
   return [...text.slice(Math.max(0, end - 2), end)].at(-1) ?? "";
 }

@@ -2,7 +2,7 @@ import { UNSPACED_SCRIPTS } from "./scripts";
 
 const SCHEMES = new Set(["http:", "https:", "mailto:", "tel:"]);
 
-/** The address as the browser will understand it, or null where it is not one to follow. */
+/** Returns the normalized URL, or null if it is not safe to link. */
 export function safeHref(address: string): string | null {
   try {
     const url = new URL(address);
@@ -28,10 +28,10 @@ export const ADDRESS_START = new RegExp(
   "gi",
 );
 
-/** White space, quotes, brackets of other kinds, and what ends a Japanese or Chinese sentence. */
+/** Whitespace, quotes, other kinds of brackets, and Japanese or Chinese punctuation. */
 const ENDS = /[\s<>`\\“”„«»｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
 const ENDS_HOST = /[()*~,;!$&=+|^{"']/;
-/** The end of a link's label, the next URL of a list, or a caret that belongs to a face. */
+/** The end of a link's label, the next URL of a list, or a caret that belongs to an emoticon. */
 const ENDS_BEFORE = /^(?:\]\(|[,;|]https?:\/\/|\(\^|\^(?![a-z0-9%(]))/i;
 
 interface Context {
@@ -46,12 +46,14 @@ export function urlEnd(source: string, begin: number, context: Context): number 
   return trimmed(source, begin, endOf(source, begin, context), context);
 }
 
-/** Where an address ends, which is also where Japanese goes on straight after it. */
+/** Finds the end of a URL, including where Japanese text follows it without a space. */
 function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
   let end = begin;
-  /** The parts of the path so far; 0 is the host. */
+  /** The number of path segments so far. 0 is the host. */
   let depth = 0;
-  /** Whether what stands between two signs began with such a letter, as in `/wiki/日本語`. */
+  /**
+   * Whether the current part began with a letter of a script without spaces, as in `/wiki/日本語`.
+   */
   let joinedPart = false;
   let partBegins = true;
   let parentheses = 0;
@@ -97,18 +99,23 @@ function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
   return end;
 }
 
-/** The name of a file, as in `/2026年度資料.pdf`: such letters, and the address goes on after them. */
+/** Matches a file name as in `/2026年度資料.pdf`, where the URL continues after the CJK letters. */
 const FILE_NAME_CONTINUATION = /^[\p{sc=Han}\p{sc=Katakana}\p{sc=Hangul}ー]+[./_=&%-]+[A-Za-z0-9]/u;
-/** Words that a sentence goes on with after an address. */
+/** Particles and words that commonly follow a URL in a sentence. */
 const AFTER_ADDRESS =
   /^(?:[をはがにでのともへやだなねよっ]|か(?:ら|な|も|$)|まで|より|など|さん|見て|みて|くだ)/;
 
-/** Whether Japanese after a sign belongs to the path: `/wiki/ひらがな`, but not `example.com/です`. */
+/**
+ * Whether Japanese after a separator belongs to the path: `/wiki/ひらがな`, but not `example.com/です`.
+ */
 function beginsPart(rest: string, depth: number): boolean {
   return !AFTER_ADDRESS.test(rest) && (depth > 1 || !/^\p{sc=Hira}/u.test(rest));
 }
 
-/** Without the punctuation of the sentence around it; a bracket stays where its opening one is. */
+/**
+ * Removes trailing sentence punctuation. A closing bracket stays if the URL contains its opening
+ * one.
+ */
 function trimmed(
   source: string,
   begin: number,

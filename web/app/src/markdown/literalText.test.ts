@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { parse, plainText } from "./parse";
 import { parseMarkdown } from "./parser";
 
-/** Everything that is shown, and all that was typed between it. */
+/** Splits a source into its visible text and its hidden syntax. */
 function taken(source: string): { readonly shown: string; readonly marks: string } {
   let shown = "";
   let marks = "";
@@ -17,12 +17,12 @@ function taken(source: string): { readonly shown: string; readonly marks: string
   return { shown, marks: marks + source.slice(at) };
 }
 
-/** One text a line, below the name of its kind. */
+/** One sample per line, grouped under category headings. */
 const AS_TYPED = readFileSync(join(import.meta.dirname, "as-typed.txt"), "utf8")
   .split("\n")
   .filter((line) => line !== "" && !line.startsWith("== "));
 
-describe("what people type stays what they typed", () => {
+describe("literal text is preserved", () => {
   it.each([
     ...AS_TYPED,
     "+ a\n+ b",
@@ -45,11 +45,11 @@ describe("what people type stays what they typed", () => {
     ["1) a\n2) b", "1) a 2) b"],
     ["2. yes\n5. no", "2. yes 5. no"],
     ["007. a\n008. b", "007. a 008. b"],
-  ])("shouldTellTheNumbersThatWereTypedIn %j", (source, expected) => {
+  ])("keeps the typed list numbers in %j", (source, expected) => {
     expect(plainText(source)).toBe(expected);
   });
 
-  it("shouldTakeABackslashOnlyFromBeforeAMarkThatWouldHaveWorked", () => {
+  it("removes a backslash only if it escapes effective syntax", () => {
     expect(taken("\\*plain\\* 2\\*3 \\[a](https://example.com)")).toEqual({
       shown: "*plain* 2\\*3 [a](https://example.com)",
       marks: "\\\\\\",
@@ -57,7 +57,7 @@ describe("what people type stays what they typed", () => {
     expect(taken("\\- a\n\\- b")).toEqual({ shown: "- a\n- b", marks: "\\\\" });
   });
 
-  it("shouldLoseNothingOfAnyText", () => {
+  it("loses no text of random inputs", () => {
     const random = seeded(20_260_401);
     const pick = <T>(from: readonly T[]) => from[Math.floor(random() * from.length)] as T;
     for (let i = 0; i < 600; i++) {
@@ -67,7 +67,8 @@ describe("what people type stays what they typed", () => {
       const { shown, marks } = taken(source);
       const ofTree = textOf(parse(source));
 
-      // In one order, nothing twice, and nothing but marks and the blanks around them is missing.
+      // The order is kept, nothing is duplicated, and only syntax and adjacent whitespace are
+      // hidden.
       expect(ofTree, JSON.stringify(source)).toBe(shown);
       expect(marks, JSON.stringify(source)).toMatch(MARKS);
     }
@@ -85,7 +86,10 @@ const PIECES = [
   ),
 ];
 
-/** Signs, and what stands beside them: an address behind its name, the word behind a fence. */
+/**
+ * Syntax characters and their hidden arguments: the URL after a label, and the language after a
+ * fence.
+ */
 const MARKS = /^(?:\s|[*_~`>\\|:()[\]-]|\d+[.)]|https:\/\/a\.bc|```[\w+#.-]+)*$/u;
 
 function seeded(seed: number): () => number {
@@ -96,7 +100,7 @@ function seeded(seed: number): () => number {
   };
 }
 
-/** All texts of a tree in their order. */
+/** Concatenates the texts of a tree in order. */
 function textOf(tree: unknown): string {
   if (Array.isArray(tree)) {
     return tree.map(textOf).join("");

@@ -8,12 +8,13 @@ function html(source: string): string {
   return (container.firstElementChild?.innerHTML ?? "").replace(/ (class|translate)="[^"]*"/g, "");
 }
 
-// The text of a message may stand beside its marks: see `watchForBareText`.
+// Message text may be a bare text node next to elements, so exempt it from the test setup's check
+// for those.
 beforeEach(() => document.body.toggleAttribute("data-prose", true));
 afterEach(() => document.body.toggleAttribute("data-prose", false));
 
 describe("safety", () => {
-  it("shouldShowMarkupAsText", () => {
+  it("renders HTML as text", () => {
     const { container } = render(
       <Markdown source={'<img src=x onerror="alert(1)"> <script>alert(1)</script> &lt;'} />,
     );
@@ -33,19 +34,19 @@ describe("safety", () => {
     "[x](//evil.example/)",
     "[x](blob:abc)",
     "javascript:alert(1)",
-  ])("shouldNotLink %s", (source) => {
+  ])("does not link %s", (source) => {
     render(<Markdown source={source} />);
     expect(screen.queryByRole("link")).toBeNull();
   });
 
-  it("shouldTakeOnlyKnownSchemes", () => {
+  it("accepts only known URL schemes", () => {
     expect(safeHref("https://example.com/")).toBe("https://example.com/");
     expect(safeHref("mailto:a@example.com")).toBe("mailto:a@example.com");
     expect(safeHref("ftp://example.com")).toBeNull();
     expect(safeHref("java\nscript:alert(1)")).toBeNull();
   });
 
-  it("shouldNotTellTheOtherPageWhereItCameFrom", () => {
+  it("sends no referrer to linked pages", () => {
     render(<Markdown source="[docs](https://example.com/a)" />);
     const link = screen.getByRole("link", { name: "docs" });
     expect(link).toHaveAttribute("rel", expect.stringContaining("noopener"));
@@ -59,7 +60,7 @@ describe("safety", () => {
       "|",
     ),
     "a|b\n-|-\n",
-  ])("shouldTakeNoLongerThanAMomentFor 4000 times %j", { tags: "long" }, (piece) => {
+  ])("parses 4000 repetitions of %j quickly", { tags: "long" }, (piece) => {
     const source = piece.repeat(4000);
     const start = performance.now();
     parse(source);
@@ -67,7 +68,7 @@ describe("safety", () => {
   });
 });
 
-describe("what is understood", () => {
+describe("supported syntax", () => {
   it.each([
     ["**bold** and *italic*", "<p><strong>bold</strong> and <em>italic</em></p>"],
     ["これは**大事**です", "<p>これは<strong>大事</strong>です</p>"],
@@ -94,12 +95,12 @@ describe("what is understood", () => {
     expect(html(source)).toBe(expected);
   });
 
-  it("shouldKeepCodeAsItIs", () => {
+  it("keeps code verbatim", () => {
     const [block] = parse("```java\nint a = b * c;\n  **no**\n```");
     expect(block).toEqual({ kind: "code", language: "java", text: "int a = b * c;\n  **no**" });
   });
 
-  it("shouldLeaveAFenceWithoutEndAsText", () => {
+  it("treats an unclosed fence as text", () => {
     expect(parse("```\nabc")[0]?.kind).toBe("paragraph");
   });
 
@@ -126,7 +127,7 @@ describe("what is understood", () => {
     ["https://example.com/it's", "https://example.com/it's"],
     ["'https://example.com/a'", "https://example.com/a"],
     ["<https://example.com/a>", "https://example.com/a"],
-  ])("shouldFindTheLinkIn %j", (source, address) => {
+  ])("finds the link in %j", (source, address) => {
     render(<Markdown source={source} />);
     const link = screen.getByRole("link");
     expect(link.textContent).toBe(address);
@@ -135,7 +136,7 @@ describe("what is understood", () => {
 });
 
 describe("plainText", () => {
-  it("shouldBeOneLineWithoutMarks", () => {
+  it("returns one line without Markdown syntax", () => {
     expect(plainText("**a** [b](https://example.com)\n> c\n```\nd\n```")).toBe("a b c d");
   });
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { withMentions } from "./mentions";
 import { parse, plainText } from "./parse";
 
-/** What is marked as a name in what a text shows, and whom it means. */
+/** Returns the marked mentions of a text, with their user IDs. */
 function marked(source: string, ...mentions: Mention[]): unknown[] {
   const found: unknown[] = [];
   JSON.stringify(withMentions(parse(source), source, mentions), (_, value) => {
@@ -15,7 +15,7 @@ function marked(source: string, ...mentions: Mention[]): unknown[] {
   return found;
 }
 
-test("names are marked where they mean somebody, counted in characters", () => {
+test("marks mentions at their code point offsets", () => {
   expect(
     marked("🎉はい@annさん、@all", { from: 3, to: 7, userId: "1" }, { from: 10, to: 14 }),
   ).toEqual([
@@ -24,7 +24,7 @@ test("names are marked where they mean somebody, counted in characters", () => {
   ]);
 });
 
-test("the same letters elsewhere are none", () => {
+test("does not mark the same text elsewhere", () => {
   const source = "`@ann` mail@ann **@ann** @anna";
   const from = source.indexOf("**@ann") + 2;
   const once = withMentions(parse(source), source, [{ from, to: from + 4, userId: "1" }]);
@@ -32,7 +32,7 @@ test("the same letters elsewhere are none", () => {
   expect(JSON.stringify(once)).toContain('"kind":"strong","children":[{"kind":"name"');
 });
 
-test("a name in the address of a link is never marked and hides no later mention", () => {
+test("a name in a link's URL is never marked and hides no later mention", () => {
   expect(marked("https://x.test/@ann", { from: 15, to: 19, userId: "1" })).toEqual([]);
   expect(marked("[a](https://x.test/@ann) @ann", { from: 25, to: 29, userId: "1" })).toEqual([
     ["@ann", "1"],

@@ -1,12 +1,12 @@
 import type { Mention } from "@kodama/client";
 import type { Block, Inline } from "./tree";
 
-/** For each name as it was typed: which of its occurrences mean somebody; null is everybody. */
+/** For each mention as typed, maps its occurrence numbers to user IDs. Null means `@all`. */
 type MentionIndex = ReadonlyMap<string, ReadonlyMap<number, string | null>>;
 
 /**
- * A text with the names in it that mean somebody as parts of their own. What is shown keeps the order in
- * which it was typed, so the third `@ann` there is the third here.
+ * Splits the mentions of a text into separate nodes. Rendering preserves the source order, so the
+ * third `@ann` in the source is the third in the tree.
  */
 export function withMentions(
   blocks: readonly Block[],
@@ -27,7 +27,7 @@ export function withMentions(
         case "name":
           return [node];
         case "link": {
-          // Messages of earlier releases have mentions inside of addresses.
+          // Messages from earlier releases have mentions inside URLs.
           const children = inline(node.children);
           if (node.isBare) {
             return [node];
@@ -74,7 +74,7 @@ function indexMentions(source: string, mentions: readonly Mention[]): MentionInd
   return named;
 }
 
-/** Counts the names in a text on the way, and cuts out those that mean somebody. */
+/** Counts the occurrences of each name in a text, and splits out those that are mentions. */
 function split(text: string, named: MentionIndex, seen: Map<string, number>): readonly Inline[] {
   const found: { from: number; name: string; userId: string | null }[] = [];
   for (const [name, ranges] of named) {

@@ -7,14 +7,14 @@ export { safeHref } from "./links";
 
 type Parser = typeof import("./parser");
 
-/** Anything that could be a mark. Most messages have none, and need no parser. */
+/** Matches any possible Markdown syntax. Most messages have none and need no parser. */
 const MARKUP = /[*_~`[>|\\]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
 
 let parser: Parser | undefined;
 let loading: Promise<void> | undefined;
 const waiting = new Set<() => void>();
 
-/** Loads the parser, which the page does without until a text needs it. */
+/** Loads the parser, which is deferred until a text needs it. */
 export function loadParser(): Promise<void> {
   loading ??= import("./parser").then(
     (loaded) => {
@@ -24,13 +24,13 @@ export function loadParser(): Promise<void> {
       }
     },
     () => {
-      loading = undefined; // The next text tries again.
+      loading = undefined; // The next text retries.
     },
   );
   return loading;
 }
 
-/** Draws anew what calls it as soon as the parser is there. */
+/** Returns the parser, and re-renders the caller once it has loaded. */
 export function useParser(): Parser | undefined {
   return useSyncExternalStore(subscribe, () => parser);
 }
@@ -40,14 +40,14 @@ function subscribe(changed: () => void): () => void {
   return () => waiting.delete(changed);
 }
 
-/** Whether a text is shown as it was typed only until the parser is there. */
+/** Whether a text is shown unformatted only because the parser has not loaded yet. */
 export function needsParser(source: string): boolean {
   return parser === undefined && MARKUP.test(source);
 }
 
 /**
- * Returns a test for whether an offset is plain text according to `tokenize`, and not code or an address.
- * The test fails for a text that needs the parser until the parser has loaded; see `useReader`.
+ * Returns a test for whether an offset is plain text according to the tokenizer, and not code or an
+ * address. For a text that needs the parser, the test returns false until the parser has loaded.
  */
 export function plainTextTest(text: string, isTyping = false): (at: number) => boolean {
   let spans: readonly Range[] | undefined;
@@ -61,7 +61,7 @@ export function plainTextTest(text: string, isTyping = false): (at: number) => b
   };
 }
 
-/** What a text means; as long as the parser is not there, it is shown as it was typed. */
+/** Parses a text. Until the parser has loaded, the text is returned unformatted. */
 export function parseWithSource(typed: string): ParsedText {
   if (MARKUP.test(typed)) {
     if (parser) {
@@ -76,7 +76,10 @@ export function parse(source: string): readonly Block[] {
   return parseWithSource(source).blocks;
 }
 
-/** Without blank lines at the beginning and at the end; the blanks of the lines between stay. */
+/**
+ * Treats a text as unformatted. Drops leading and trailing blank lines and keeps all other
+ * whitespace.
+ */
 function asTyped(source: string): ParsedText {
   if (source.trim() === "") {
     return { blocks: [], shown: [], marks: [] };

@@ -13,10 +13,10 @@ import type { Align, Block, Inline, Item, Marks, ParsedText, Range } from "./tre
 export { tokenize };
 
 /**
- * Reads a text with the Markdown of GitHub, as far as people write it in a chat: emphasis, code, links,
- * quotes, lists and tables. What they type stays what they typed: a sign vanishes only where the text
- * cannot be meant literally. Where Markdown sees it otherwise, it is given the text with that sign
- * replaced; what is shown is always cut from the text itself.
+ * Parses the subset of GitHub Flavored Markdown used in chat: emphasis, code, links, quotes, lists
+ * and tables. A character is hidden only if it cannot be meant literally. Where the Markdown parser
+ * would disagree, it receives a copy with that character masked. The output is always sliced from
+ * the original text.
  */
 export function parseMarkdown(typed: string): ParsedText {
   const source = typed.replace(/\r\n?/g, "\n");
@@ -25,7 +25,7 @@ export function parseMarkdown(typed: string): ParsedText {
 
 const ESCAPES = /(?<!\\)(\\+)(?=[*_~`[\]()>+\-.])/g;
 
-/** Backslashes before a mark that would have worked without them. */
+/** Finds the backslashes that escape syntax which would otherwise have applied. */
 function escapesIn(source: string): Set<number> {
   const found = new Set<number>();
   const candidates = [...source.matchAll(ESCAPES)];
@@ -76,7 +76,7 @@ const DISABLED_CONSTRUCTS: Extension = {
   },
 };
 
-/** A construct that begins on certain lines only. */
+/** Restricts a construct to start on certain lines. */
 function onLines(construct: Construct, name: string, lines: ReadonlySet<number>): Construct {
   return {
     ...construct,
@@ -88,7 +88,9 @@ function onLines(construct: Construct, name: string, lines: ReadonlySet<number>)
   };
 }
 
-/** A quote or a point of a list goes on only as far as its lines say so. */
+/**
+ * Disables lazy continuation: a quote or list item includes only lines that are marked or indented.
+ */
 const ENDS_WITH_ITS_LINES: Construct = {
   name: "endsWithItsLines",
   tokenize(_effects, ok, nok) {
@@ -158,7 +160,7 @@ class Parser {
       given = given.map((emoji) => (emoji === "[" ? "x" : emoji));
     }
     if (given[0] === "\uFEFF") {
-      given[0] = "x"; // It would be left out, and everything after it moved.
+      given[0] = "x"; // The parser would drop the byte order mark and shift all offsets.
     }
     const text = given.join("");
     const costly = rows.size + (text.match(COSTLY)?.length ?? 0);
@@ -219,7 +221,7 @@ class Parser {
     const info = fence?.children.find(({ type }) => type === "codeFencedFenceInfo");
     const end = rest.findLastIndex(({ type }) => type === "codeFencedFence");
     const inner = rest.slice(0, end).filter(({ type }) => CODE.has(type));
-    // The line breaks after the first fence and before the last one are not of the code.
+    // The line breaks after the opening fence and before the closing one are not part of the code.
     const parts = inner.slice(1, -1).map(visible);
     this.#shown.push(...parts);
     const first = inner[0];
@@ -234,7 +236,7 @@ class Parser {
     return { kind: "code", language: info ? this.#cut(info) : "", text: this.#join(parts) };
   }
 
-  /** A blank line between two points is shown, as the end of one list and the beginning of another. */
+  /** A blank line between two items is kept by splitting the list in two. */
   #lists(list: Node): Block[] {
     const found: { items: Item[] }[] = [];
     let nodes: Node[] = [];
@@ -288,7 +290,7 @@ class Parser {
     return content ? this.#inline(content.children.flatMap((node) => this.#leaves(node))) : [];
   }
 
-  /** What a part of a line is made of; text in one piece is one leaf. */
+  /** Flattens a node into inline leaves. Contiguous text is one leaf. */
   #leaves(node: Node): Leaf[] {
     const { from, to, type, children } = node;
     if (PREFIXES.has(type)) {
@@ -316,7 +318,7 @@ class Parser {
       : [{ kind: "text", from, to }];
   }
 
-  /** Only what can be followed, says what it is, and hides nothing else. */
+  /** Accepts only a link with a safe URL, a non-empty label and no other hidden content. */
   #link({ from, to, children }: Node): Leaf | null {
     const [label, resource] = children;
     const text = label?.children.find(({ type }) => type === "labelText");
@@ -368,7 +370,7 @@ class Parser {
     const write = (from: number, to: number) => {
       for (let at = from; at < to; ) {
         while ((steps[next]?.from ?? to) < at) {
-          next++; // An address within a link.
+          next++; // Skips an address inside a link.
         }
         const step = steps[next];
         const end = Math.min(to, step?.from ?? to);
@@ -412,7 +414,7 @@ class Parser {
     this.#marks.push({ open: { from: whole.from, to: from }, close: { from: to, to: whole.to } });
   }
 
-  /** The text in which marks of emphasis count. */
+  /** Returns the text to scan for emphasis, with all non-text masked. */
   #outline(leaves: readonly Leaf[], addresses: readonly Range[]): string {
     const first = leaves[0]?.from ?? 0;
     const outline = new Array<string>((leaves.at(-1)?.to ?? 0) - first).fill(" ");
@@ -459,25 +461,28 @@ class Parser {
   }
 }
 
-/** What belongs to the quote or list around a line, not to the line. */
+/** Token types that belong to the enclosing quote or list rather than to the line. */
 const PREFIXES = new Set(["blockQuotePrefix", "listItemIndent", "listItemPrefix"]);
 const CODE = new Set(["codeFlowValue", "lineEnding"]);
 const CELL = new Set(["tableHeader", "tableData"]);
 
-/** A line break is one character, whatever of the next line was found to belong to it. */
+/** A line break is one character, even if its token includes the next line's prefix. */
 function visible({ type, from, to }: Node): Range {
   return { from, to: type === "lineEnding" ? from + 1 : to };
 }
 
-/** Code, links with names, lists, quotes and tables: most messages have none. */
+/** Matches code, labelled links, lists, quotes and tables. Most messages have none. */
 const HAS_MARKUP =
   /`|\]\(|^[ \t]*(?:[-*>]|\d{1,9}[.)])(?:[ \t]|$)|^[ \t]*(?:[|:][ \t]*:?)?-[-:| \t]*$/m;
-/** What takes the parser long. A text that is full of it is shown as it was typed, and costs no frame. */
+/**
+ * Matches constructs that are slow to parse. A text with too many skips the parser, to avoid
+ * dropped frames.
+ */
 const COSTLY = /^[ \t]*(?:[-*>]|\d{1,9}[.)])(?=\s)|`+|\]\(/gm;
 const MAX_COSTLY = 240;
 const LABELLED_LINK = /\]\([ \t\n]*(?:https?|mailto|tel):/i;
 
-/** What reading a text without such marks would bring, in less time. */
+/** A fast path that returns what the parser would for a text without such syntax. */
 function plainLines(source: string): readonly Node[] {
   const nodes: Node[] = [];
   let from = 0;
@@ -506,7 +511,7 @@ function nested(events: readonly Event[]): readonly Node[] {
   return root;
 }
 
-/** Without blank lines at the beginning and at the end; the blanks of the lines between stay. */
+/** Drops leading and trailing blank lines and keeps all other whitespace. */
 function withoutBlankLines(leaves: readonly Leaf[], source: string): readonly Leaf[] {
   const blank = (leaf: Leaf) =>
     leaf.kind === "break" ||

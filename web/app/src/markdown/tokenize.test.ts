@@ -21,7 +21,7 @@ const FIXTURE = JSON.parse(
 const EXAMPLES: readonly Example[] = FIXTURE.slice(0, -1);
 const GENERATED: { pieces: string[]; count: number; checksum: number } = FIXTURE.at(-1);
 
-/** The same texts as in the server's `TextSpansTest`. */
+/** Generates the same texts as the server's tokenizer test. */
 function generatedTexts(): readonly string[] {
   let state = 1;
   const next = (bound: number) => {

@@ -7,13 +7,12 @@ import type { Range } from "./tree";
 export type Span = CodeSpan | (Range & { readonly kind: "address" });
 
 /**
- * Finds the code and the addresses (URLs, email addresses and scoped package names) of a message, in
- * order and in linear time. Everything between them is plain text. The server's `TextSpans` implements
- * the same rules, and `docs/wire/text.json` holds both to the same results.
+ * Finds the code and the addresses (URLs, email addresses and scoped package names) of a message,
+ * in order and in linear time. Everything between them is plain text. The server implements the
+ * same rules, and `docs/wire/text.json` holds both to the same results. This module is loaded with
+ * the Markdown parser, so startup code must use the plain text test in `parse.ts` instead.
  *
- * This module is loaded with the Markdown parser. Use `plainTextTest` of `parse.ts` in initial scripts.
- *
- * @param isTyping whether backticks that are not closed yet open code
+ * @param isTyping whether unclosed backticks open code
  */
 export function tokenize(text: string, isTyping = false): readonly Span[] {
   const lines = splitLines(text);

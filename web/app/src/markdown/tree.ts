@@ -1,15 +1,15 @@
-/** What a message's text means, as a tree. Nothing in it is ever HTML. */
+/** The syntax tree of a message. It never contains HTML. */
 export type Inline =
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "break" }
-  /** Of somebody; null is everybody. */
+  /** A mention. A null user ID means `@all`. */
   | { readonly kind: "name"; readonly text: string; readonly userId: string | null }
   | { readonly kind: "code"; readonly text: string }
   | { readonly kind: "strong" | "emphasis" | "strike"; readonly children: readonly Inline[] }
   | {
       readonly kind: "link";
       readonly href: string;
-      /** Whether the text is the address itself, not a label. */
+      /** Whether the text is the URL itself, not a label. */
       readonly isBare?: true;
       readonly children: readonly Inline[];
     };
@@ -22,35 +22,35 @@ export type Block =
   | {
       readonly kind: "table";
       readonly align: readonly Align[];
-      /** The first row is the head. */
+      /** The first row is the header. */
       readonly rows: readonly (readonly (readonly Inline[])[])[];
     };
 
 export interface Item {
-  /** As it was typed: `-`, `2.`, `007)`. */
+  /** The marker as typed: `-`, `2.`, `007)`. */
   readonly marker: string;
   readonly children: readonly Block[];
 }
 
 export type Align = "left" | "right" | "center" | "none";
 
-/** A part of the text that was typed, from one offset to before another. */
+/** A half-open range of the source text. */
 export interface Range {
   readonly from: number;
   readonly to: number;
 }
 
-/** Marks around something: what is selected with more beside it takes them along. */
+/** A pair of delimiters. They are copied with a selection that extends beyond their content. */
 export interface Marks {
   readonly open: Range;
   readonly close: Range;
 }
 
-/** What a message's text means, and where each part of it was typed. */
+/** The parse result: the syntax tree and its mapping to the source. */
 export interface ParsedText {
   readonly blocks: readonly Block[];
-  /** What is shown, in its order. Anything between these is a mark. */
+  /** The visible source ranges, in order. Anything between them is syntax. */
   readonly shown: readonly Range[];
-  /** Marks that belong together, around what they mean. */
+  /** The matching delimiter pairs. */
   readonly marks: readonly Marks[];
 }

@@ -4,7 +4,7 @@ import { Dialog, DialogActions, DialogBody } from "../ui/Dialog";
 import { ErrorNotice } from "../ui/Notice";
 import { useAction } from "./useAction";
 
-/** Asks before something that cannot simply be taken back. */
+/** A confirmation dialog for actions that cannot easily be undone. */
 export function ConfirmDialog({
   title,
   hint,
@@ -14,7 +14,7 @@ export function ConfirmDialog({
 }: {
   readonly title: string;
   readonly hint: string;
-  /** What the button that does it says. */
+  /** The label of the confirm button. */
   readonly action: string;
   readonly onClose: () => void;
   readonly onConfirm: () => Promise<unknown>;

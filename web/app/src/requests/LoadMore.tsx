@@ -5,7 +5,7 @@ import { Spinner } from "../ui/Spinner";
 import { describeError } from "./errors";
 import type { Pages } from "./usePages";
 
-/** Below what is loaded of a list: what went wrong, that more comes, or how to have it. */
+/** The footer of a paginated list: an error, a spinner, or a button that loads more. */
 export function LoadMore({
   pages,
 }: {

@@ -8,7 +8,7 @@ import {
 } from "@kodama/client";
 import type { Translate } from "../i18n/i18n";
 
-/** What went wrong with a call, for the person who made it. */
+/** Returns a user-facing message for a failed request. */
 export function describeError(error: unknown, t: Translate): string {
   if (error instanceof ProblemError) {
     switch (error.code) {
@@ -62,8 +62,8 @@ export function describeError(error: unknown, t: Translate): string {
 }
 
 /**
- * Shows where the browser shows failures what nobody waited for. That a room is gone, or no longer this
- * person's, when something is asked of it is none: it is told by other means.
+ * Reports a background error to the browser. Ignores errors about a room that was deleted or that
+ * the user has left, because other events cover those.
  */
 export function reportUnhandled(error: Error): void {
   const { cause } = error;
@@ -97,7 +97,7 @@ function reasonInText(message: string) {
   return message.includes("archived") ? "room.archived.hint" : undefined;
 }
 
-/** Why a message is as before although this person has changed it. */
+/** Returns a user-facing message for a rejected change to a message. */
 export function describeRejection({ deed, refusal }: PendingChange, t: Translate): string {
   const { code = "", message = "" } = refusal ?? {};
   switch (`${deed.kind} ${code}`) {

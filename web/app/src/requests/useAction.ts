@@ -3,8 +3,8 @@ import { useT } from "../i18n/i18n";
 import { describeError } from "./errors";
 
 /**
- * Something a person sets off that talks to the server: whether it is under way, and what went
- * wrong with it last. It cannot be set off twice at once. `run` tells whether it succeeded.
+ * Tracks a user-triggered request: whether it is in progress, and its last error. Calls are ignored
+ * while one is in progress. `run` resolves to whether the task succeeded.
  */
 export function useAction(): {
   readonly busy: boolean;

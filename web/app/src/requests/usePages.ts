@@ -5,14 +5,14 @@ export interface ResultPage<T> {
   readonly nextCursor?: string | undefined;
 }
 
-/** The pages of a list that have come so far. */
+/** The loaded pages of a list. */
 export interface Pages<T> {
   readonly items: readonly T[];
   readonly loading: boolean;
   readonly failure: unknown;
-  /** Asks for the next page; absent where there is none, or one is on its way. */
+  /** Loads the next page. Undefined if there is none or a request is in flight. */
   readonly loadMore: (() => void) | undefined;
-  /** Puts what is now true in place of what was loaded. */
+  /** Updates the loaded items locally. */
   readonly change: (update: (items: readonly T[]) => readonly T[]) => void;
 }
 
@@ -20,7 +20,7 @@ type State<T> = Pick<Pages<T>, "items" | "loading" | "failure"> & {
   readonly cursor?: string | undefined;
 };
 
-/** A long list of the server, page by page; from its beginning when `load` is another. */
+/** Loads a paginated list. Restarts from the first page when `load` changes. */
 export function usePages<T>(
   load: (cursor: string | undefined, signal: AbortSignal) => Promise<ResultPage<T>>,
 ): Pages<T> {

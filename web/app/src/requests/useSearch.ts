@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 
-/** What was found for a query, or that it is being looked for. */
+/** The results and loading state of a query. */
 export interface SearchState<T> {
   readonly query: string;
   readonly items: readonly T[];
@@ -11,8 +11,8 @@ export interface SearchState<T> {
 const DEBOUNCE_MS = 180;
 
 /**
- * Asks the server while a person types, once they pause; an answer that was overtaken is thrown
- * away. What was found last stays until there is something newer. `find` must be stable.
+ * A debounced search that discards stale responses. The previous results stay until new ones
+ * arrive. `find` must be stable.
  */
 export function useSearch<T>(
   query: string,

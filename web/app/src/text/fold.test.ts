@@ -22,7 +22,7 @@ test.each([
   ["a\u200bb", "ab"],
   ["㍿", "株式会社"],
   ["שָׁלוֹם", "שלום"],
-])("%j and %j are the same to who looks for them", (item, other) => {
+])("%j and %j normalize to the same text", (item, other) => {
   expect(fold(item)).toBe(fold(other));
 });
 
@@ -38,7 +38,7 @@ test.each([
   ["Mei Lin", "x", undefined],
   ["森 藍子", "藍", 1],
   ["白川の家", "家", 2],
-])("%j answers to %j by %s", (text, requested, how) => {
+])("%j matches %j with rank %s", (text, requested, how) => {
   expect(matchRank(text, requested)).toBe(how);
 });
 
@@ -50,6 +50,6 @@ test.each([
   ["a  b.txt", "a b", []],
   ["a b.txt", "a b", ["a b"]],
   ["plan.txt", "", []],
-])("in %j, %j stands at %j", (text, requested, places) => {
+])("in %j, %j matches %j", (text, requested, places) => {
   expect(matchRanges(text, requested).map(([from, to]) => text.slice(from, to))).toEqual(places);
 });

@@ -1,4 +1,4 @@
-/** Letters that Unicode does not take apart, and what is typed for them. */
+/** ASCII equivalents of letters that Unicode does not decompose. */
 const TRANSLITERATIONS: Readonly<Record<string, string>> = {
   æ: "ae",
   ø: "o",
@@ -11,20 +11,22 @@ const TRANSLITERATIONS: Readonly<Record<string, string>> = {
   þ: "th",
   ŧ: "t",
 };
-/** Marks that any letter may have, and points that are mostly left out; not those that make が of か. */
+/**
+ * Generic combining marks and optional Hebrew and Arabic vowel points. Excludes the kana voicing
+ * marks, which turn か into が.
+ */
 const ACCENTS = /(?![\u3099\u309a])(?=\p{Mn})[\p{sc=Zinh}\p{sc=Hebr}\p{sc=Arab}]/gu;
 const INVISIBLE = /\p{DI}/gu;
 const KATAKANA = /[\u30a1-\u30f6\u30fd\u30fe]/;
 const TO_HIRAGANA = 0x60;
 
 /**
- * A text as it is compared when somebody looks for something, by the rules of the server: width, case,
- * accents, hiragana or katakana and the number of blanks make no difference. `ﾀﾅｶ`, `タナカ` and
- * `たなか` are one.
+ * Normalizes text for searching, with the same rules as the server. Ignores width, case, accents,
+ * hiragana versus katakana, and repeated whitespace. `ﾀﾅｶ`, `タナカ` and `たなか` are equal.
  */
 export function fold(text: string): string {
   const apart = text
-    // Sound marks that stand alone would become a blank and a mark.
+    // Standalone voicing marks would decompose into a space and a mark.
     .replaceAll("\u309b", "\u3099")
     .replaceAll("\u309c", "\u309a")
     .normalize("NFKD")
@@ -45,8 +47,8 @@ function foldOne(char: string): string {
 }
 
 /**
- * How well a text answers to what is looked for: 0 where it begins with that, 1 where one of its words
- * does, 2 where it is anywhere in it, and nothing where it is not.
+ * Ranks a match: 0 at the start of the text, 1 at the start of a word, 2 elsewhere, and undefined
+ * for no match.
  */
 export function matchRank(text: string, requested: string): 0 | 1 | 2 | undefined {
   const folded = fold(text);
@@ -59,14 +61,14 @@ export function matchRank(text: string, requested: string): 0 | 1 | 2 | undefine
 
 const chars = new Intl.Segmenter(undefined, { granularity: "grapheme" });
 
-/** Where something that is looked for stands in a text: from and to, in UTF-16 code units. */
+/** Returns the ranges at which a query matches a text, in UTF-16 code units. */
 export function matchRanges(
   text: string,
   requested: string,
 ): readonly (readonly [number, number])[] {
   const sought = fold(requested);
   let folded = "";
-  /** For each unit of what is folded, the letter that it is of. */
+  /** Maps each code unit of the normalized text to the range of its original grapheme. */
   const from: number[] = [];
   const to: number[] = [];
   for (const { index, segment } of chars.segment(text)) {

@@ -14,12 +14,12 @@ test.each([
   ["ファン", "fan"],
   ["しんいち", "shin'ichi", "siniti"],
   ["ふじつか", "fujitsuka", "huzituka"],
-])("%s is found by what people type for it", (kana, ...typed) => {
+])("%s matches its common romanizations", (kana, ...typed) => {
   for (const item of typed) {
     expect(toRomaji(fold(item))).toBe(toRomaji(fold(kana)));
   }
 });
 
-test("names in other letters stay", () => {
+test("leaves other scripts unchanged", () => {
   expect(toRomaji(fold("森 Ben"))).toBe("森 ben");
 });

@@ -1,4 +1,4 @@
-/** Syllables as the keys of a Japanese keyboard write them. */
+/** Kana and their spellings on a Japanese romaji keyboard. */
 const SYLLABLES =
   "あa いi うu えe おo かka きki くku けke こko さsa しsi すsu せse そso たta ちti つtu てte とto なna にni ぬnu ねne のno " +
   "はha ひhi ふhu へhe ほho まma みmi むmu めme もmo やya ゆyu よyo らra りri るru れre ろro わwa をo んn " +
@@ -6,7 +6,7 @@ const SYLLABLES =
   "ぱpa ぴpi ぷpu ぺpe ぽpo ゔvu ゃゃya ゅゅyu ょょyo ぁぁa ぃぃi ぅぅu ぇぇe ぉぉo";
 const BY_KANA = new Map(SYLLABLES.split(" ").map((pair) => [pair.slice(0, 1), pair.slice(1)]));
 
-/** Other ways to write the same: Hepburn's `shi` and `ji`, and long vowels. */
+/** Alternative spellings, such as Hepburn's `shi` and `ji`, and long vowels. */
 const SPELLINGS: readonly (readonly [RegExp, string])[] = [
   [/sh(?=[aueo])/g, "sy"],
   [/ch(?=[aueo])/g, "ty"],
@@ -22,8 +22,9 @@ const SPELLINGS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Kana, or what somebody types for them, in one spelling of Latin letters, to be compared: `いちろう`,
- * `ichiro` and `itirou` are one. Other letters stay. Expects what `fold` gives.
+ * Converts kana or romaji to one canonical Latin spelling for comparison: `いちろう`, `ichiro` and
+ * `itirou` are equal. Other characters are unchanged. Expects text that is already normalized for
+ * searching.
  */
 export function toRomaji(folded: string): string {
   const latin = [...folded]

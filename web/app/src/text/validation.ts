@@ -1,9 +1,13 @@
-/** What the server asks of names and passwords, told before they are sent. Lengths in code points. */
+/**
+ * Client-side copies of the server's rules for names and passwords. Lengths are in code points.
+ */
 
 const USERNAME = /^[\p{L}\p{N}][\p{L}\p{N}\p{Mn}\p{Mc}._-]{0,63}$/u;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/;
-/** As the server's `VisibleText` has it: joiners and variation selectors show nothing by themselves. */
+/**
+ * Matches the server's check for visible text. Joiners and variation selectors alone are invisible.
+ */
 const VISIBLE = /[^\p{White_Space}\p{Default_Ignorable_Code_Point}\p{Cc}\u2800\u{1D159}]/u;
 
 export function isUsername(text: string): boolean {
@@ -18,12 +22,12 @@ export function isDisplayName(text: string): boolean {
   return isName(text, 64);
 }
 
-/** How a name is said: kana or Latin letters, or nothing. */
+/** Validates the phonetic reading of a name: kana, Latin letters, or empty. */
 export function isReading(text: string): boolean {
   return text.trim() === "" || (isName(text, 64) && !/\p{Ideographic}/u.test(text));
 }
 
-/** The longest name of a room. */
+/** The maximum length of a room name. */
 export const MAX_ROOM_NAME = 100;
 
 export function isRoomName(text: string): boolean {

@@ -6,7 +6,10 @@ export type Theme = "system" | "light" | "dark";
 const KEY = "kodama.theme";
 const THEMES: readonly Theme[] = ["system", "light", "dark"];
 
-/** Light, dark, or what the system says, and always light on paper; the choice is kept and holds in all tabs. */
+/**
+ * The theme: light, dark or system, and always light in print. The choice is persisted and applies
+ * to all tabs.
+ */
 export const useTheme = create<{ theme: Theme; choose: (theme: Theme) => void }>((set) => ({
   theme: parse(readStorage(KEY)),
   choose: (theme) => {
@@ -15,7 +18,7 @@ export const useTheme = create<{ theme: Theme; choose: (theme: Theme) => void }>
   },
 }));
 
-/** Keeps the page in the chosen theme; call once. */
+/** Keeps the page in sync with the chosen theme. Call once. */
 export function syncTheme(): void {
   const system = matchMedia("(prefers-color-scheme: dark)");
   const paper = matchMedia("print");

@@ -24,8 +24,8 @@ const DOTS = {
 } as const;
 
 /**
- * A person as a round: their picture, or their initials in their colour, a slice of a trunk seen from above. Who
- * is online wears a dot, which stands out from what is around it, as `--around` says.
+ * A user's round avatar: their image, or their initials on a tree-ring pattern in their colour.
+ * Online users get a dot, outlined in the `--around` background colour.
  */
 export function Avatar({
   id,
@@ -37,7 +37,7 @@ export function Avatar({
   readonly id: string;
   readonly name: string;
   readonly size?: keyof typeof SIZES;
-  /** Absent where presence is not shown. */
+  /** Undefined if presence is not shown. */
   readonly online?: boolean | undefined;
   readonly className?: string;
 }) {
@@ -87,7 +87,7 @@ export function Avatar({
   );
 }
 
-/** Of two Latin letters the first; there is no room for more. */
+/** Reduces two initials to the first, for small sizes. */
 function firstOf(chars: string): string {
   return /^[\p{L}\p{N}]{2}$/u.test(chars) ? ([...chars][0] ?? "") : chars;
 }

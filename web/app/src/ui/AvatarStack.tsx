@@ -2,8 +2,8 @@ import { Avatar } from "./Avatar";
 import { cx } from "./classes";
 
 /**
- * Some people side by side, in as little room as possible; of many the first few, and how many more.
- * It says nothing to screen readers: what stands around it does.
+ * A compact stack of avatars, with a count for the overflow. It is hidden from screen readers, so
+ * the surrounding element must provide the text.
  */
 export function AvatarStack({
   users,

@@ -13,11 +13,11 @@ const VARIANTS: { readonly [K in Kind]: string } = {
 
 const SIZES = {
   medium: "min-h-10 px-4 text-sm md:min-h-9 md:px-3.5",
-  /** In a line with other things; easy to hit on a phone all the same. */
+  /** For inline use, but still an adequate touch target on phones. */
   small: "min-h-9 px-2.5 text-fine md:min-h-7.5",
 } as const;
 
-/** A button with words. While `busy` it cannot be pressed again. */
+/** A text button. It is disabled while `busy`. */
 export function Button({
   kind = "plain",
   size = "medium",
@@ -49,7 +49,7 @@ export function Button({
   );
 }
 
-/** A button with a picture alone; the label is its name, and shown on hovering. */
+/** An icon-only button. The label is its accessible name and tooltip. */
 export function IconButton({
   label,
   className,

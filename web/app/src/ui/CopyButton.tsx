@@ -2,7 +2,7 @@ import { Check, Copy } from "lucide-react";
 import { useEffect, useState } from "react";
 import { useT } from "../i18n/i18n";
 
-/** Puts a text on the clipboard and says so for a moment. */
+/** Copies a text to the clipboard and briefly shows a confirmation. */
 export function CopyButton({ text }: { readonly text: string }) {
   const t = useT();
   const [copied, setCopied] = useState(false);

@@ -5,7 +5,7 @@ import { cx } from "./classes";
 
 const BOX = "min-w-0 rounded-lg border border-edge bg-raise px-3 text-base md:text-sm";
 
-/** A text that is there to be passed on: copied by a button, or marked by hand. */
+/** A read-only field with a copy button. The text can also be selected manually. */
 export function CopyField({
   label,
   hint,
@@ -17,7 +17,7 @@ export function CopyField({
   readonly hint?: string;
   readonly value: string;
   readonly lines?: number;
-  /** Of the text, where it is not the page's. */
+  /** The text's language, if it differs from the page's. */
   readonly lang?: string;
 }) {
   const t = useT();
@@ -30,7 +30,7 @@ export function CopyField({
   const copy = () =>
     void navigator.clipboard.writeText(value).then(
       () => setCopied(value),
-      () => undefined, // It can be marked and copied by hand.
+      () => undefined, // The user can still select and copy the text.
     );
   const box = {
     id,
@@ -56,7 +56,7 @@ export function CopyField({
         ) : (
           <input {...box} className={cx(BOX, "h-10 flex-1")} />
         )}
-        {/* Only secure pages have a clipboard. */}
+        {/* The Clipboard API requires a secure context. */}
         {typeof navigator.clipboard?.writeText === "function" && (
           <Button onClick={copy} className="md:min-h-10">
             <span aria-live="polite">

@@ -8,9 +8,9 @@ import { isComposing } from "./composing";
 import { focusPage, hasKeyboard } from "./focus";
 
 /**
- * A dialog over the page. Radix keeps the focus in it; afterwards it goes back to where the dialog was
- * opened from, or to the page that the dialog has led to. Radix's `Overlay` is not used, because that
- * one writes a style element, which the page's content security policy forbids.
+ * A modal dialog. Radix traps focus in it. On close, focus returns to the opener, or to the page
+ * that the dialog navigated to. Radix's `Overlay` is not used, because it injects a style element,
+ * which the content security policy forbids.
  */
 export function Dialog({
   open,
@@ -76,7 +76,7 @@ export function Dialog({
   );
 }
 
-/** The browser's Back closes what is open, and nothing else. */
+/** Makes the browser's Back button close the dialog instead of navigating. */
 function useCloseOnBack(open: boolean, onClose: () => void): void {
   const close = useRef(onClose);
   close.current = onClose;
@@ -84,8 +84,8 @@ function useCloseOnBack(open: boolean, onClose: () => void): void {
 }
 
 /**
- * Where writing begins, in what is marked with `data-autofocus`; where there is nothing to write, or
- * a keyboard would cover half of a phone, the dialog itself.
+ * Focuses the element marked `data-autofocus`. Focuses the dialog itself if there is none, or on
+ * phones, where the keyboard would cover half the screen.
  */
 function focusFirst(event: Event): void {
   event.preventDefault();
@@ -96,13 +96,16 @@ function focusFirst(event: Event): void {
   }
 }
 
-/** What has the focus, if anything has. */
+/** Returns the focused element, if any. */
 function opener(): HTMLElement | null {
   const element = document.activeElement;
   return element instanceof HTMLElement && element !== document.body ? element : null;
 }
 
-/** The part of a dialog that scrolls; where there is only text in it, arrow keys must reach it too. */
+/**
+ * The scrollable part of a dialog. With only text, it is focusable so that arrow keys can scroll
+ * it.
+ */
 export function DialogBody({
   ref,
   isText = false,
@@ -123,7 +126,7 @@ export function DialogBody({
   );
 }
 
-/** The buttons at its foot, the one that does it last. */
+/** The dialog's footer buttons, with the primary action last. */
 export function DialogActions({ children }: { readonly children: ReactNode }) {
   return <footer className="flex justify-end gap-2 px-5 pt-3 pb-5">{children}</footer>;
 }

@@ -5,13 +5,13 @@ interface FieldProps extends Omit<ComponentProps<"input">, "id"> {
   readonly label: string;
   readonly hint?: string | undefined;
   readonly error?: string | undefined;
-  /** Shown inside, at the end. */
+  /** Shown inside the input, at its end. */
   readonly trailing?: ReactNode;
-  /** A dialog that opens begins here. */
+  /** Receives focus when its dialog opens. */
   readonly "data-autofocus"?: boolean;
 }
 
-/** A labelled line of text, with its hint or what is wrong with it. */
+/** A labelled text input with a hint or an error message. */
 export function Field({ label, hint, error, trailing, className, ...rest }: FieldProps) {
   const id = useId();
   const noteId = `${id}-note`;

@@ -1,6 +1,6 @@
 import { cx } from "./classes";
 
-/** So many letters of its end a long name keeps, in the width of Latin ones. */
+/** The width of the suffix that a truncated name keeps, in half-width characters. */
 const TAIL_WIDTH = 11;
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\u{1f300}-\u{1faff}]/u;
@@ -8,7 +8,10 @@ const RIGHT_TO_LEFT =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 const graphemes = new Intl.Segmenter();
 
-/** A name up to where it may be cut, and its end, which says which version and what kind of file it is. */
+/**
+ * Splits a name into a part that may be truncated and a suffix, which shows the version and file
+ * type.
+ */
 export function splitFileName(name: string): readonly [string, string] {
   if (RIGHT_TO_LEFT.test(name)) {
     // A split inside a right-to-left word would swap its halves.
@@ -32,7 +35,10 @@ export function plainName(name: string): string {
   return name.replace(/\p{Bidi_Control}/gu, "");
 }
 
-/** A file name that loses its middle if it does not fit. The extension is always on the right. */
+/**
+ * A file name that is truncated in the middle if it does not fit. The extension is always on the
+ * right.
+ */
 export function FileName({
   name,
   className,

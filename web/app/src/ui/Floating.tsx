@@ -12,8 +12,8 @@ const GAP = 6;
 const MARGIN = 8;
 
 /**
- * Something small beside the control that opens it, over all else. It goes away when the person does
- * something else: presses elsewhere, goes on with the keyboard, or scrolls the control away.
+ * A floating layer anchored to the control that opens it. It closes when the user clicks elsewhere,
+ * moves focus away, or scrolls the control.
  */
 export function Floating({
   control,
@@ -25,7 +25,7 @@ export function Floating({
   ...rest
 }: ComponentProps<"div"> & {
   readonly control: { readonly current: HTMLElement | null };
-  /** Where it goes if there is room. */
+  /** The preferred side, used if there is enough space. */
   readonly side?: "above" | "below";
   readonly align?: "start" | "end";
   readonly onLeave: () => void;
@@ -41,7 +41,7 @@ export function Floating({
       }
     };
     stand();
-    // A phone's keyboard comes and goes, also with the focus of what is in here.
+    // A phone's keyboard resizes the window, also when focus moves inside the layer.
     addEventListener("resize", stand);
     return () => removeEventListener("resize", stand);
   }, [control, side, align]);
@@ -74,7 +74,10 @@ export function Floating({
   );
 }
 
-/** On the side that is wanted, or where there is more room, and within the window; it may still grow. */
+/**
+ * Positions the layer within the window, on the preferred side or else the one with more space. The
+ * layer can still grow afterwards.
+ */
 function position(
   what: HTMLElement,
   control: HTMLElement,

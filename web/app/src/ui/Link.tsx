@@ -1,7 +1,7 @@
 import type { ComponentProps } from "react";
 import { navigate, pathOf, type Route } from "../browser/router";
 
-/** A link within the app: an address for the browser, and no reload. */
+/** A client-side link: it has a real `href` but navigates without a reload. */
 export function Link({
   to,
   how,

@@ -5,7 +5,7 @@ import { Button } from "./Button";
 import { Empty } from "./Notice";
 import { Spinner } from "./Spinner";
 
-/** How many lazily loaded components `later.ts` is retrying, and whether only a reload can help. */
+/** The number of lazily loaded components being retried, and whether only a reload can help. */
 export const useFailedLoads = create(() => ({ count: 0, needsReload: false }));
 
 interface Props {

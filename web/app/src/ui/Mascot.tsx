@@ -1,4 +1,4 @@
-/** The spirit of the trees that answers who calls; without a connection only its face, asleep. */
+/** The Kodama mascot, a tree spirit. While offline only its sleeping face is shown. */
 export function Mascot({
   asleep = false,
   className = "",

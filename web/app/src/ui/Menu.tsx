@@ -17,9 +17,9 @@ import { Floating } from "./Floating";
 const Close = createContext<() => void>(() => undefined);
 
 /**
- * A menu under the button that opens it, with the keys of a menu: arrows, Home, End and first letters go
- * through it, Escape and Tab leave it. Written here because it is needed at once, where a library for it
- * weighs more than all lists of the page.
+ * A dropdown menu. Arrow keys, Home, End and initial letters move through it, and Escape and Tab
+ * close it. It is implemented here because it is needed at startup, and a menu library is larger
+ * than all of the app's lists.
  */
 export function Menu({
   trigger,
@@ -32,7 +32,9 @@ export function Menu({
 }) {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
-  /** Open, and whether the first item has the focus, as the keyboard wants it. */
+  /**
+   * How the menu was opened, or null if it is closed. Opening by keyboard focuses the first item.
+   */
   const [open, setOpen] = useState<"byPointer" | "byKey" | null>(null);
   const close = () => {
     setOpen(null);
@@ -84,7 +86,7 @@ function Items({
   readonly align: "start" | "end";
   readonly labelledBy: string;
   readonly focusesFirst: boolean;
-  /** The person does something else. */
+  /** Called when the user interacts outside the menu. */
   readonly onLeave: () => void;
   readonly children: ReactNode;
 }) {
@@ -109,7 +111,7 @@ function Items({
           event.preventDefault();
           close();
         } else if (event.key === "Tab") {
-          close(); // From the button the browser goes on by itself.
+          close(); // The browser continues tabbing from the button.
         } else {
           moveFocus(event);
         }
@@ -125,7 +127,7 @@ function items(menu: Element): readonly HTMLElement[] {
   return [...menu.querySelectorAll<HTMLElement>("[role=menuitem]")];
 }
 
-/** Goes to the item that a key means, if it means one. */
+/** Focuses the item that a key selects, if any. */
 function moveFocus(event: KeyboardEvent): void {
   const all = items(event.currentTarget);
   const at = all.indexOf(document.activeElement as HTMLElement);
@@ -156,7 +158,7 @@ export function MenuItem({
 }: {
   readonly icon?: ReactNode;
   readonly danger?: boolean;
-  /** The key that does the same without the menu. */
+  /** The keyboard shortcut of this action. */
   readonly press?: string | undefined;
   readonly onSelect: () => void;
   readonly children: ReactNode;

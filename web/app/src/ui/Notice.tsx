@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 
-/** What went wrong with what was just tried; read out at once. */
+/** An error message for the last action. Screen readers announce it immediately. */
 export function ErrorNotice({ children }: { readonly children: ReactNode }) {
   return (
     <p role="alert" className="rounded-lg bg-danger-soft px-3 py-2.5 text-sm text-ink">
@@ -9,7 +9,7 @@ export function ErrorNotice({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Where there is nothing yet: what that means, and what can be done. */
+/** An empty state, with an explanation and suggested actions. */
 export function Empty({
   icon,
   title,

@@ -3,14 +3,14 @@ import type { ReactNode } from "react";
 import { useT } from "../i18n/i18n";
 import { Link } from "./Link";
 
-/** A page on the sheet, beside the list of rooms; on a phone with the way back to that. */
+/** The layout of a page next to the room list. On phones it has a back button. */
 export function Page({
   title,
   actionsSlot,
   children,
 }: {
   readonly title: string;
-  /** What can be done here, beside the title. */
+  /** Actions shown next to the title. */
   readonly actionsSlot?: ReactNode;
   readonly children: ReactNode;
 }) {

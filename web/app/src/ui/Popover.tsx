@@ -8,7 +8,7 @@ import {
 } from "react";
 import { Floating } from "./Floating";
 
-/** What a button shows beside itself, until the person is done with it. */
+/** A popover anchored to its trigger button. */
 export function Popover({
   trigger,
   label,
@@ -20,7 +20,7 @@ export function Popover({
   readonly label: string;
   readonly side?: "above" | "below";
   readonly className?: string;
-  /** `close` also gives the focus back to the button. */
+  /** `close` also returns focus to the button. */
   readonly children: (close: () => void) => ReactNode;
 }) {
   const button = useRef<HTMLButtonElement>(null);

@@ -1,7 +1,7 @@
 import encodeQR from "qr";
 import { useMemo } from "react";
 
-/** Dark squares on white in both themes, with the quiet rim that cameras want. */
+/** A QR code that is dark on white in both themes, with the quiet zone that scanners need. */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
   const rows = useMemo(() => encodeQR(text, "raw", { ecc: "medium", border: 3 }), [text]);
   const squares = rows.flatMap((row, y) =>

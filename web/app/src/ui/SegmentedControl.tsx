@@ -3,7 +3,7 @@ import { useId } from "react";
 import { cx } from "./classes";
 import { Setting } from "./Setting";
 
-/** One of a few, all of them in sight. */
+/** A segmented radio group. */
 export function SegmentedControl<T extends string>({
   label,
   value,
@@ -18,7 +18,7 @@ export function SegmentedControl<T extends string>({
     readonly label: string;
     readonly lang?: string;
   }[];
-  /** With its label for screen readers only; otherwise it is a line among settings. */
+  /** Shows the label only to screen readers. Otherwise the group renders as a settings row. */
   readonly compact?: boolean;
   readonly onChange: (value: T) => void;
 }) {

@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from "react";
 
-/** The settings of one subject, under its name. */
+/** A titled group of settings. */
 export function SettingGroup({
   title,
   children,
@@ -19,14 +19,14 @@ export function SettingGroup({
   );
 }
 
-/** One setting in a line: what it is, and what can be done about it. */
+/** A settings row with a label, an optional hint and a control. */
 export function Setting({
   id,
   label,
   hint,
   children,
 }: {
-  /** Of the label, for what it names. */
+  /** The label's element ID, for `aria-labelledby`. */
   readonly id?: string;
   readonly label: string;
   readonly hint?: string | undefined;
@@ -43,7 +43,7 @@ export function Setting({
   );
 }
 
-/** Something that is on or off. */
+/** An on/off switch. */
 export function Switch({
   label,
   isOn,

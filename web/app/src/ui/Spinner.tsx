@@ -1,6 +1,6 @@
 import { LoaderCircle } from "lucide-react";
 
-/** Something is on its way; the label is for who cannot see it turn. */
+/** A loading spinner. The label is for screen readers. */
 export function Spinner({ label }: { readonly label: string }) {
   return (
     <span role="status" className="inline-flex text-ink-faint">

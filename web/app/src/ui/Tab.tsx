@@ -3,7 +3,7 @@ import { type Route, useRoute } from "../browser/router";
 import { cx } from "./classes";
 import { Link } from "./Link";
 
-/** One of the places at the foot of a phone's screen. */
+/** A tab in the bottom navigation bar on phones. */
 export function Tab({
   to,
   label,
@@ -12,7 +12,7 @@ export function Tab({
 }: {
   readonly to: Route;
   readonly label: string;
-  /** What is new there, in figures and in words. */
+  /** The unread count and its accessible label. */
   readonly badge?: { readonly count: number; readonly label: string } | undefined;
   readonly children: ReactNode;
 }) {

@@ -5,7 +5,7 @@ const WEEK = [1, 2, 3, 4, 5, 6, 7];
 /** The first of January 2024 was a Monday. */
 const dateOf = (day: number) => new Date(2024, 0, day);
 
-/** Days of the week, 1 for Monday, of which any may be chosen. */
+/** A multi-select for days of the week, where 1 is Monday. */
 export function WeekdayPicker({
   label,
   days,

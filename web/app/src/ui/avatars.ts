@@ -1,8 +1,8 @@
 import { createContext, use, useSyncExternalStore } from "react";
 
-/** Where the pictures of people are; changes while the page is open. */
+/** An observable source of avatar URLs. */
 export interface AvatarSource {
-  /** The address of somebody's picture, if they have one. */
+  /** Returns a user's avatar URL, if they have one. */
   of(userId: string): string | undefined;
   subscribe(listener: () => void): () => void;
 }

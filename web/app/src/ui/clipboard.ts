@@ -1,4 +1,7 @@
-/** Puts a text on the clipboard, also on pages without TLS, which have none of their own; says whether it is there. */
+/**
+ * Copies a text to the clipboard, also on pages without TLS, which have no Clipboard API. Returns
+ * whether it succeeded.
+ */
 export async function copyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -8,7 +11,7 @@ export async function copyToClipboard(text: string): Promise<boolean> {
   }
 }
 
-/** As a person would: marks the text and copies that. */
+/** The fallback: selects the text in a hidden field and runs the copy command. */
 function copyBySelection(text: string): boolean {
   const active = document.activeElement;
   const area = document.createElement("textarea");

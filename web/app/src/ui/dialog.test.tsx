@@ -6,7 +6,7 @@ it.each([
   ["a conversion, as Chrome and Firefox tell it", { isComposing: true }, 0],
   ["a conversion, as Safari tells it", { keyCode: 229 }, 0],
   ["the person", {}, 1],
-])("shouldHear the Escape of %s", (_, press, closed) => {
+])("handles Escape from %s", (_, press, closed) => {
   const onClose = vi.fn();
   render(
     <Dialog open onClose={onClose} title="New group">

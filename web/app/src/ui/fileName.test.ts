@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { plainName, splitFileName } from "./FileName";
 
-test("a long name keeps its end, whole letters of it", () => {
+test("a long name keeps its suffix without splitting characters", () => {
   expect(splitFileName("議事録_新サイト制作（第3回・最終版）.txt")).toEqual([
     "議事録_新サイト制作（第3回・最",
     "終版）.txt",

@@ -2,19 +2,19 @@ import { render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import { focusComposer, hasKeyboard } from "./focus";
 
-/** A device, by the pointers that its browser tells of. */
+/** Stubs `matchMedia` for a device with this pointer type. */
 function device(pointer: "fine" | "coarse" | "none"): void {
   vi.stubGlobal("matchMedia", (query: string) => ({ matches: query.includes(pointer) }));
 }
 
-it("should take a computer without a mouse for a computer", () => {
+it("treats a computer without a mouse as a desktop", () => {
   for (const pointer of ["fine", "none", "coarse"] as const) {
     device(pointer);
     expect(hasKeyboard(), pointer).toBe(pointer !== "coarse");
   }
 });
 
-it("should go on writing in the talk in which a message was changed", () => {
+it("focuses the composer of the conversation in which a message was edited", () => {
   device("fine");
   render(
     <>

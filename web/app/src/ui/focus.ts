@@ -1,19 +1,21 @@
 /**
- * Whether there is a keyboard that is always there, with a mouse or without one; elsewhere a field with the
- * focus brings one up.
+ * Whether the device is assumed to have a physical keyboard, with or without a mouse. On other
+ * devices, focusing a field opens the on-screen keyboard.
  */
 export function hasKeyboard(): boolean {
   return !matchMedia("(pointer: coarse)").matches;
 }
 
-/** Where writing begins on the page, or the page itself where a keyboard would cover half of it. */
+/** Focuses the composer, or the main region if that would open an on-screen keyboard. */
 export function focusPage(): void {
   const main = document.getElementById("main");
   const area = hasKeyboard() ? main?.querySelector("textarea") : null;
   (area ?? main)?.focus();
 }
 
-/** Where the next message is written in the talk that a message stands in, as a field in the message goes away. */
+/**
+ * Focuses the composer of the conversation that contains a field, before that field is removed.
+ */
 export function focusComposer(field: Element | null): void {
   const log = field?.closest("[role=log]");
   for (let part = log?.parentElement; part && hasKeyboard(); part = part.parentElement) {

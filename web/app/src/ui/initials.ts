@@ -1,4 +1,7 @@
-/** Two letters of a name in a script with words, one character of any other; never half of one. */
+/**
+ * Returns two initials for Latin, Cyrillic and Greek names, and one character for other scripts.
+ * Never splits a grapheme.
+ */
 export function initials(name: string): string {
   const words = name
     .replace(/ \(@.*/, "") // The username that follows an ambiguous name.

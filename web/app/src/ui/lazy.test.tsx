@@ -29,13 +29,13 @@ function show(load: () => Promise<{ default: () => ReactNode }>) {
   );
 }
 
-test("a part shows when it has come", async () => {
+test("a component renders once it has loaded", async () => {
   show(async () => ({ default: () => <p>Here</p> }));
 
   expect(await screen.findByText("Here")).toBeVisible();
 });
 
-test("a part that does not come waits for the server, and then the page begins anew, once", async () => {
+test("a component that fails to load waits for the server and then reloads the page once", async () => {
   vi.useFakeTimers();
   server.mockRejectedValueOnce(new TypeError()).mockResolvedValue(new Response());
   const load = async () => Promise.reject(new TypeError("no such file"));
@@ -48,7 +48,7 @@ test("a part that does not come waits for the server, and then the page begins a
   expect(reload).toHaveBeenCalledOnce();
 });
 
-test("a page shows as soon as it has come, and at once when it is there", async () => {
+test("a page renders when loaded, and synchronously afterwards", async () => {
   const Whole = lazyPage(async () => ({ default: () => <p>Here</p> }));
   const first = render(<Whole />);
   expect(first.container).toBeEmptyDOMElement();
@@ -76,7 +76,7 @@ function offline() {
   return { load, connect };
 }
 
-test("a part that cannot be loaded says so, and appears without a reload when it can", async () => {
+test("a component that cannot be loaded shows an error and recovers without a reload", async () => {
   const { load, connect } = offline();
   const Part = lazyComponent(load);
   const onClose = vi.fn();
@@ -96,7 +96,7 @@ test("a part that cannot be loaded says so, and appears without a reload when it
   expect(reload).not.toHaveBeenCalled();
 });
 
-test("a page that cannot be loaded says so, and appears when it can", async () => {
+test("a page that cannot be loaded shows an error and recovers", async () => {
   const { load, connect } = offline();
   const Whole = lazyPage(load);
   render(<Whole />);

@@ -16,9 +16,9 @@ const RELOAD_COOLDOWN_MS = 60_000;
 const RETRY_DELAY_MS = 3_000;
 
 /**
- * A component that is loaded when it is first rendered. If that fails, it stays suspended and appears
- * once the server can be reached. Meanwhile a `Loading` fallback explains the failure, and a component
- * with an `onClose` property is replaced by a dialog that does so.
+ * A component that is loaded when it is first rendered. If that fails, it stays suspended and
+ * appears once the server is reachable. Until then the loading fallback explains the failure, and a
+ * component with an `onClose` property is replaced by a dialog that does so.
  */
 // biome-ignore lint/suspicious/noExplicitAny: React's own bound; the properties stay those of the part
 export function lazyComponent<T extends ComponentType<any>>(
@@ -41,7 +41,7 @@ export function lazyComponent<T extends ComponentType<any>>(
   );
 }
 
-/** Loads a part of the page together with the texts that the page does not begin with. */
+/** Loads a module together with the lazily loaded translations. */
 export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
   return async () => {
     const [part] = await Promise.all([load(), loadLazyTexts()]);
@@ -50,9 +50,9 @@ export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * Like `later`, for a component that fills the window. It renders nothing while it loads and does not
- * suspend, because React delays content that arrives within 300 ms of a fallback. `onClose` leaves a
- * page that cannot be loaded.
+ * A lazily loaded component that fills the window. It renders nothing while it loads and does not
+ * suspend, because React delays content that arrives within 300 ms of a fallback. `onClose` leaves
+ * a page that cannot be loaded.
  */
 export function lazyPage<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
@@ -94,9 +94,9 @@ async function retry<T>(load: () => Promise<T>): Promise<T> {
 }
 
 /**
- * The server answers but the load fails again: it has been upgraded and has other files, or the browser
- * caches failed imports. Only a reload helps. It is left to the user if it has just been tried, or if a
- * form holds text. Message drafts are stored and survive it.
+ * The server responds but the load fails again: it has been upgraded and has different files, or
+ * the browser caches failed imports. Only a reload helps. It is left to the user if it has just
+ * been tried, or if a form holds text. Message drafts are stored and survive it.
  */
 function reload(): undefined {
   const fields = document.querySelectorAll<HTMLInputElement>(

@@ -31,7 +31,7 @@ function Switcher({
 }
 
 describe("useChoices", () => {
-  it("shouldGoFromTheFieldIntoTheListAndBackWithArrows", async () => {
+  it("moves between the field and the list with arrow keys", async () => {
     render(<Switcher names={["Ann", "Ben"]} onChoose={vi.fn()} />);
     const field = screen.getByRole("searchbox");
     await userEvent.click(field);
@@ -43,7 +43,7 @@ describe("useChoices", () => {
     expect(field).toHaveFocus();
   });
 
-  it("shouldTakeTheFirstOnEnterOnceSomethingIsTyped", async () => {
+  it("selects the first item on Enter once text is typed", async () => {
     const onChoose = vi.fn();
     render(<Switcher names={["Ann", "Ben"]} onChoose={onChoose} />);
     const field = screen.getByRole("searchbox");
@@ -53,7 +53,7 @@ describe("useChoices", () => {
     expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ann");
   });
 
-  it("shouldGoToWhatIsReadBeforeItIsTaken", async () => {
+  it("focuses a readable item before selecting it", async () => {
     const onChoose = vi.fn();
     render(<Switcher kind={READABLE_ITEM} names={["Ann", "Ben"]} onChoose={onChoose} />);
     await userEvent.type(screen.getByRole("searchbox"), "an{Enter}");
@@ -63,7 +63,7 @@ describe("useChoices", () => {
     expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ann");
   });
 
-  it("shouldNotTakeWhatAnEarlierWordHasFound", async () => {
+  it("does not select a stale result", async () => {
     const onChoose = vi.fn();
     const view = render(<Switcher busy names={["Ann"]} onChoose={onChoose} />);
     await userEvent.type(screen.getByRole("searchbox"), "ben{Enter}");
@@ -72,7 +72,7 @@ describe("useChoices", () => {
     await until(() => expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ben"));
   });
 
-  it("shouldLeaveTheKeysOfACompositionAlone", async () => {
+  it("ignores keys during IME composition", async () => {
     const onChoose = vi.fn();
     render(<Switcher names={["Ann"]} onChoose={onChoose} />);
     const field = screen.getByRole("searchbox");

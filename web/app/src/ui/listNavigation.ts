@@ -1,17 +1,19 @@
 import { type RefObject, useEffect, useRef } from "react";
 import { isComposing } from "./composing";
 
-/** Marks what the keys stop at: `<button {...CHOICE}>`. */
+/** Props that mark an element as an item for keyboard navigation. */
 export const LIST_ITEM = { "data-choice": "" } as const;
 
-/** The same for what is read before it is chosen: Enter in the field goes there, and takes it the next time. */
+/**
+ * Marks an item that the user reads before selecting: Enter in the field focuses it, and a second
+ * Enter selects it.
+ */
 export const READABLE_ITEM = { "data-choice": "reading" } as const;
 
 /**
- * For what holds a search field and a list of choices, as a quick switcher has them: arrow keys go
- * from the field into the list and up and down in it, and Enter in the field takes the first one.
- * Where the list is still being looked for (`aria-busy`) that waits for it, so that what an earlier
- * word has found is never taken for the one just typed.
+ * Keyboard navigation for a container with a search field and a list, as in a quick switcher. Arrow
+ * keys move between the field and the items, and Enter in the field selects the first item. While
+ * the list is loading (`aria-busy`), Enter waits for it, so that a stale result is never selected.
  */
 export function useListNavigation<T extends HTMLElement>(): RefObject<T | null> {
   const holder = useRef<T>(null);

@@ -20,7 +20,7 @@ function show() {
   return { chosen, button, item: (name: string) => screen.getByRole("menuitem", { name }) };
 }
 
-test("the keyboard opens it at its first item, and goes through it and round", async () => {
+test("the keyboard opens the menu at its first item and cycles through it", async () => {
   const { button, item } = show();
   button.focus();
   await userEvent.keyboard("{Enter}");
@@ -37,7 +37,7 @@ test("the keyboard opens it at its first item, and goes through it and round", a
   expect(item("Edit")).toHaveFocus();
 });
 
-test("what is chosen happens once the menu is gone and its button has the focus", async () => {
+test("an action runs after the menu closes and its button regains focus", async () => {
   const { chosen, button, item } = show();
   chosen.mockImplementation(() => expect(button).toHaveFocus());
   await userEvent.click(button);
@@ -57,7 +57,7 @@ test.each(["{Escape}", "{Tab}"])("%s leaves it", async (key) => {
   expect(key === "{Tab}" ? screen.getByRole("button", { name: "Next" }) : button).toHaveFocus();
 });
 
-test("a press elsewhere closes it", async () => {
+test("a click outside closes the menu", async () => {
   const { button } = show();
   await userEvent.click(button);
   await userEvent.click(screen.getByRole("button", { name: "Next" }));

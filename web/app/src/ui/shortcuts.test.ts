@@ -11,7 +11,7 @@ test.each(["enterSends", "enterBreaks"])("no key means two things, where %s", (s
   expect(new Set(keys).size).toBe(keys.length);
 });
 
-test("every command has a name that people can read", () => {
+test("every command has a translated label", () => {
   expect(SHORTCUTS.filter(({ label }) => !(label in en))).toEqual([]);
 });
 
@@ -21,7 +21,7 @@ function press(key: string, init: KeyboardEventInit = {}): KeyboardEvent {
   return event;
 }
 
-test("a press does what the table says, and nothing while somebody converts kana", () => {
+test("dispatches key presses according to the table, except during IME composition", () => {
   const search = vi.fn();
   const close = vi.fn(() => false);
   const end = onShortcuts({ search, close });

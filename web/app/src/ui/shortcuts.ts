@@ -1,9 +1,9 @@
 import { isComposing } from "./composing";
 
 /**
- * What the keyboard does: one table that the keys themselves and the list of shortcuts both read.
- * `Mod` is Ctrl, and ⌘ on a Mac. `when` says where a key has that meaning; a message's letters, for
- * one, mean nothing while somebody types.
+ * The keyboard shortcuts, used by both the key handlers and the shortcuts dialog. `Mod` is Ctrl, or
+ * ⌘ on a Mac. `when` is the context in which a key applies; for example, single-letter message
+ * shortcuts are inactive while the user types.
  */
 export const SHORTCUTS = [
   { name: "search", keys: ["Mod+K"], when: "always", label: "keys.search" },
@@ -41,18 +41,18 @@ export type Shortcut = (typeof SHORTCUTS)[number];
 type Scope = Shortcut["when"];
 type NameOf<W extends Scope> = Extract<Shortcut, { readonly when: W }>["name"];
 
-/** The letter that does this on a message, if there is one. */
+/** Returns the single-letter shortcut of a message action, if it has one. */
 export function messageShortcutKey(name: string): string | undefined {
   const keys = SHORTCUTS.find((command) => command.name === name)?.keys;
   return keys?.find((key) => key.length === 1);
 }
 
-/** How a press is written in the table. */
+/** Formats a key press in the table's notation. */
 function keyComboOf(event: KeyboardEvent): string {
   return [
     event.ctrlKey || event.metaKey ? "Mod" : "",
     event.altKey ? "Alt" : "",
-    // A layout may need Shift for the sign itself.
+    // Some keyboard layouts need Shift to type the symbol.
     event.shiftKey && !/^[^\p{L}\p{N}]$/u.test(event.key) ? "Shift" : "",
     event.key.length === 1 ? event.key.toUpperCase() : event.key,
   ]
@@ -61,8 +61,8 @@ function keyComboOf(event: KeyboardEvent): string {
 }
 
 /**
- * Does what the keys say that hold everywhere, or in one case, as far as there is something to do here: an action that
- * answers `false` leaves the press to others. The answer ends that.
+ * Registers handlers for the global shortcuts, or for those of one context. A handler that returns
+ * `false` leaves the event to other handlers. Returns a function that unregisters them.
  */
 export function onShortcuts<W extends Scope = "always">(
   actions: { readonly [Name in NameOf<W>]?: (event: KeyboardEvent) => unknown },

@@ -8,19 +8,19 @@ const HUES = [...new Set(IDS.map(defaultHue))].sort((a, b) => a - b);
 const STYLES = readFileSync(join(import.meta.dirname, "../styles.css"), "utf8");
 const [LIGHT = "", DARK = ""] = STYLES.split(':root[data-theme="dark"]');
 
-test("a person keeps their hue", () => {
+test("a user's hue is stable", () => {
   expect(defaultHue("42")).toBe(defaultHue("42"));
   expect(userColor("42").style).toEqual({ "--hue": `var(--hue-42, ${defaultHue("42")})` });
 });
 
-/** The hue that somebody has on the page. */
+/** Returns the hue that the page shows for a user. */
 function shown(userId: string): number {
   return Number(
     document.documentElement.style.getPropertyValue(`--hue-${userId}`) || defaultHue(userId),
   );
 }
 
-test("people in one room differ, and the first keeps their own", () => {
+test("users in one room get different hues, and the oldest keeps theirs", () => {
   const alike = IDS.filter((id) => defaultHue(id) === defaultHue(IDS[0] ?? "")).slice(0, 10);
   const [first = ""] = alike;
   assignDistinctHues([...alike].reverse(), alike);
@@ -35,7 +35,7 @@ test("people in one room differ, and the first keeps their own", () => {
   expect(alike.map(shown)).toEqual(hues);
 });
 
-test("who gets another hue gets one that nobody has who is known", () => {
+test("a reassigned hue is one that no known user has", () => {
   const [item = "", other = ""] = IDS.filter(
     (id) => defaultHue(id) === defaultHue(IDS[1] ?? ""),
   ).slice(20);
@@ -44,13 +44,13 @@ test("who gets another hue gets one that nobody has who is known", () => {
   expect(shown(other)).toBe(225);
 });
 
-test("a room of more people than there are hues stays as it is", () => {
+test("a room with more users than hues is left unchanged", () => {
   const many = IDS.slice(1_000, 1_030);
   assignDistinctHues(many, many);
   expect(many.map(shown)).toEqual(many.map(defaultHue));
 });
 
-test("people spread evenly over hues that differ", () => {
+test("users are spread evenly over distinct hues", () => {
   const max = Math.max(...HUES.map((item) => IDS.filter((id) => defaultHue(id) === item).length));
   const apart = HUES.map((item, i) => ((HUES[(i + 1) % HUES.length] ?? 0) - item + 360) % 360);
 
@@ -62,7 +62,7 @@ test("people spread evenly over hues that differ", () => {
 test.each([
   ["light", LIGHT],
   ["dark", DARK],
-])("every hue can be read in %s colours", (_, theme) => {
+])("every hue has enough contrast in the %s theme", (_, theme) => {
   const white = 1;
   const paper = ofHex(value(theme, "--paper"));
   const ground = ofHex(value(theme, "--ground"));
@@ -104,7 +104,7 @@ function ofHex(hex: string): number {
   );
 }
 
-/** By the matrices of CSS Color 4. */
+/** Uses the conversion matrices of CSS Color 4. */
 function ofOklch(lightness: number, chroma: number, degrees: number): number {
   const a = chroma * Math.cos((degrees * Math.PI) / 180);
   const b = chroma * Math.sin((degrees * Math.PI) / 180);

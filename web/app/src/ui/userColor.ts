@@ -2,37 +2,37 @@ import type { CSSProperties } from "react";
 import { readStorage, writeStorage } from "../browser/storage";
 
 /**
- * The hues that people have, in degrees of OKLCH: far enough from each other to be told apart, and
- * none near the moss (155) that stands for the echo and presence.
+ * The user hues, in OKLCH degrees. They are far enough apart to distinguish, and avoid moss (155),
+ * which is reserved for delivery and presence.
  */
 const FIRST_HUE = 185;
 const HUE_STEP = 20;
 const HUE_COUNT = 16;
-/** Far from each other one after the other. */
+/** All hues, ordered so that consecutive ones are far apart. */
 const HUES = Array.from(
   { length: HUE_COUNT },
   (_, i) => (FIRST_HUE + HUE_STEP * ((i * 7) % HUE_COUNT)) % 360,
 );
 
 const KEY = "kodama.hues";
-/** How many people may have another hue than their own; beyond that, two may look alike. */
+/** The maximum number of reassigned hues. Beyond it, two users may share a hue. */
 const MAX_OVERRIDES = 1_000;
 const overrides = new Map<string, number>();
 
-/** The own hue of a person: always the same for the same id, and spread evenly over everybody. */
+/** Returns a user's default hue, which is deterministic and evenly distributed over IDs. */
 export function defaultHue(userId: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < userId.length; i++) {
     hash = Math.imul(hash ^ userId.charCodeAt(i), 0x01000193);
   }
-  // Ids that differ in their last digit alone are far apart only in the upper bits.
+  // IDs that differ only in their last digit differ mostly in the hash's upper bits.
   return (FIRST_HUE + HUE_STEP * (((hash ^ (hash >>> 15)) >>> 0) % HUE_COUNT)) % 360;
 }
 
 /**
- * Sees to it that people in one room have different hues, as long as there are enough: who came to the
- * server later gets one that nobody else has who is known, or at least nobody in the room. It stays so in
- * this browser.
+ * Gives the users of a room distinct hues, if there are enough. On a collision the newer user gets
+ * a hue that no known user has, or at least no member of the room. The assignment persists in this
+ * browser.
  */
 export function assignDistinctHues(inRoom: Iterable<string>, known: Iterable<string>): void {
   const users = [...inRoom].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
@@ -54,18 +54,18 @@ export function assignDistinctHues(inRoom: Iterable<string>, known: Iterable<str
   }
 }
 
-/** Those that `tellApart` gave in earlier visits; call once. */
+/** Restores the hues reassigned in earlier visits. Call once. */
 export function restoreHues(): void {
   try {
     for (const [userId, degrees] of JSON.parse(readStorage(KEY) ?? "[]")) {
       overrideHue(userId, degrees);
     }
   } catch {
-    // It was cut short: they are given anew.
+    // The stored value is truncated, so the hues are assigned again.
   }
 }
 
-/** Whatever is that person's on the page changes with it. */
+/** Reassigns a hue through a CSS variable, which updates all of the user's elements. */
 function overrideHue(userId: string, degrees: number): void {
   overrides.set(userId, degrees);
   document.documentElement.style.setProperty(nameOf(userId), String(degrees));
@@ -76,8 +76,8 @@ function nameOf(userId: string): string {
 }
 
 /**
- * Makes an element somebody's: `<article {...person(userId)}>`. In it the colours `face` (white text
- * on it), `name`, `tint` (a bubble) and `rim` are theirs: `text-name`, `bg-tint`.
+ * Returns props that give an element a user's colours: `face` (under white text), `name`, `tint` (a
+ * bubble) and `rim`, used as in `text-name` or `bg-tint`.
  */
 export function userColor(userId: string): { "data-person": ""; style: CSSProperties } {
   const degrees = `var(${nameOf(userId)}, ${defaultHue(userId)})`;

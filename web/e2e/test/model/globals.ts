@@ -1,6 +1,9 @@
 import { vi } from "vitest";
 
-/** Provides the little of a window that the app's store uses. There is no storage, so devices share nothing. */
+/**
+ * Stubs the few window APIs that the app's store uses. There is no storage, so devices share
+ * nothing.
+ */
 export function stubWindow(): void {
   const events = new EventTarget();
   vi.stubGlobal("addEventListener", events.addEventListener.bind(events));

@@ -161,7 +161,10 @@ export class World {
   }
 }
 
-/** Through the admin API, which is faster than registering because it hashes no password. */
+/**
+ * Creates users through the admin API, which is faster than registering because it hashes no
+ * password.
+ */
 async function createUsers(url: string): Promise<Account[]> {
   const { admin } = new KodamaApi({
     baseUrl: url,

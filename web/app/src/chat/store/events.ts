@@ -31,7 +31,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
   const selfId = client.userId;
   let watched = "";
 
-  /** After each connect: what may have been missed is read again. */
+  /** Refetches what may have been missed. Runs after each connect. */
   function catchUp(): void {
     chat.members.catchUp();
     chat.users.catchUp();
@@ -73,7 +73,10 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     }
   }
 
-  /** Those whose dots are on the screen or may soon be: direct partners, then known members. */
+  /**
+   * Subscribes to the presence of users who are or may soon be visible: direct message peers first,
+   * then known members.
+   */
   function watchPresence(): void {
     const { rooms, members } = store.getState();
     const userIds = new Set<string>();

@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("what the list does not tell of a room is asked for once", async () => {
+test("fetches the members of an unnamed group only once", async () => {
   const api = {
     members: vi.fn(async () => ({ members: [member(SELF), member(OTHER)] })),
   };

@@ -2,16 +2,16 @@ import type { KodamaApi, Room } from "@kodama/client";
 import type { ChatStore } from "./store";
 
 const MAX_CONCURRENT_REQUESTS = 2;
-/** A list is shown before what only adorns it is asked for. */
+/** The delay that lets the list render before these optional details are requested. */
 const START_DELAY_MS = 800;
-/** Who has more rooms in sight than that sees the rest as they are without. */
+/** Rooms beyond this limit are shown without member names. */
 const MAX_QUEUED = 200;
-/** Of a group without a name, how many members are asked for: oneself, two names, and one to spare. */
+/** The number of members to fetch for an unnamed group: the user, two names, and one spare. */
 const MEMBERS_PER_ROOM = 4;
 
 /**
- * What the list of rooms does not tell of each: who is in a group without a name.
- * It is asked for once for each such room that comes into sight, a few at a time.
+ * Loads the members of unnamed groups, which the room list does not include. Each room is fetched
+ * once when it becomes visible, with limited concurrency.
  */
 export class GroupMemberLoader {
   readonly #api: Pick<KodamaApi, "members">;
@@ -27,7 +27,7 @@ export class GroupMemberLoader {
     this.#selfId = selfId;
   }
 
-  /** This room is on the screen. */
+  /** Requests the details of a visible room. */
   request(room: Room): void {
     const isUnnamed = room.roomType === "group" && room.name === null;
     if (!isUnnamed || this.#requested.has(room.roomId) || this.#requested.size >= MAX_QUEUED) {

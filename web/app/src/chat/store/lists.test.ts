@@ -26,7 +26,7 @@ function openSaved() {
   return { changes, pending, saved: new SavedMessageStore(api, changes as never, manual()) };
 }
 
-test("what is saved last comes first, and is there at once", async () => {
+test("a saved message appears immediately at the top", async () => {
   const { changes, saved } = openSaved();
   await saved.list.load();
   saved.toggle(message(2));
@@ -37,7 +37,7 @@ test("what is saved last comes first, and is there at once", async () => {
   expect(seqs(saved.list)).toEqual([2]);
 });
 
-test("what the server does not have yet stays", async () => {
+test("pending saves and removals survive a reload of the list", async () => {
   const { pending, saved } = openSaved();
   await saved.list.load();
   saved.toggle(message(2));
@@ -49,7 +49,7 @@ test("what the server does not have yet stays", async () => {
   expect(seqs(saved.list)).toEqual([2]);
 });
 
-test("a saved message that changes is shown as it is now", async () => {
+test("a saved message shows its latest edit", async () => {
   const { saved } = openSaved();
   await saved.list.load();
   saved.changed(message(1, { content: "new", rev: 1 }));
@@ -75,7 +75,7 @@ test("only the server decides who is mentioned", () => {
   expect(mentionsUser(message(1, { content: "`@self`" }), SELF)).toBe(false);
 });
 
-test("mentions come in live, and go when an edit names nobody any more", async () => {
+test("mentions are added live and removed when an edit drops them", async () => {
   const named = { mentions: [{ from: 0, to: 5, userId: SELF }] };
   const api = { mentions: vi.fn(async () => ({ messages: [message(1, named)] })) };
   const refresher = manual();
@@ -91,7 +91,7 @@ test("mentions come in live, and go when an edit names nobody any more", async (
   expect(seqs(mentions.list)).toEqual([]);
 });
 
-test("a thread that was answered comes first, with what is new in it", async () => {
+test("a thread with a new reply moves to the top with its unread count", async () => {
   const thread = (seq: number): FollowedThread => ({
     message: message(seq),
     unread: 0,

@@ -1,10 +1,10 @@
 import type { Member, ReadMark, User } from "@kodama/client";
 
-/** The members of one room, as far as they are loaded. */
+/** The loaded members of one room. */
 export interface MemberList {
   readonly status: "loading" | "ready" | "failed";
   readonly byId: ReadonlyMap<string, Member>;
-  /** Whether these are all. */
+  /** Whether all members are loaded. */
   readonly complete: boolean;
 }
 
@@ -28,7 +28,7 @@ export function withMembers(
   return { status: "ready", byId, complete };
 }
 
-/** Only those. */
+/** Returns the list with only these users. */
 export function retainMembers(list: MemberList, userIds: ReadonlySet<string>): MemberList {
   if ([...list.byId.keys()].every((userId) => userIds.has(userId))) {
     return list;
@@ -44,24 +44,24 @@ export function withMemberRead(list: MemberList, mark: ReadMark): MemberList {
   return { ...list, byId: new Map(list.byId).set(mark.userId, { ...member, readSeq: mark.seq }) };
 }
 
-/** People by name; those in kanji have their place by how they are said. */
+/** Sorts users by name, using the phonetic reading if there is one. */
 export function byName<T extends User>(users: Iterable<T>, language: string): readonly T[] {
   const collator = new Intl.Collator(language, { numeric: true });
   const text = ({ reading, displayName }: User) => reading ?? displayName;
   return [...users].sort((a, b) => collator.compare(text(a), text(b)));
 }
 
-/** The owner, then admins, then members; each by name. */
+/** Sorts the owner first, then admins, then members, each by name. */
 export function byRank(list: MemberList, language: string): readonly Member[] {
   return byName(list.byId.values(), language).toSorted((a, b) => RANKS[a.role] - RANKS[b.role]);
 }
 
 /**
- * How many others have read up to a message. It is asked for each of the caller's own messages on
- * the screen, so the marks are sorted once.
+ * Counts the other members who have read a message. It is queried for each of the user's visible
+ * messages, so the markers are sorted once.
  */
 export class ReadCounter {
-  /** The others' read marks, ascending. */
+  /** The other members' read markers, ascending. */
   readonly #marks: readonly number[];
 
   constructor(list: MemberList, selfId: string) {
@@ -71,7 +71,7 @@ export class ReadCounter {
       .sort((a, b) => a - b);
   }
 
-  /** Others who have read the message with that `seq`. */
+  /** Returns the number of other members who have read the message at `seq`. */
   of(seq: number): number {
     let low = 0;
     let high = this.#marks.length;

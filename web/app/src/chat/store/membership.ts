@@ -5,16 +5,16 @@ import type { ChatStore } from "./store";
 import type { UserCache } from "./users";
 
 const PAGE_SIZE = 500;
-/** Larger rooms show the members of the first pages only; the rest is found by search. */
+/** Larger rooms load only this many members. The others can be found by search. */
 const MAX_MEMBERS = 2_000;
 
-/** Who is in the rooms: read into the store, added, changed and removed. */
+/** Loads room members into the store, and adds, updates and removes them. */
 export class Membership {
   readonly #api: KodamaApi;
   readonly #store: ChatStore;
   readonly #users: UserCache;
   readonly #rooms: RoomList;
-  /** Rooms and people who were not among their members and have been looked for there. */
+  /** The room and user pairs that have already triggered a reload of the member list. */
   readonly #checked = new Set<string>();
 
   constructor(api: KodamaApi, store: ChatStore, users: UserCache, rooms: RoomList) {
@@ -24,7 +24,7 @@ export class Membership {
     this.#rooms = rooms;
   }
 
-  /** Reads who is in a room, up to a bound. */
+  /** Loads a room's members, up to the limit. */
   async load(roomId: string): Promise<void> {
     const store = this.#store;
     const seen = new Set<string>();
@@ -42,20 +42,20 @@ export class Membership {
       } while (cursor !== undefined && seen.size < MAX_MEMBERS);
       const list = store.getState().members.get(roomId);
       if (list) {
-        // Who was known from an earlier time and is not there any more has left.
+        // Previously loaded members who are missing from the response have left.
         this.#putMembers(roomId, retainMembers(list, seen));
       }
     } catch {
       const { members, rooms } = store.getState();
       const known = members.get(roomId);
-      // Of a room that has just ended there is nothing to tell.
+      // A room that was just removed needs no error state.
       if (known?.status !== "ready" && rooms.has(roomId)) {
         this.#putMembers(roomId, { ...(known ?? NO_MEMBERS), status: "failed" });
       }
     }
   }
 
-  /** Reads a room and its members again. */
+  /** Reloads a room and its members. */
   async refresh(roomId: string): Promise<void> {
     await Promise.all([this.#rooms.loadOne(roomId), this.load(roomId)]);
   }
@@ -77,7 +77,7 @@ export class Membership {
     await this.refresh(roomId);
   }
 
-  /** After an absence: who is known is read again. */
+  /** Reloads all loaded member lists after a reconnect. */
   catchUp(): void {
     this.#checked.clear();
     for (const roomId of this.#store.getState().members.keys()) {
@@ -86,8 +86,8 @@ export class Membership {
   }
 
   /**
-   * Somebody does something in a room whose members are known, and is not among them: they have come
-   * in since, which only they are told.
+   * Reloads a complete member list when a user who is not on it is active in the room. Such a user
+   * has joined since, and the server notifies only the joining user.
    */
   ensureMember(roomId: string, userId: string): void {
     const list = this.#store.getState().members.get(roomId);

@@ -2,17 +2,17 @@ import type { KodamaClient, Message } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
 
 const MAX_CONCURRENT_REQUESTS = 4;
-/** The oldest are forgotten past this many. */
+/** The cache size. The oldest entries are evicted first. */
 const MAX_ENTRIES = 500;
 
-/** A message by its place; null where there is none for this person. */
+/** Messages by room and sequence number. Null if the message does not exist for this user. */
 type Entries = ReadonlyMap<string, Message | null>;
 
 export const keyOf = (roomId: string, seq: number) => `${roomId}/${seq}`;
 
 /**
- * Single messages that are shown away from their place, as quotes are: each as it is now. Those of the
- * conversation that is open are there already, the others are read one by one.
+ * A cache of single messages shown outside their position, such as quotes, kept up to date.
+ * Messages of the open conversation are reused, and others are fetched individually.
  */
 export class MessageCache {
   readonly entries = createStore<Entries>(() => new Map());
@@ -22,7 +22,7 @@ export class MessageCache {
   readonly #queue: (readonly [roomId: string, seq: number])[] = [];
   #running = 0;
 
-  /** `find` looks among messages that are kept up to date elsewhere. */
+  /** `find` looks up messages that are already kept up to date elsewhere. */
   constructor(
     client: Pick<KodamaClient, "api" | "on">,
     find: (roomId: string, seq: number) => Message | undefined,
@@ -31,7 +31,7 @@ export class MessageCache {
     this.#find = find;
   }
 
-  /** Keeps them up to date; the answer ends that. */
+  /** Keeps the cache up to date. Returns a function that stops listening. */
   listen(): () => void {
     const ends = [
       this.#client.on("changed", (message) => {
@@ -40,7 +40,8 @@ export class MessageCache {
           this.#put(message.roomId, message.seq, message);
         }
       }),
-      // What changed meanwhile is told to nobody: whoever shows one asks anew.
+      // Changes during a disconnect are not replayed, so make the components request their messages
+      // again.
       this.#client.on("welcome", () => {
         this.#requested.clear();
         this.entries.setState(new Map(this.entries.getState()), true);
@@ -49,7 +50,7 @@ export class MessageCache {
     return () => ends.forEach((end) => void end());
   }
 
-  /** Somebody shows this message. */
+  /** Loads a message that a component shows. */
   request(roomId: string, seq: number): void {
     const key = keyOf(roomId, seq);
     if (this.#requested.has(key)) {

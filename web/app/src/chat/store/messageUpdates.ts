@@ -1,6 +1,6 @@
 import type { Message } from "@kodama/client";
 
-/** Messages with a newer state of one of them; the same where it is none. */
+/** Replaces a message with its newer revision. Returns the same array if nothing changes. */
 export function withUpdatedMessage(
   messages: readonly Message[],
   state: Message,

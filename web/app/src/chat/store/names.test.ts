@@ -14,12 +14,12 @@ test.each([
   [3, ["Ken", "Mei"], "Ken, Mei", "Ken、Mei"],
   [4, ["Ken", "Mei"], "Ken, Mei and 1 other", "Ken、Mei、ほか1人"],
   [6, ["Ken", "Mei"], "Ken, Mei and 3 others", "Ken、Mei、ほか3人"],
-])("a group of %i without a name is called after the others", (count, others, en, ja) => {
+])("an unnamed group of %i is named after the other members", (count, others, en, ja) => {
   expect(roomName(group(count), translator("en"), others)).toBe(en);
   expect(roomName(group(count), translator("ja"), others)).toBe(ja);
 });
 
-test("a room is muted for good, or until a moment", () => {
+test("a room is muted permanently or until a given time", () => {
   const noon = Date.parse("2026-01-15T12:00:00Z");
 
   expect(isMuted(undefined, noon)).toBe(false);

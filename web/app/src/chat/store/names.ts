@@ -5,7 +5,7 @@ import type { Chat } from "../chat";
 import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";
 
-/** So many people tell a group apart. */
+/** The number of members used to identify an unnamed group in a search. */
 const MAX_SEARCH_MEMBERS = 20;
 
 /** For each version of the known users: the ids of all users with the same name, by user id. */
@@ -18,7 +18,7 @@ function namesakesOf(users: ChatState["users"], userId: string): readonly string
     indexes.set(users, index);
     const byName = new Map<string, string[]>();
     for (const [id, { displayName }] of users) {
-      // Case, width and invisible characters do not tell two names apart.
+      // Names that differ only in case, width or invisible characters count as the same.
       const name = displayName
         .normalize("NFKC")
         .toLowerCase()
@@ -53,12 +53,12 @@ export function nameOf(
     : user?.displayName;
 }
 
-/** What a room is called: its name, the other person's, or those of who else is in it. */
+/** Returns a room's display name: its own name, the peer's name, or the other members' names. */
 export function roomName(room: Room, t: Translate, others: readonly string[] = []): string {
   return room.name ?? room.peer?.displayName ?? groupNameOf(others, room.membersCount - 1, t);
 }
 
-/** The first two by name, the rest by number; `count` is how many there are. */
+/** Lists the first two names and counts the rest. `count` is the total. */
 function groupNameOf(names: readonly string[], count: number, t: Translate): string {
   const [first, second] = names;
   if (first === undefined) {
@@ -69,7 +69,7 @@ function groupNameOf(names: readonly string[], count: number, t: Translate): str
   return more > 0 ? t("room.more", { names: shown, count: more }) : shown;
 }
 
-/** What a room is called now; a group without a name is asked who is in it. */
+/** Returns a room's current display name. An unnamed group uses its loaded members. */
 export function useRoomName(room: Room): string {
   const t = useT();
   const names = useChatState((state) => {
@@ -87,7 +87,7 @@ export function useRoomName(room: Room): string {
   return (room.peer && names) || roomName(room, t, names === "" ? [] : names.split("\n"));
 }
 
-/** How a search is told of a room: where it has no name, by those of the others in it. */
+/** Returns a room's name for a search filter. An unnamed group uses the other members' names. */
 export async function roomSearchTerm(chat: Chat, room: Room): Promise<string> {
   const name = room.name ?? room.peer?.displayName;
   if (name !== undefined) {
@@ -102,12 +102,12 @@ export async function roomSearchTerm(chat: Chat, room: Room): Promise<string> {
   return others.map(({ displayName }) => displayName).join(", ");
 }
 
-/** With the sign that says it is a channel, for sentences. */
+/** Returns a room's name for use in a sentence, with `#` for a channel. */
 export function roomTitle(room: Room, t: Translate): string {
   return room.roomType === "channel" ? `#${roomName(room, t)}` : roomName(room, t);
 }
 
-/** A person's name; an ellipsis until it is known. */
+/** Returns a user's name, or an ellipsis while it loads. */
 export function useName(userId: string): string {
   const chat = useChat();
   const name = useChatState((state) => nameOf(state, userId));
@@ -125,7 +125,7 @@ export function useOnline(userId: string | undefined): boolean | undefined {
   );
 }
 
-/** Whether the person wants to hear nothing of a room, for now or at all. */
+/** Whether a room is muted, temporarily or permanently. */
 export function isMuted(settings: RoomNotificationSettings | undefined, now = Date.now()): boolean {
   return (
     settings?.level === "none" ||

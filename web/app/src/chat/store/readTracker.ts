@@ -13,7 +13,7 @@ import { readUpTo, withMentions, withUpdate } from "./rooms";
 import type { ChatStore } from "./store";
 import { findThread, type ThreadStore } from "./threads";
 
-/** The most mentions in one request. */
+/** The maximum number of mentions per request. */
 const BATCH_SIZE = 200;
 
 /** The parts of a `Chat` that reads use. */
@@ -53,7 +53,7 @@ export class ReadTracker {
     this.#key = `kodama.reads.${userId}`;
   }
 
-  /** Sends what an earlier page could not. */
+  /** Sends the reads that an earlier page left pending. */
   resume(): void {
     for (const [roomId, pending] of Object.entries(this.#stored())) {
       this.#change(roomId, (own) => Object.assign(own, pending));
@@ -61,7 +61,7 @@ export class ReadTracker {
     }
   }
 
-  /** For signing out. */
+  /** Discards all pending reads, on sign-out. */
   clear(): void {
     this.#pending.clear();
     clearStorage(this.#key);

@@ -28,12 +28,12 @@ const withRooms = (known: Rooms, more: readonly Room[]): Rooms =>
 const rooms = new Map([["r1", room({ lastSeq: 5, readSeq: 5, lastMessage: message(5) })]]);
 
 describe("rooms", () => {
-  it("shouldCountWhatOthersWrite", () => {
+  it("counts messages from other users as unread", () => {
     const next = withMessage(rooms, message(6), SELF).get("r1");
     expect(next).toMatchObject({ lastSeq: 6, readSeq: 5, unread: 1, lastMessage: { seq: 6 } });
   });
 
-  it("shouldCountOwnMessagesOfAnotherDeviceAsReadOnceItsMarkerArrives", () => {
+  it("counts own messages from another device as read once the marker arrives", () => {
     const unread = withMessage(rooms, message(6), SELF);
     const answered = withMessage(unread, message(7, { userId: SELF }), SELF);
     expect(answered.get("r1")).toMatchObject({ lastSeq: 7, readSeq: 5, unread: 1 });
@@ -41,13 +41,13 @@ describe("rooms", () => {
     expect(read.get("r1")).toMatchObject({ lastSeq: 7, readSeq: 7, unread: 0 });
   });
 
-  it("shouldIgnoreWhatIsKnownAlready", () => {
+  it("ignores known messages and unknown rooms", () => {
     expect(withMessage(rooms, message(5), SELF)).toBe(rooms);
     expect(withMessage(rooms, message(4), SELF)).toBe(rooms);
     expect(withMessage(rooms, message(1, { roomId: "unknown" }), SELF)).toBe(rooms);
   });
 
-  it("shouldMoveReadMarksTogetherAndOnlyForward", () => {
+  it("moves the read marker only forward and updates the count", () => {
     const behind = withMessage(withMessage(rooms, message(6), SELF), message(7), SELF);
     const read = withRead(behind, { roomId: "r1", userId: SELF, seq: 6 }, SELF);
     expect(read.get("r1")).toMatchObject({ readSeq: 6, unread: 1 });
@@ -55,7 +55,7 @@ describe("rooms", () => {
     expect(withRead(read, { roomId: "r1", userId: OTHER, seq: 7 }, SELF)).toBe(read);
   });
 
-  it("shouldNotGoBackToAnAnswerThatWasOvertaken", () => {
+  it("does not regress to a stale response", () => {
     const live = withRead(
       withMessage(rooms, message(6), SELF),
       { roomId: "r1", userId: SELF, seq: 6 },
@@ -77,12 +77,12 @@ describe("rooms", () => {
     });
   });
 
-  it("shouldDropARoomThatIsGone", () => {
+  it("drops a removed or deleted room", () => {
     expect(withRoomChange(rooms, { roomId: "r1", change: "removed" }, SELF).size).toBe(0);
     expect(withRoomChange(rooms, { roomId: "r1", change: "deleted" }, SELF).size).toBe(0);
   });
 
-  it("shouldTakeOverOnlyWhatAChangeTells", () => {
+  it("applies only the fields that a change carries", () => {
     const renamed = withRoomChange(
       rooms,
       { roomId: "r1", change: "updated", name: "new" },
@@ -94,7 +94,7 @@ describe("rooms", () => {
     expect(withRoomChange(rooms, { ...other, userId: SELF }, SELF).get("r1")?.role).toBe("admin");
   });
 
-  it("shouldBeSortedByActivity", () => {
+  it("sorts by activity", () => {
     const many = withRooms(rooms, [
       room({ roomId: "r2", createdAt: "2026-02-01T00:00:00.000Z" }),
       room({ roomId: "r3", createdAt: "2025-02-01T00:00:00.000Z" }),
@@ -102,12 +102,12 @@ describe("rooms", () => {
     expect(byActivity(many).map((room) => room.roomId)).toEqual(["r2", "r1", "r3"]);
   });
 
-  it("shouldNotListAChannelThatIsOnlyLookedAt", () => {
+  it("excludes a previewed channel", () => {
     const looked = withRooms(rooms, [room({ roomId: "r2", role: null })]);
     expect(byActivity(looked).map((room) => room.roomId)).toEqual(["r1"]);
   });
 
-  it("shouldGoToTheRoomAboveOrBelowAndRoundToWhatIsUnread", () => {
+  it("finds the adjacent room and wraps around to the next unread one", () => {
     const sorted = [
       room({ roomId: "r1", unread: 1 }),
       room({ roomId: "r2" }),
@@ -136,12 +136,12 @@ describe("members", () => {
     true,
   );
 
-  it("shouldCountReadersWithoutTheSender", () => {
+  it("counts readers excluding the sender", () => {
     const readers = new ReadCounter(list, SELF);
     expect([1, 3, 4, 7, 8].map((seq) => readers.of(seq))).toEqual([2, 2, 1, 1, 0]);
   });
 
-  it("shouldMoveMarksOnlyForward", () => {
+  it("moves read markers only forward", () => {
     const read = withMemberRead(list, { roomId: "r1", userId: "a", seq: 8 });
     expect(new ReadCounter(read, SELF).of(8)).toBe(1);
     expect(withMemberRead(read, { roomId: "r1", userId: "a", seq: 5 })).toBe(read);
@@ -149,12 +149,12 @@ describe("members", () => {
     expect(withMembers(read, [member("a", { readSeq: 3 })], true).byId.get("a")?.readSeq).toBe(8);
   });
 
-  it("shouldForgetWhoLeft", () => {
+  it("drops members who left", () => {
     expect([...retainMembers(list, new Set(["a"])).byId.keys()]).toEqual(["a"]);
     expect(retainMembers(list, new Set(list.byId.keys()))).toBe(list);
   });
 
-  it("shouldNameTheOwnerFirst", () => {
+  it("lists the owner first", () => {
     expect(byRank(list, "en").map((member) => member.userId)).toEqual(["b", "a", SELF]);
   });
 });
@@ -162,7 +162,7 @@ describe("members", () => {
 describe("typing", () => {
   const signal = { roomId: "r1", userId: OTHER, isTyping: true };
 
-  it("shouldKeepTheOrderAndForgetWhoStopped", () => {
+  it("keeps the order and removes users who stopped typing", () => {
     const room = withTyping(new Map(), signal, SELF);
     const two = withTyping(room, { ...signal, userId: "u3" }, SELF);
     expect(two.get("r1")).toEqual([OTHER, "u3"]);
@@ -174,13 +174,13 @@ describe("typing", () => {
     );
   });
 
-  it("shouldNotTellPeopleThatTheyThemselvesType", () => {
+  it("ignores the current user", () => {
     expect(withTyping(new Map(), { ...signal, userId: SELF }, SELF).size).toBe(0);
   });
 });
 
-describe("addresses", () => {
-  it("shouldLeadBackToWhatTheyWereMadeOf", () => {
+describe("routes", () => {
+  it("round-trips routes through their paths", () => {
     for (const route of [
       { page: "home" },
       { page: "room", roomId: "12/3 あ" },
@@ -191,7 +191,7 @@ describe("addresses", () => {
     }
   });
 
-  it("shouldLeadHomeWhenUnknown", () => {
+  it("falls back to home for unknown paths", () => {
     expect(parseRoute("/nowhere")).toEqual({ page: "home" });
     expect(parseRoute("/r/%E0%A4%A")).toEqual({ page: "home" });
   });

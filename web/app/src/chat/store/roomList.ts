@@ -10,12 +10,12 @@ const SEARCH_LIMIT = 20;
 const MIN_LOADED_ROOMS = 1_000;
 const MAX_PAGE_SIZE = 500;
 
-/** This person's rooms: read into the store, made, entered and left. */
+/** Loads the user's rooms into the store, and creates, joins and leaves rooms. */
 export class RoomList {
   readonly #api: KodamaApi;
   readonly #store: ChatStore;
   readonly #users: UserCache;
-  /** Rooms that this tab is leaving or deleting: that needs no telling. */
+  /** Rooms that this tab is leaving or deleting, which need no notice. */
   readonly #leaving = new Set<string>();
 
   readonly #refresher: Refresher;
@@ -40,7 +40,7 @@ export class RoomList {
     this.#users = users;
   }
 
-  /** Whether this tab gave the room up by itself. */
+  /** Whether this tab initiated leaving or deleting the room. */
   isLeaving(roomId: string): boolean {
     return this.#leaving.has(roomId);
   }
@@ -103,7 +103,7 @@ export class RoomList {
     }
   };
 
-  /** Reads the next page of the room list; nothing when all are there. */
+  /** Loads the next page of the room list, if there is one. */
   async loadMore(): Promise<void> {
     const cursor = this.#store.getState().roomsCursor;
     if (cursor === undefined) {
@@ -117,7 +117,7 @@ export class RoomList {
     }));
   }
 
-  /** Reads into the list those rooms with a text in their names that are on none of its pages yet. */
+  /** Searches by name for rooms that are not loaded yet, and adds them to the list. */
   async find(query: string, signal: AbortSignal): Promise<readonly Room[]> {
     const { roomsCursor } = this.#store.getState();
     if (roomsCursor === undefined) {
@@ -129,7 +129,10 @@ export class RoomList {
     return rooms;
   }
 
-  /** Reads one room; one that is not there for this person is remembered as absent. A failure is retried. */
+  /**
+   * Loads one room. A room that does not exist for this user is marked as absent. A failure is
+   * retried.
+   */
   async loadOne(roomId: string): Promise<void> {
     await this.#refresher
       .runNow(`room ${roomId}`, () => this.#fetchOne(roomId))
@@ -147,7 +150,8 @@ export class RoomList {
     try {
       accept([await this.#api.room(roomId)]);
     } catch (error) {
-      // By the server's own word: a proxy that has lost its server answers 404 too.
+      // Checks the error code rather than the status, because a proxy without a backend may also
+      // return 404.
       const isAbsent =
         error instanceof ProblemError && (error.code === "not_found" || error.code === "invalid");
       const newest = Math.max(this.#changedAt.get(roomId) ?? 0, this.#fetchedAt.get(roomId) ?? 0);
@@ -233,7 +237,7 @@ export class RoomList {
     await this.#quietly(roomId, () => this.#api.deleteRoom(roomId));
   }
 
-  /** Gives a room up without a notice about it. */
+  /** Leaves or deletes a room without showing a notice. */
   async #quietly(roomId: string, giveUp: () => Promise<void>): Promise<void> {
     this.#leaving.add(roomId);
     try {
@@ -243,7 +247,7 @@ export class RoomList {
       throw error;
     }
     if (this.#store.getState().rooms.has(roomId)) {
-      // The event is still on its way, or the user has been added again.
+      // The event has not arrived yet, or the user has been added again.
       this.invalidate(roomId);
       this.#store.setState((state) => ({ rooms: withoutRoom(state.rooms, roomId) }));
     }

@@ -61,7 +61,7 @@ export function withMentions(room: Room, mentions: readonly UnreadMention[]): Ro
   return { ...room, mentions, unreadMentions: mentions.length };
 }
 
-/** The newest message of a room is another now. */
+/** Applies an edit or deletion of a room's latest message. */
 export function withChangedMessage(rooms: Rooms, message: Message): Rooms {
   const room = rooms.get(message.roomId);
   const last = room?.lastMessage;
@@ -76,12 +76,12 @@ export function readUpTo(room: Room, seq: number): Room {
     return room;
   }
   const read = { ...room, readSeq: seq };
-  // What follows the newest message that the room shows stands in threads.
+  // Anything after the latest message shown in the room is a thread reply.
   const isRead = seq >= (room.lastMessage?.seq ?? room.lastSeq);
   return { ...read, unread: isRead ? 0 : Math.min(room.unread, maxUnread(read)) };
 }
 
-/** Somebody has read; only the reader's own marks, from any of their devices, count here. */
+/** Applies a read marker. Only the user's own markers count, from any device. */
 export function withRead(rooms: Rooms, mark: ReadMark, selfId: string): Rooms {
   return mark.userId === selfId
     ? withUpdate(rooms, mark.roomId, (room) => readUpTo(room, mark.seq))
@@ -94,12 +94,12 @@ export function withUpdate(rooms: Rooms, roomId: string, update: (room: Room) =>
   return next && next !== room ? replaced(rooms, next) : rooms;
 }
 
-/** The reader wants to see something once more: the one case in which their marker goes back. */
+/** Applies "mark as unread", the only case in which the read marker moves backward. */
 export function withUnread(rooms: Rooms, { roomId, readSeq, unread }: MarkedUnread): Rooms {
   return withUpdate(rooms, roomId, (room) => ({ ...room, readSeq, unread }));
 }
 
-/** A change the server told of a room; `added` and `updated` are then fetched whole. */
+/** Applies a room change event. After `added` and `updated`, the caller fetches the full room. */
 export function withRoomChange(rooms: Rooms, change: RoomChange, selfId: string): Rooms {
   const room = rooms.get(change.roomId);
   if (room === undefined) {
@@ -128,8 +128,8 @@ export function withoutRoom(rooms: Rooms, roomId: string): Rooms {
 }
 
 /**
- * The rooms that the caller is in (a channel may be looked at before), newest activity first; those
- * of the same moment by id, so that the order is one.
+ * Returns the rooms that the user has joined, excluding previewed channels, by most recent
+ * activity. Ties are ordered by ID.
  */
 export function byActivity(rooms: Rooms): readonly Room[] {
   return [...rooms.values()]
@@ -137,7 +137,7 @@ export function byActivity(rooms: Rooms): readonly Room[] {
     .sort((a, b) => activity(b).localeCompare(activity(a)) || a.roomId.localeCompare(b.roomId));
 }
 
-/** The room above (-1) or below (1) the open one; where none is open, the first. */
+/** Returns the room above (-1) or below (1) the open one, or the first room if none is open. */
 export function nextRoom(
   sorted: readonly Room[],
   openRoomId: string | undefined,
@@ -147,7 +147,7 @@ export function nextRoom(
   return sorted[open < 0 ? 0 : open + step];
 }
 
-/** The nearest one in that direction that has something unread; past the end it goes round. */
+/** Returns the next room with unread messages in that direction, wrapping around at the end. */
 export function nextUnread(
   sorted: readonly Room[],
   openRoomId: string | undefined,
@@ -167,7 +167,10 @@ function replaced(rooms: Rooms, room: Room): Rooms {
   return new Map(rooms).set(room.roomId, room);
 }
 
-/** How many messages can be unread at most; the server leaves out those that need no reading. */
+/**
+ * Returns an upper bound for the unread count. The server excludes messages that do not count as
+ * unread.
+ */
 function maxUnread({ lastSeq, readSeq }: Room): number {
   return Math.max(0, lastSeq - readSeq);
 }

@@ -3,10 +3,10 @@ import { withUpdatedMessage } from "./messageUpdates";
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 
-/** As many are known at once; who keeps more finds the others in the list, page by page. */
+/** The page size. Further saved messages are loaded from the list page. */
 const PAGE_SIZE = 200;
 
-/** The messages that this person keeps for later, saved last first. */
+/** The user's saved messages, most recently saved first. */
 export class SavedMessageStore {
   readonly #changes: Pick<LocalChanges, "save" | "unsave" | "pending">;
   readonly list: ServerList<Message>;
@@ -27,7 +27,10 @@ export class SavedMessageStore {
     return this.list.items.some((message) => message.messageId === messageId);
   }
 
-  /** Keeps a message, or lets it go: at once here, and on the server as soon as that is possible. */
+  /**
+   * Saves a message or removes it from the list. The change applies locally at once and on the
+   * server as soon as possible.
+   */
   toggle(message: Message): void {
     const isSaved = this.has(message.messageId);
     this.#changes[isSaved ? "unsave" : "save"](message);
@@ -37,14 +40,14 @@ export class SavedMessageStore {
   /** Applies an edit or a deletion. */
   changed(message: Message): void {
     if (message.messageType === "deleted" && this.has(message.messageId)) {
-      this.list.loadSoon(); // The next page moves up.
+      this.list.loadSoon(); // An item from the next page moves up.
     }
     this.list.change((messages) =>
       withUpdatedMessage(messages, message).filter(({ messageType }) => messageType !== "deleted"),
     );
   }
 
-  /** What the server answers, as it will be once it has what was done here. */
+  /** Applies the pending local changes to a server response. */
   #withPending(messages: readonly Message[], isBeginning: boolean): readonly Message[] {
     let list = messages;
     for (const { deed } of this.#changes.pending.get()) {

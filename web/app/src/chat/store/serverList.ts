@@ -2,10 +2,10 @@ import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import type { Refresher } from "./refresher";
 
-/** A list of the server's, as far as it is loaded. */
+/** The loaded part of a paginated list. */
 export interface ListState<T> {
   readonly items: readonly T[];
-  /** Where its next page begins; absent when all of it is here. */
+  /** The cursor of the next page. Absent if the list is complete. */
   readonly cursor?: string | undefined;
 }
 
@@ -15,7 +15,10 @@ type Read<T> = (
 
 type Update<T> = (items: readonly T[]) => readonly T[];
 
-/** Something of a person's own that the server keeps for all their devices; null until it was asked for. */
+/**
+ * A paginated per-user list that the server stores for all devices. The state is null until it is
+ * first loaded.
+ */
 export class ServerList<T> {
   readonly store = createStore<{ readonly list: ListState<T> | null }>(() => ({ list: null }));
   readonly #read: Read<T>;
@@ -79,7 +82,7 @@ export class ServerList<T> {
   };
 }
 
-/** A part of what is loaded, or what follows from it; the same until that is another. */
+/** Selects a value from the loaded items and re-renders when it changes. */
 export function useServerList<T, R>(list: ServerList<T>, part: (items: readonly T[]) => R): R {
   return useStore(list.store, (state) => part(state.list?.items ?? EMPTY));
 }

@@ -30,7 +30,7 @@ function keep(stored = read, change: Partial<TimelineView> = {}): void {
 
 beforeEach(() => localStorage.clear());
 
-it("shouldBringBackTheRoomsAndTheConversationThatWasOpen", () => {
+it("restores the rooms and the open conversation", () => {
   keep();
   expect(loadSnapshot(SELF)).toEqual({
     userId: SELF,
@@ -41,28 +41,28 @@ it("shouldBringBackTheRoomsAndTheConversationThatWasOpen", () => {
   });
 });
 
-it("shouldShowNobodyWhatAnotherHasSeen", () => {
+it("never returns the cache of another user", () => {
   keep();
   expect(loadSnapshot(OTHER)).toBeNull();
   clearSnapshot();
   expect(loadSnapshot(SELF)).toBeNull();
 });
 
-it("shouldLeaveOutAConversationThatOpensElsewhereThanAtItsEnd", () => {
+it("omits a conversation that would not open at its end", () => {
   keep(room({ lastSeq: 2, readSeq: 1, unread: 1 }));
   expect(loadSnapshot(SELF)?.conversation).toBeNull();
   keep(read, { messages: [message(1)], hasAfter: true });
   expect(loadSnapshot(SELF)?.conversation).toBeNull();
 });
 
-it("shouldBeginWithNothingWhereStorageIsBlocked", () => {
+it("returns nothing when storage is blocked", () => {
   vi.spyOn(Storage.prototype, "getItem").mockImplementation(() => {
     throw new DOMException("blocked", "SecurityError");
   });
   expect(loadSnapshot(SELF)).toBeNull();
 });
 
-it("shouldTellKeptRoomsFromThoseThatWereHeardOfSince", () => {
+it("distinguishes cached rooms from rooms updated since", () => {
   keep();
   const visit = loadSnapshot(SELF);
   const [stored = read] = visit?.rooms ?? [];
@@ -71,11 +71,11 @@ it("shouldTellKeptRoomsFromThoseThatWereHeardOfSince", () => {
   expect(roomsChangedSince(rooms, null)).toBe(rooms);
 });
 
-it("shouldBeKeptAnewWhenAPageInTheBackgroundEnds", () => {
+it("saves again when a background page closes", () => {
   const saveAgain = vi.fn();
   const end = onPageLeave(saveAgain);
   dispatchEvent(new Event("pagehide"));
-  expect(saveAgain).not.toHaveBeenCalled(); // It is seen yet; that it is hidden is told next.
+  expect(saveAgain).not.toHaveBeenCalled(); // The page is still visible; `visibilitychange` follows.
   vi.spyOn(document, "visibilityState", "get").mockReturnValue("hidden");
   document.dispatchEvent(new Event("visibilitychange"));
   dispatchEvent(new Event("pagehide"));

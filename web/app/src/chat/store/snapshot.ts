@@ -2,31 +2,34 @@ import type { Message, Room, TimelineView, User } from "@kodama/client";
 import { readStorage, SNAPSHOT_KEY, writeStorage } from "../../browser/storage";
 import { byActivity, type Rooms } from "./rooms";
 
-/** Another build of the page may think of rooms and messages in another way. */
+/** Another build of the app may use a different format for rooms and messages. */
 const BUILD = import.meta.url;
 const MAX_ROOMS = 100;
 const MAX_MESSAGES = 50;
 
-/** The conversation that was open, read to its end. */
+/** The conversation that was open, if it was fully read. */
 export interface ConversationSnapshot {
   readonly roomId: string;
   readonly messages: readonly Message[];
 }
 
-/** What somebody saw when they last left the page. It is there at once, until the server has answered. */
+/**
+ * A snapshot of what the user saw when they last left the page. It is shown immediately on the next
+ * visit, until the server responds.
+ */
 export interface Snapshot {
   readonly userId: string;
   readonly rooms: readonly Room[];
   readonly conversation: ConversationSnapshot | null;
-  /** Who wrote in it, and whom rooms are called after. */
+  /** The message authors and the users that rooms are named after. */
   readonly users: readonly User[];
-  /** What the list of rooms does not tell: it is asked for again, once the list is there. */
+  /** The members of unnamed groups. They are refetched after the room list loads. */
   readonly groupMembers: readonly (readonly [string, readonly string[]])[];
 }
 
 /**
- * Calls back whenever somebody leaves the page, and again when a page in the background ends: what was
- * deleted meanwhile is not to be seen on the next visit. Returns what ends that.
+ * Calls back whenever the page is hidden, and again when a hidden page closes, so that messages
+ * deleted in between do not appear on the next visit. Returns a function that unsubscribes.
  */
 export function onPageLeave(keep: () => void): () => void {
   const left = () => {
@@ -42,7 +45,7 @@ export function onPageLeave(keep: () => void): () => void {
   };
 }
 
-/** What the next visit begins with. */
+/** Saves the snapshot for the next visit. */
 export function saveSnapshot(
   {
     self,
@@ -76,13 +79,13 @@ export function saveSnapshot(
   writeStorage(SNAPSHOT_KEY, JSON.stringify({ build: BUILD, visit }));
 }
 
-/** That of this person, if it was the last in this browser. */
+/** Returns the snapshot if it belongs to this user and build. */
 export function loadSnapshot(userId: string): Snapshot | null {
   try {
     const { build, visit } = JSON.parse(readStorage(SNAPSHOT_KEY) ?? "{}");
     return build === BUILD && visit.userId === userId ? visit : null;
   } catch {
-    return null; // It was cut short, or somebody else's.
+    return null; // The value is truncated or was not written by this app.
   }
 }
 
@@ -90,13 +93,13 @@ export function clearSnapshot(): void {
   writeStorage(SNAPSHOT_KEY, null);
 }
 
-/** The rooms of which something was heard since. */
+/** Returns the rooms that were added or updated since the snapshot was loaded. */
 export function roomsChangedSince(rooms: Rooms, visit: Snapshot | null): Rooms {
   const stored = new Set(visit?.rooms);
   return stored.size === 0 ? rooms : new Map([...rooms].filter(([, room]) => !stored.has(room)));
 }
 
-/** Nothing where something is unread: that is to be seen from its beginning. */
+/** Returns null if the room has unread messages, because it then opens at the first of them. */
 function conversationOf(
   room: Room | undefined,
   { status, messages }: TimelineView,

@@ -12,54 +12,54 @@ import type { MemberList } from "./members";
 import type { Rooms } from "./rooms";
 import type { Snapshot } from "./snapshot";
 
-/** Something to tell the person in passing; `key` makes each one be told anew. */
+/** A toast message. A new `key` shows it again even if the text is the same. */
 export interface Toast {
   readonly key: number;
   readonly text: string;
 }
 
-/** What a program told this person alone when they ran a command; gone with the page. */
+/** An ephemeral bot response to a slash command, visible only to this user and lost on reload. */
 export interface CommandResponse extends Omit<RoomEvent, "kind"> {
   readonly kind: "commandResponse";
-  /** The command as it was written. */
+  /** The command as typed. */
   readonly command: string;
   readonly text: string;
 }
 
-/** Everything the screens show that is not one room's messages. */
+/** All UI state except the messages of a room. */
 export interface ChatState {
   readonly self: Self;
   readonly connection: ConnectionState;
-  /** Whether there was a connection since the page was opened. */
+  /** Whether the client has connected since the page loaded. */
   readonly wasOnline: boolean;
-  /** The longest message, in code points. */
+  /** The maximum message length, in code points. */
   readonly maxContent: number;
 
   readonly rooms: Rooms;
   readonly roomsStatus: "loading" | "ready" | "failed";
-  /** What the rooms are from until the server has told of them; null from then on. */
+  /** The cached snapshot that supplies the rooms until the server responds. Null afterwards. */
   readonly snapshot: Snapshot | null;
-  /** Where the next page of rooms begins; absent when all are there. */
+  /** The cursor of the next page of rooms. Undefined if all are loaded. */
   readonly roomsCursor: string | undefined;
-  /** Rooms that were asked for and are not there, or not for this person. */
+  /** Requested rooms that do not exist or that the user cannot access. */
   readonly missingRooms: ReadonlySet<string>;
 
-  /** Some of the others in groups without a name, by room. */
+  /** Some of the other members of each unnamed group, by room. */
   readonly groupMembers: ReadonlyMap<string, readonly string[]>;
   /** The user's general settings; null until loaded. Each room carries its own. */
   readonly notificationSettings: NotificationSettings | null;
 
-  /** The messages that are about to be answered, by where that is done. */
+  /** The message being quoted in each composer. */
   readonly quoted: ReadonlyMap<string, Message>;
 
-  /** What programs told this person alone, by room. */
+  /** Ephemeral bot responses, by room. */
   readonly commandResponses: ReadonlyMap<string, readonly CommandResponse[]>;
 
   readonly members: ReadonlyMap<string, MemberList>;
-  /** People whose names are known, by id. */
+  /** Known user profiles, by ID. */
   readonly users: ReadonlyMap<string, User>;
   readonly presence: ReadonlyMap<string, UserPresence>;
-  /** Who is typing, by room, in the order they began. */
+  /** The users who are typing, by room, in the order they started. */
   readonly typing: ReadonlyMap<string, readonly string[]>;
   readonly toast: Toast | null;
 }

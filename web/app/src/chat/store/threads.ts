@@ -4,7 +4,7 @@ import { ServerList } from "./serverList";
 
 const PAGE_SIZE = 50;
 
-/** The threads that this person follows, answered last first, with what is new in each. */
+/** The threads that the user follows, with their unread counts, ordered by latest reply. */
 export class ThreadStore {
   readonly #changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">;
   readonly #selfId: string;
@@ -68,7 +68,10 @@ export class ThreadStore {
     });
   }
 
-  /** Follows a thread or no longer: at once here, and on the server as soon as that is possible. */
+  /**
+   * Follows or unfollows a thread. The change applies locally at once and on the server as soon as
+   * possible.
+   */
   follow(root: Message, follows: boolean): void {
     this.#changes[follows ? "follow" : "unfollow"](root);
     const known = findThread(this.list.items, root.roomId, root.seq);
@@ -79,7 +82,7 @@ export class ThreadStore {
     ]);
   }
 
-  /** What the server answers, as it will be once it has what was done here. */
+  /** Applies the pending local changes to a server response. */
   #withPending(
     threads: readonly FollowedThread[],
     isBeginning: boolean,
@@ -105,7 +108,7 @@ export class ThreadStore {
   }
 }
 
-/** A thread among those that are followed. */
+/** Finds a followed thread by its root message. */
 export function findThread(
   threads: readonly FollowedThread[],
   roomId: string,

@@ -1,6 +1,6 @@
 import type { Typing } from "@kodama/client";
 
-/** Who is typing, by room, in the order they began. */
+/** The users who are typing, by room, in the order they started. */
 export type TypingByRoom = ReadonlyMap<string, readonly string[]>;
 
 export function withTyping(rooms: TypingByRoom, signal: Typing, selfId: string): TypingByRoom {

@@ -4,11 +4,14 @@ import { useStore } from "zustand";
 import { useChat } from "../context";
 import { keyOf } from "./messageCache";
 
-/** A message of any room as it is now; undefined until that is known, null where there is none. */
+/**
+ * Returns the current state of a message in any room: undefined while loading, null if it does not
+ * exist.
+ */
 export function useCachedMessage(roomId: string, seq: number): Message | null | undefined {
   const { messageCache } = useChat();
   const known = useStore(messageCache.entries);
-  // After each change, for it may be that all are to be asked for anew.
+  // Runs after every cache change, because a reconnect requires all messages to be requested again.
   // biome-ignore lint/correctness/useExhaustiveDependencies: another map is a reason to ask
   useEffect(() => messageCache.request(roomId, seq), [messageCache, known, roomId, seq]);
   return known.get(keyOf(roomId, seq));

@@ -3,7 +3,7 @@ import { useEffect } from "react";
 import { useChat, useChatState } from "../context";
 import { nameOf } from "./names";
 
-/** The people of these ids, as far as their names are known; the others are asked for. */
+/** Returns the names of these users, and fetches those that are unknown. */
 export function useUsers(
   userIds: readonly string[],
 ): readonly Pick<User, "userId" | "displayName">[] {

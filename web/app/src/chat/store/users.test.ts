@@ -19,7 +19,7 @@ function setUp() {
   return { store, user, users: new UserCache({ user, findUsers: async () => [] }, store) };
 }
 
-it("shouldReadAgainAfterAnAbsenceWhoWasReadOneByOne", async () => {
+it("refetches individually loaded users after a reconnect", async () => {
   const { store, user, users } = setUp();
   users.request(OTHER);
   users.request(OTHER);
@@ -32,7 +32,7 @@ it("shouldReadAgainAfterAnAbsenceWhoWasReadOneByOne", async () => {
   await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Kenji"));
 });
 
-it("shouldShowANewLookWhereverTheOldOneStood", () => {
+it("applies a profile change to rooms and member lists", () => {
   const { store, users } = setUp();
   const before = looking("Kenji", { status: { text: "away" } });
   users.update([before]);
@@ -53,7 +53,7 @@ it("shouldShowANewLookWhereverTheOldOneStood", () => {
   );
 });
 
-it("shouldLeaveEverythingAsItIsWhenNobodyLooksDifferent", () => {
+it("keeps the same state when no profile changed", () => {
   const { store, users } = setUp();
   users.update([looking("Ken")]);
   const before = store.getState();

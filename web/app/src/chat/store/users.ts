@@ -4,9 +4,9 @@ import type { ChatState, ChatStore } from "./store";
 const MAX_CONCURRENT_REQUESTS = 4;
 
 /**
- * How people look: their names, pictures and statuses. Those that no member list has told yet are read one
- * by one; the server tells what changes while there is a connection, and after an absence they are read
- * again. A person who cannot be read stays nameless until then.
+ * Caches user profiles: names, avatars and statuses. Users who are not in a loaded member list are
+ * fetched individually. The server pushes changes while connected, and these users are refetched
+ * after a reconnect. A user whose fetch fails has no name until then.
  */
 export class UserCache {
   readonly #api: Pick<KodamaApi, "user" | "findUsers">;
@@ -20,7 +20,7 @@ export class UserCache {
     this.#store = store;
   }
 
-  /** Learns of people from an answer that has them whole. */
+  /** Stores complete user profiles from a response. */
   update(users: Iterable<User>): void {
     const known = this.#store.getState().users;
     const changedUsers = new Map<string, User>();
@@ -38,7 +38,7 @@ export class UserCache {
     }
   }
 
-  /** People by any part of their names; their pictures are known from then on. */
+  /** Searches users by any part of their name and caches their profiles. */
   async find(
     text: string,
     options?: Parameters<KodamaApi["findUsers"]>[1],
@@ -48,7 +48,7 @@ export class UserCache {
     return found;
   }
 
-  /** Sees to it that this person's name will be known. */
+  /** Fetches a user's profile unless it is known or already requested. */
   request(userId: string): void {
     if (this.#requested.has(userId) || this.#store.getState().users.has(userId)) {
       return;
@@ -58,7 +58,7 @@ export class UserCache {
     this.#pump();
   }
 
-  /** After an absence: who was read one by one is read again. */
+  /** Refetches the individually loaded users after a reconnect. */
   catchUp(): void {
     const waiting = new Set(this.#queue);
     this.#queue.push(...[...this.#requested].filter((userId) => !waiting.has(userId)));
@@ -109,7 +109,7 @@ function isSameProfile(user: User, other: User | undefined): boolean {
   return other !== undefined && JSON.stringify(user) === JSON.stringify(other);
 }
 
-/** The rooms and member lists in which somebody stands who looks different now. */
+/** Returns the rooms and member lists with the changed profiles applied. */
 function withProfiles(
   { rooms, members }: ChatState,
   changedUsers: ReadonlyMap<string, User>,

@@ -2,7 +2,7 @@ import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 
-/** For administrators: from the people to what only they may do. */
+/** A link from the user directory to the administration page. Shown only to administrators. */
 export function AdminLink() {
   const t = useT();
   const isAdmin = useChatState((state) => state.self.admin === true);

@@ -124,14 +124,14 @@ function show(admin = true) {
 
 beforeEach(() => useLanguage.getState().choose("en"));
 
-describe("the people of a server", () => {
-  it("shouldBeForAdministratorsOnly", () => {
+describe("user administration", () => {
+  it("is available only to administrators", () => {
     const { api } = show(false);
     expect(screen.getByText(/for the administrators/)).toBeVisible();
     expect(api.people).not.toHaveBeenCalled();
   });
 
-  it("shouldBeFoundByWhatIsTyped", async () => {
+  it("searches by the typed text", async () => {
     const { api } = show();
     expect(await screen.findByText("<i>Ben</i>")).toBeVisible();
     await userEvent.type(screen.getByRole("searchbox"), "be");
@@ -143,7 +143,7 @@ describe("the people of a server", () => {
     );
   });
 
-  it("shouldBeSavedAllOfThemAsAFileForSpreadsheets", async () => {
+  it("exports all users as CSV", async () => {
     const { api } = show();
     await screen.findByText("<i>Ben</i>");
     const next = { users: [{ ...BEN, username: "cai", displayName: "=1+1" }] };
@@ -167,7 +167,7 @@ describe("the people of a server", () => {
     vi.unstubAllGlobals();
   });
 
-  it("shouldBeDeactivatedAfterAQuestionAndReturn", async () => {
+  it("deactivates a user after confirmation and reactivates them", async () => {
     const { api, choose } = show();
     await choose("Deactivate");
     const question = screen.getByRole("dialog");
@@ -178,7 +178,7 @@ describe("the people of a server", () => {
     await waitFor(() => expect(screen.queryByText("Deactivated")).toBeNull());
   });
 
-  it("shouldGetALinkForANewPassword", async () => {
+  it("creates a password reset link", async () => {
     const { choose } = show();
     await choose("Reset password");
     expect(await screen.findByLabelText("Link for a new password")).toHaveValue(
@@ -186,7 +186,7 @@ describe("the people of a server", () => {
     );
   });
 
-  it("shouldBeRemovedOnlyAfterASecondQuestion", async () => {
+  it("removes a user only after a second confirmation", async () => {
     const { api, choose } = show();
     await choose("Remove for good");
     await userEvent.click(screen.getByRole("radio", { name: /Delete their messages/ }));
@@ -199,8 +199,8 @@ describe("the people of a server", () => {
   });
 });
 
-describe("the settings of a server", () => {
-  it("shouldHoldAtOnceAndSayWhatIsDecidedElsewhere", async () => {
+describe("server settings", () => {
+  it("apply immediately and mark those fixed by configuration", async () => {
     const { api } = show();
     await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
     const invites = await screen.findByRole("radiogroup", { name: "Who can invite" });
@@ -211,7 +211,7 @@ describe("the settings of a server", () => {
     expect(screen.getByRole("option", { name: "10 minutes", selected: true })).toBeDefined();
   });
 
-  it("shouldCallTheTeamAsItIsNamedFromThenOn", async () => {
+  it("update the team name across the app", async () => {
     show();
     await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
     const name = await screen.findByRole("textbox", { name: "Name of the team" });
@@ -221,7 +221,7 @@ describe("the settings of a server", () => {
     await waitFor(() => expect(useTeamName.getState().name).toBe("Yakushima"));
   });
 
-  it("shouldBeNamedAsTheWireSpellsThem", () => {
+  it("map to their wire names and format their values", () => {
     expect(isFixed({ ...SETTINGS, fixed: ["edit_window_s"] }, "editWindowS")).toBe(true);
     expect(isFixed({ ...SETTINGS, fixed: ["max_file_size"] }, "maxFileSize")).toBe(true);
     expect(withValue([0, 900], 600)).toEqual([0, 600, 900]);
@@ -230,7 +230,7 @@ describe("the settings of a server", () => {
   });
 });
 
-it("shouldShowWhereSomebodyIsSignedInAndEndThat", async () => {
+it("lists a user's sessions and revokes one", async () => {
   const { api, choose } = show();
   const phone = { signInId: "7", client: "", address: "192.0.2.0", lastUsedAt: BEN.createdAt };
   const sessions = vi.fn(async () => [phone]).mockResolvedValueOnce([phone]);
@@ -247,7 +247,7 @@ it("shouldShowWhereSomebodyIsSignedInAndEndThat", async () => {
   expect(await screen.findByText("Not signed in anywhere")).toBeVisible();
 });
 
-it("shouldListEveryPageOfCredentialsAndRevokeOne", async () => {
+it("lists every page of credentials and revokes one", async () => {
   const { api, choose } = show();
   const session = { credentialId: "9", kind: "session", createdAt: BEN.createdAt };
   const token = { credentialId: "8", kind: "mcp_token", name: "Desk", createdAt: BEN.createdAt };
@@ -265,7 +265,7 @@ it("shouldListEveryPageOfCredentialsAndRevokeOne", async () => {
   await waitFor(() => expect(screen.queryByText("Assistant token (MCP)")).toBeNull());
 });
 
-it("shouldAskTheLogForAPersonAnActionAndWholeDays", async () => {
+it("filters the audit log by user, action and inclusive dates", async () => {
   const { api } = show();
   await userEvent.click(screen.getByRole("radio", { name: "Log" }));
   await userEvent.type(screen.getByLabelText("Person"), "ben");
@@ -283,7 +283,7 @@ it("shouldAskTheLogForAPersonAnActionAndWholeDays", async () => {
   );
 });
 
-it("shouldTellWhoDidWhatPageByPage", async () => {
+it("pages through the audit log", async () => {
   show();
   await userEvent.click(screen.getByRole("radio", { name: "Log" }));
   expect(await screen.findByText("Deactivated", { selector: "span" })).toBeVisible();
@@ -292,7 +292,7 @@ it("shouldTellWhoDidWhatPageByPage", async () => {
   expect(screen.getAllByRole("listitem")).toHaveLength(2);
 });
 
-it("shouldSayThatSomebodyWasInvitedWithoutANumber", async () => {
+it("shows an invited registration without the invitation ID", async () => {
   const { api } = show();
   const entry = { timestamp: "2026-01-02T03:00:00.000Z", userId: "u-ben", target: "u-ben" };
   const came = { ...entry, action: "user_registered", detail: "invitation 128884679599194112" };
@@ -302,7 +302,7 @@ it("shouldSayThatSomebodyWasInvitedWithoutANumber", async () => {
   expect(screen.queryByText(/128884679599194112/)).toBeNull();
 });
 
-it("shouldAskBeforeMessagesAreKeptForLess", async () => {
+it("asks for confirmation before shortening retention", async () => {
   const { api } = show();
   await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
   const stored = await screen.findByLabelText("How long messages are kept");
@@ -315,7 +315,7 @@ it("shouldAskBeforeMessagesAreKeptForLess", async () => {
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 30 });
 });
 
-it("shouldSayWhichCompanyAccountOpensSomebodysAccount", async () => {
+it("assigns an external identity to a user", async () => {
   const { api, choose } = show();
   await choose("Company account");
   expect(await screen.findByText("None yet")).toBeVisible();
@@ -327,7 +327,7 @@ it("shouldSayWhichCompanyAccountOpensSomebodysAccount", async () => {
   });
 });
 
-describe("the channels of a server", () => {
+describe("room administration", () => {
   const open = async () => {
     const shown = show();
     await userEvent.click(screen.getByRole("radio", { name: "Channels" }));
@@ -335,7 +335,7 @@ describe("the channels of a server", () => {
     return shown;
   };
 
-  it("shouldBeGivenToSomebodyWhereTheOwnerHasLeft", async () => {
+  it("assigns an owner to an ownerless room", async () => {
     const { api, choose } = await open();
     expect(screen.getAllByText("No owner")).toHaveLength(2);
     await choose("Choose an owner");
@@ -344,7 +344,7 @@ describe("the channels of a server", () => {
     await waitFor(() => expect(screen.getAllByText("No owner")).toHaveLength(1));
   });
 
-  it("shouldBeArchivedAfterAQuestion", async () => {
+  it("archives a room after confirmation", async () => {
     const { choose } = await open();
     await choose("Archive");
     const question = screen.getByRole("dialog");
@@ -352,7 +352,7 @@ describe("the channels of a server", () => {
     await waitFor(() => expect(screen.getAllByText("Archived")).toHaveLength(2));
   });
 
-  it("shouldBeDeletedOnlyByWhoTypesTheName", async () => {
+  it("deletes a room only after its name is typed", async () => {
     const { api, choose } = await open();
     await choose("Delete");
     const button = within(screen.getByRole("dialog")).getByRole("button", { name: "Delete" });
@@ -365,7 +365,7 @@ describe("the channels of a server", () => {
   });
 });
 
-it("shouldHoldWhatSomebodyWritesAndReleaseIt", async () => {
+it("places and releases a legal hold on a user", async () => {
   const { api, choose } = show();
   await choose("Legal hold");
   await userEvent.type(screen.getByLabelText(/^Reason/), "Case 26-114");

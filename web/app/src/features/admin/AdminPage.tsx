@@ -16,13 +16,13 @@ import { UserList } from "./users/UserList";
 
 type Tab = "people" | "rooms" | "settings" | "log";
 
-/** For administrators: who is on the server, what holds for everybody, and who did what. */
+/** The administration page: users, rooms, server settings and the audit log. */
 export default function AdminPage({
   actionsSlot,
   maintenanceSlot,
 }: {
   readonly actionsSlot: ReactNode;
-  /** How the server itself is, above its settings. */
+  /** The server's maintenance status, shown above the settings. */
   readonly maintenanceSlot?: ReactNode;
 }) {
   const t = useT();

@@ -52,7 +52,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("retries a failed link request with backoff and shows the card meanwhile", async () => {
+test("retries a failed link request with backoff and shows the card until it succeeds", async () => {
   const { server, links } = show(<Attachments files={[IMAGE]} />, false);
   await advance(60_000);
   expect(screen.getByLabelText("Save a.png")).toHaveTextContent("a.png9 bytes");

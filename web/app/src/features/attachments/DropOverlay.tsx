@@ -2,7 +2,7 @@ import { FileDown } from "lucide-react";
 import { createPortal } from "react-dom";
 import { useT } from "../../i18n/i18n";
 
-/** Over the part of the page to which files go when somebody lets them go there. */
+/** An overlay on the drop target while files are dragged over it. */
 export function DropOverlay({ over, title }: { readonly over: DOMRect; readonly title: string }) {
   const t = useT();
   const { left, top, width, height } = over;

@@ -17,7 +17,7 @@ import { useFileSource } from "./useFileSource";
 
 const BUTTON = "text-white hover:bg-white/15 hover:text-white";
 
-/** A picture as large as the window, with those sent beside it one step away. */
+/** A full-window image viewer that steps through the images of a message. */
 export default function ImageViewer({
   images,
   first,

@@ -17,12 +17,12 @@ import { FileImage } from "./FileImage";
 import { useFileLink } from "./fileLinks";
 import { useFileSource } from "./useFileSource";
 
-/** Enough to find the one from this morning; more are a tap away. */
+/** The first page is small, enough for recent files. More load on request. */
 const FIRST_PAGE_SIZE = 5;
 const PAGE_SIZE = 50;
 const RETRY_MS = 5_000;
 
-/** What people have sent to a room besides text, the newest first; nothing where there is none. */
+/** Lists the files shared in a room, newest first. Renders nothing if there are none. */
 export function RoomFiles({ roomId }: { readonly roomId: string }) {
   const t = useT();
   const { client } = useChat();
@@ -71,7 +71,7 @@ export function RoomFiles({ roomId }: { readonly roomId: string }) {
   );
 }
 
-/** With those of a new message first, and without those of a deleted one. */
+/** Prepends the files of a new message, or removes those of a deleted one. */
 function withMessage(files: readonly SentFile[], message: Message): readonly SentFile[] {
   const { seq, userId, timestamp } = message;
   if (message.messageType === "deleted") {

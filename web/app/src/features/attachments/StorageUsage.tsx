@@ -5,7 +5,7 @@ import { useT } from "../../i18n/i18n";
 import { useFormatSize } from "../../i18n/size";
 import { Setting } from "../../ui/Setting";
 
-/** How much of the room for their files a person has used, where there is a limit. */
+/** Shows the user's file storage usage, if there is a quota. */
 export function StorageUsage() {
   const t = useT();
   const size = useFormatSize();
@@ -14,7 +14,7 @@ export function StorageUsage() {
   const isOnline = useChatState((state) => state.connection.status === "online");
   // biome-ignore lint/correctness/useExhaustiveDependencies: loads again on reconnect
   useEffect(() => {
-    api.files.stored().then(setStored, () => undefined); // Nothing is better than a number that is none.
+    api.files.stored().then(setStored, () => undefined); // On failure, show nothing rather than a wrong number.
   }, [api, isOnline]);
   if (stored?.quota === undefined) {
     return null;

@@ -10,7 +10,7 @@ function file(contentType: string, more: Partial<Attachment> = {}): Attachment {
 const PHOTO = { width: 3024, height: 4032 };
 const SMALLER = { preview: [360, 1280] };
 
-test("should show a photograph of an iPhone by its smaller pictures only", () => {
+test("shows a HEIC photo through its thumbnails only", () => {
   const heic = file("image/heic", { ...PHOTO, ...SMALLER });
 
   expect(isImage(heic)).toBe(true);
@@ -24,7 +24,7 @@ test("should show a photograph of an iPhone by its smaller pictures only", () =>
   );
 });
 
-test("should leave other pictures to the browser", () => {
+test("uses the original for formats that browsers support", () => {
   const avif = file("image/avif", PHOTO);
 
   expect(isImage(avif)).toBe(true);
@@ -34,7 +34,7 @@ test("should leave other pictures to the browser", () => {
   );
 });
 
-test("should show the beginning of a document that has a page to show", () => {
+test("previews the first page of a PDF that has a thumbnail", () => {
   const page = { width: 1280, height: 1810, ...SMALLER };
 
   expect(isDocument(file("application/pdf", page))).toBe(true);
@@ -42,7 +42,7 @@ test("should show the beginning of a document that has a page to show", () => {
   expect(attachmentsHeight([file("application/pdf", page)])).toBeLessThan(300);
 });
 
-test("should offer what no browser can show for saving", () => {
+test("offers an oversized image without thumbnails as a download", () => {
   const plan = { width: 30_000, height: 30_000 };
 
   expect(isImage(file("image/png", plan))).toBe(false);
@@ -52,7 +52,7 @@ test("should offer what no browser can show for saving", () => {
   );
 });
 
-test("should have several pictures take little more room than one", () => {
+test("lays out several images in little more space than one", () => {
   const photo = file("image/jpeg", { ...PHOTO, ...SMALLER });
   const ten = Array.from({ length: 10 }, () => photo);
 

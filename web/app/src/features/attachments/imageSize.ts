@@ -1,6 +1,6 @@
 import type { Attachment } from "@kodama/client";
 
-/** How wide a picture is at most, and several together are. */
+/** The maximum width of an image or an image grid. */
 export const MAX_WIDTH = 360;
 const MAX_HEIGHT = 300;
 const CARD_HEIGHT = 56;
@@ -9,16 +9,16 @@ const GAP = 8;
 export const MIN_SIDE = 48;
 
 const PAGE_WIDTH = 240;
-/** More than this of a page is read in the document itself. */
+/** The maximum height of a PDF page preview. */
 const PAGE_HEIGHT = 200;
 
-/** Photographs of iPhones, which hardly a browser shows. */
+/** The iPhone photo format, which few browsers display. */
 const HEIC = /^image\/hei[cf]/;
 
-/** More than this and a browser shows nothing, or fails for lack of memory. */
+/** Browsers show nothing or run out of memory for larger images. */
 const MAX_PIXELS = 100_000_000;
 
-/** Several pictures stand in rows, as wide together as one alone. */
+/** Up to this many images use two columns, and more use three. */
 const SMALL_GRID = 4;
 
 export interface Size {
@@ -26,7 +26,10 @@ export interface Size {
   readonly height: number;
 }
 
-/** Whether it is shown as a picture: its size is known, and the browser or the server can read it. */
+/**
+ * Whether a file is shown as an image: its dimensions are known, and either the browser or the
+ * server can decode it.
+ */
 export function isImage(file: Attachment): boolean {
   const { contentType, width, preview } = file;
   return (
@@ -40,12 +43,12 @@ export function isBrowserDecodable({ contentType, width = 0, height = 0 }: Attac
   return !HEIC.test(contentType) && width * height <= MAX_PIXELS;
 }
 
-/** Whether its first page is there to be shown. */
+/** Whether a file is a PDF with a first-page preview. */
 export function isDocument({ contentType, preview }: Attachment): boolean {
   return contentType === "application/pdf" && preview !== undefined;
 }
 
-/** The upper part of a document's first page. */
+/** Returns the display size of a PDF preview, cropped to the top of the page. */
 export function pageSize({ width = PAGE_WIDTH, height = PAGE_HEIGHT }: Attachment): Size {
   return {
     width: PAGE_WIDTH,
@@ -53,7 +56,7 @@ export function pageSize({ width = PAGE_WIDTH, height = PAGE_HEIGHT }: Attachmen
   };
 }
 
-/** How large a picture or film stands in the talk, known before any of it is there. */
+/** Returns the display size of an image or video, which is known before it loads. */
 export function displaySize({ width, height }: Attachment): Size | null {
   if (width === undefined || height === undefined) {
     return null;
@@ -65,12 +68,15 @@ export function displaySize({ width, height }: Attachment): Size | null {
   };
 }
 
-/** How many of several pictures stand beside each other. */
+/** Returns the number of columns of an image grid. */
 export function columnsFor(images: number): number {
   return images <= SMALL_GRID ? 2 : 3;
 }
 
-/** How much room files take: several pictures in rows of squares, the rest below each other. */
+/**
+ * Returns the height of a message's attachments: a grid of squares for several images, with the
+ * other files stacked below.
+ */
 export function attachmentsHeight(files: readonly Attachment[]): number {
   const images = files.filter(isImage).length;
   if (images < 2) {

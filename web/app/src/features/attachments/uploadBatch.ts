@@ -1,34 +1,34 @@
 import type { Attachment, ExceededQuota, SendOptions } from "@kodama/client";
 
-/** A file on its way to the room, or there and waiting for its message. */
+/** A file that is being uploaded, or is uploaded and waiting for its message. */
 export interface Upload {
   readonly id: string;
   readonly file: File;
   readonly sentBytes: number;
-  /** What the server calls it while it arrives. */
+  /** The server's ID of the resumable upload. */
   readonly upload?: string;
-  /** Once the server has it. */
+  /** Set once the upload is complete. */
   readonly attachment?: Attachment;
   readonly arrivedAtMs?: number;
-  /** Why it will not arrive. */
+  /** Why the upload failed. */
   readonly failure?: "tooLarge" | "full" | "refused";
-  /** With `full`, what it does not fit in. */
+  /** The exceeded quota, if the failure is `full`. */
   readonly quota?: ExceededQuota | undefined;
-  /** It would be lost with this page. */
+  /** Whether the file is not persisted and would be lost when the page closes. */
   readonly isMemoryOnly?: boolean;
 }
 
-/** A message that goes by itself once its files have arrived. */
+/** A message that is sent automatically once its files are uploaded. */
 export interface PendingMessage {
   readonly content: string;
   readonly options: Pick<SendOptions, "quoteSeq" | "threadSeq" | "inRoom">;
-  /** How many files it goes with. */
+  /** The number of attached files. */
   readonly count: number;
-  /** With the same, another page sends no second one. */
+  /** Prevents a duplicate if another tab sends the same message. */
   readonly clientId: string;
 }
 
-/** What is to be sent at a place: in a room, or in a thread of it. */
+/** The pending uploads and message of a room or thread. */
 export interface UploadBatch {
   readonly roomId: string;
   readonly uploads: readonly Upload[];

@@ -8,9 +8,9 @@ import {
 } from "@kodama/client";
 import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
 
-/** All of a person's together; browsers have at least that much for a page, as a rule. */
+/** The total limit per user. Browsers usually grant a site at least this much. */
 const MAX_BYTES = 512 * 1024 * 1024;
-/** Files of a page that is gone are looked for that often. */
+/** How often to check for files left by closed tabs. */
 const ORPHAN_POLL_MS = 30_000;
 /** A page that is being reloaded still holds its lock for a moment. */
 const RELOAD_GRACE_MS = 3_000;
@@ -19,11 +19,11 @@ const FILES = "files";
 const STATES = "states";
 const MESSAGES = "letters";
 
-/** What is known of a file beside its bytes; these are written once. */
+/** A file's metadata. Its content is stored separately and written only once. */
 interface State extends Pick<Upload, "upload" | "attachment" | "arrivedAtMs"> {
   readonly userId: string;
   readonly id: string;
-  /** The page that sends it. */
+  /** The tab that uploads the file. */
   readonly owner: string;
   readonly order: number;
   readonly place: string;
@@ -38,21 +38,22 @@ interface StoredMessage extends PendingMessage {
   readonly owner: string;
 }
 
-/** Who takes over what another page has left. */
+/** Receives the uploads left by another tab. */
 export interface Adopter {
   /**
-   * Whether something fits in at a place.
+   * Whether a room or thread can accept the uploads.
    *
-   * @param content of the message that waits there, if one does
+   * @param content the text of the waiting message, if there is one
    */
   hasRoom(place: string, content: string | undefined): boolean;
   take(place: string, batch: UploadBatch): void;
 }
 
 /**
- * Files on their way and the messages that wait for them, in a database of their own: the client's has
- * another version, which older pages in other tabs must be able to open. Each page has what is its own, and
- * takes over what others have left when they are gone. Calls are made one after the other.
+ * Persists pending uploads and the messages that wait for them. Uses a separate IndexedDB database,
+ * because older pages in other tabs must still be able to open the client's database at its current
+ * version. Each tab owns its entries and adopts those of closed tabs. Callers must serialize their
+ * calls.
  */
 export class UploadStorage {
   readonly #userId: string;
@@ -69,7 +70,7 @@ export class UploadStorage {
     this.#locks = locks;
   }
 
-  /** False when there is no room for it. */
+  /** Returns false if there is not enough storage space. */
   async add(where: Pick<State, "id" | "place" | "roomId">, file: File): Promise<boolean> {
     try {
       const stored = await this.#states();
@@ -88,7 +89,7 @@ export class UploadStorage {
       });
       return true;
     } catch {
-      return false; // The disk is full, or the browser allows none of it any more.
+      return false; // The disk is full, or the browser has revoked storage access.
     }
   }
 
@@ -121,8 +122,8 @@ export class UploadStorage {
   }
 
   /**
-   * Hands on what pages that are gone have left, now and from time to time. What has no room at its place
-   * waits there. Says whether there is anything of this person at all.
+   * Adopts the entries of closed tabs, now and periodically. Entries whose room or thread cannot
+   * accept them stay stored. Returns whether the user has any stored files.
    */
   async adopt(adopter: Adopter): Promise<boolean> {
     const scan = (timeoutMs: number) => this.#adopt(adopter, timeoutMs).catch(() => undefined);
@@ -201,7 +202,7 @@ export class UploadStorage {
     }
   }
 
-  /** Says to other pages that this one is there. */
+  /** Takes the lock that shows other tabs that this one is alive. */
   async #own(): Promise<void> {
     this.#release ??= await this.#locks.take(this.#lock(this.#owner), 0);
   }
@@ -214,7 +215,7 @@ export class UploadStorage {
     return this.#read(STATES, (states) => states.getAll(this.#all()));
   }
 
-  /** Every key that begins with this person. */
+  /** The key range of this user. */
   #all(): IDBKeyRange {
     return IDBKeyRange.bound([this.#userId], [this.#userId, []]);
   }
@@ -240,7 +241,7 @@ function create(database: IDBDatabase): void {
   database.createObjectStore(MESSAGES, { keyPath: ["userId", "owner", "place"] });
 }
 
-/** Undefined where a browser keeps nothing for pages, or not for this one. */
+/** Returns undefined if IndexedDB is unavailable. */
 export async function openUploadStorage(userId: string): Promise<UploadStorage | undefined> {
   if (globalThis.indexedDB === undefined) {
     return undefined;

@@ -19,7 +19,7 @@ function attachment(fileId: string): Attachment {
   return { fileId, name: "花見.txt", contentType: "text/plain", size: 9 };
 }
 
-/** A page: what is sent from it, and how it ends. */
+/** Simulates one tab with a fake client. */
 function page(send: Send, userId = SELF) {
   const client = {
     userId,
@@ -41,7 +41,7 @@ function page(send: Send, userId = SELF) {
   return { uploads, client, notify, drafts, at };
 }
 
-/** On its way for as long as the page is there. */
+/** An upload that never completes and rejects when aborted. */
 const never: Send = (_, __, { onUpload, signal }) =>
   new Promise((_resolve, reject) => {
     onUpload?.("/rooms/5/uploads/7");
@@ -50,11 +50,11 @@ const never: Send = (_, __, { onUpload, signal }) =>
 
 beforeEach(() => {
   localStorage.clear();
-  // Those of jsdom cannot be kept.
+  // jsdom's classes cannot be stored in IndexedDB.
   vi.stubGlobal("File", File);
   vi.stubGlobal("Blob", Blob);
   const locks = new LocalLocks();
-  // As the browser has them: free when the page is gone.
+  // Emulates Web Locks, which are released when a tab closes.
   vi.stubGlobal("navigator", {
     ...{ language: "en", languages: ["en"], platform: "" },
     locks: {
@@ -67,7 +67,7 @@ beforeEach(() => {
 });
 
 describe("Uploads", () => {
-  it("should send a message when its files are there, whatever is on the page", async () => {
+  it("sends the message once its files are uploaded, whichever page is open", async () => {
     let arrive: (file: Attachment) => void = () => undefined;
     const { uploads, client, drafts, at } = page(
       () =>
@@ -92,7 +92,7 @@ describe("Uploads", () => {
     expect(shown).toHaveBeenCalledWith("");
   });
 
-  it("should go on after a reload where it stopped", async () => {
+  it("resumes an upload after a reload", async () => {
     const before = page(never);
     before.uploads.add("r1/3", "r1", [plan()]);
     before.uploads.post("r1/3", pendingMessage);
@@ -117,7 +117,7 @@ describe("Uploads", () => {
     expect(last.client.api.files.send).not.toHaveBeenCalled();
   });
 
-  it("should send no message without a file that was lost with its page", async () => {
+  it("does not send a message whose file was lost on reload", async () => {
     const before = page(never);
     const video = plan();
     Object.defineProperty(video, "size", { value: 1e9 });
@@ -134,7 +134,7 @@ describe("Uploads", () => {
     await after.uploads.clear();
   });
 
-  it("should leave what somebody writes here to them, whatever another page has left", async () => {
+  it("does not adopt uploads over a different draft", async () => {
     const before = page(never);
     before.uploads.add("r1", "r1", [plan()]);
     before.uploads.post("r1", pendingMessage);
@@ -155,7 +155,7 @@ describe("Uploads", () => {
     await next.uploads.clear();
   });
 
-  it("should send a file again that the server has forgotten before its message went", async () => {
+  it("uploads a file again if it expired before the message was sent", async () => {
     vi.useFakeTimers({ toFake: ["Date"] });
     let arrive: (file: Attachment) => void = () => undefined;
     const { uploads, client } = page(never);
@@ -182,7 +182,7 @@ describe("Uploads", () => {
     await uploads.clear();
   });
 
-  it("should leave alone what another tab is sending, and other people's", async () => {
+  it("ignores uploads of another open tab and of other users", async () => {
     const here = page(never);
     here.uploads.add("r1", "r1", [plan()]);
     await until(() => expect(here.at("r1")?.uploads[0]?.upload).toBeDefined());
@@ -198,7 +198,7 @@ describe("Uploads", () => {
     await here.uploads.clear();
   });
 
-  it("should keep nothing of who signs out", async () => {
+  it("discards all uploads on sign-out", async () => {
     const before = page(never);
     before.uploads.add("r1", "r1", [plan()]);
     await before.uploads.clear();
@@ -211,7 +211,7 @@ describe("Uploads", () => {
     expect(before.client.api.files.send.mock.lastCall?.[2].signal?.aborted).toBe(true);
   });
 
-  it("should say when a file is too large to be kept", async () => {
+  it("flags a file that is too large to persist", async () => {
     const { uploads, at } = page(never);
     const video = plan();
     Object.defineProperty(video, "size", { value: 1e9 });
@@ -220,7 +220,7 @@ describe("Uploads", () => {
     await uploads.clear();
   });
 
-  it("should tell wherever one is when a message stays behind", async () => {
+  it("shows a notice when a failed upload blocks a message", async () => {
     const { uploads, client, notify, at } = page(async () => {
       throw new ProblemError(413, "too_large", "too large", undefined);
     });
@@ -234,7 +234,7 @@ describe("Uploads", () => {
   it.each([
     { others: [], files: [] },
     { others: [plan()], files: [attachment("7")] },
-  ])("should send a message without its unreadable file", async ({ others, files }) => {
+  ])("sends a message without its unreadable file", async ({ others, files }) => {
     const { uploads, client, notify, at } = page(async () => attachment("7"));
     client.api.files.send.mockRejectedValueOnce(new DOMException("gone", "NotFoundError"));
     uploads.add("r1", "r1", [plan(), ...others]);
@@ -247,7 +247,7 @@ describe("Uploads", () => {
     await uploads.clear();
   });
 
-  it("should try again while there is no connection", async () => {
+  it("retries while offline", async () => {
     vi.useFakeTimers({ toFake: ["setTimeout"] });
     const { uploads, client, at } = page(never);
     client.api.files.send.mockRejectedValueOnce(new NetworkError("away"));

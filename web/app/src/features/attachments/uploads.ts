@@ -15,13 +15,13 @@ import { setQuote } from "../drafts/quoting";
 import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
 import type { UploadStorage } from "./uploadStorage";
 
-/** As many as one message has. */
+/** The maximum number of files per message. */
 export const MAX_FILES = 10;
 
 const RETRY_DELAY_MS = 3_000;
 const EMPTY: readonly Upload[] = [];
 
-/** What files and messages are sent with. */
+/** The dependencies needed to send files and messages. */
 export interface UploadContext {
   readonly client: KodamaClient;
   readonly store: ChatStore;
@@ -29,13 +29,13 @@ export interface UploadContext {
   notify(text: string): void;
 }
 
-/** After a day without a message the server forgets a file. */
+/** Older uploads are sent again, because the server deletes unattached files after a day. */
 const MAX_ATTACHMENT_AGE_MS = 20 * 3_600_000;
 
 /**
- * The files that somebody adds to what they write, and the messages that wait for them. They go wherever
- * in the page the person is, and again while there is no connection; what a reload interrupts goes on
- * after it, as far as there is room to keep it.
+ * Manages file uploads and the messages that wait for them. Uploads continue while the user
+ * navigates and are retried while offline. They resume after a reload if there was enough storage
+ * to persist them.
  */
 export class Uploads {
   readonly batches = createStore<ReadonlyMap<string, UploadBatch>>(() => new Map());
@@ -48,7 +48,7 @@ export class Uploads {
     this.#context = context;
   }
 
-  /** Goes on with what earlier pages left. */
+  /** Resumes the uploads left by earlier pages. */
   resume(): void {
     if (readStorage(this.#markerKey) !== null) {
       void this.#write(async (storage) => {
@@ -63,14 +63,14 @@ export class Uploads {
     }
   }
 
-  /** Stops; what is kept goes on with the next page. */
+  /** Stops all uploads. Persisted ones resume on the next page load. */
   async close(): Promise<void> {
     this.#stop();
     await this.#written;
     (await this.#storage)?.close();
   }
 
-  /** Stops, and keeps nothing. For signing out. */
+  /** Stops all uploads and deletes the persisted ones, on sign-out. */
   async clear(): Promise<void> {
     this.#stop();
     this.batches.setState(new Map(), true);
@@ -80,7 +80,7 @@ export class Uploads {
     }
   }
 
-  /** Says whether there was room for all of them. */
+  /** Returns false if some files exceeded the per-message limit. */
   add(draftKey: string, roomId: string, files: readonly File[]): boolean {
     const uploads = this.batches.getState().get(draftKey)?.uploads ?? EMPTY;
     const taken = files.slice(0, Math.max(0, MAX_FILES - uploads.length));
@@ -106,14 +106,17 @@ export class Uploads {
     );
     void this.#write((storage) => storage.remove([id]));
     if (attachment) {
-      // Without an answer the server forgets it by itself.
+      // If the request fails, the server deletes the file when it expires.
       this.#context.client.api.files.remove(attachment.fileId).catch(() => undefined);
     } else if (upload) {
       this.#context.client.api.files.giveUp(upload).catch(() => undefined);
     }
   }
 
-  /** Sends a message as soon as its files have arrived; undefined: not yet, somebody writes on. */
+  /**
+   * Queues a message to be sent once its files are uploaded. Undefined cancels it, because the user
+   * is editing again.
+   */
   post(draftKey: string, message: Pick<PendingMessage, "content" | "options"> | undefined): void {
     const before = this.batches.getState().get(draftKey);
     if (before && (message || before.message)) {
@@ -125,13 +128,13 @@ export class Uploads {
     }
   }
 
-  /** A message has them. */
+  /** Cleans up after the files' message was sent. */
   #sent(draftKey: string): void {
     const batch = this.batches.getState().get(draftKey);
     this.#change(draftKey, () => undefined);
     const ids = batch?.uploads.map(({ id }) => id) ?? [];
     void this.#write(async (storage) => {
-      await this.#context.client.kept(); // the message, before its files are let go
+      await this.#context.client.kept(); // persist the message before deleting its files
       await storage.saveMessage(draftKey, undefined);
       await storage.remove(ids);
     });
@@ -147,7 +150,7 @@ export class Uploads {
     }
   }
 
-  /** One after the other; undefined where nothing can be kept. */
+  /** Runs storage operations in order. Resolves to undefined if storage is unavailable. */
   #write<T>(work: (storage: UploadStorage) => Promise<T>): Promise<T | undefined> {
     const written = this.#written.then(async () => {
       this.#storage ??= import("./uploadStorage").then(({ openUploadStorage }) =>
@@ -157,7 +160,7 @@ export class Uploads {
         const storage = await this.#storage;
         return storage && (await work(storage));
       } catch {
-        return undefined; // It goes on its way all the same, only unkept.
+        return undefined; // The upload continues without being persisted.
       }
     });
     this.#written = written;
@@ -174,7 +177,7 @@ export class Uploads {
     }
   }
 
-  /** Not where somebody writes something else here, or where other files are. */
+  /** False if the composer already has files or a different draft. */
   #hasRoom(draftKey: string, content: string | undefined): boolean {
     const draft = this.#context.drafts.get(draftKey).trim();
     return (
@@ -190,7 +193,7 @@ export class Uploads {
     this.#change(draftKey, () => ({
       ...batch,
       uploads: [...(here?.uploads ?? EMPTY), ...uploads],
-      // It does not go by itself where a file was lost, or where somebody has begun to write meanwhile.
+      // Do not send automatically if a file was lost or the user has since added others.
       message: isWhole ? batch.message : undefined,
     }));
     if (!isWhole) {
@@ -233,7 +236,7 @@ export class Uploads {
     );
   }
 
-  /** The message goes when all of its files are there. */
+  /** Sends the message if all its files are uploaded. */
   #deliver(draftKey: string): void {
     const old = Date.now() - MAX_ATTACHMENT_AGE_MS;
     for (const { id, file, arrivedAtMs = old } of this.batches.getState().get(draftKey)?.uploads ??
@@ -263,7 +266,7 @@ export class Uploads {
       this.post(draftKey, undefined);
       if (error instanceof OutboxFullError) {
         this.#context.notify(currentTranslator()("composer.full"));
-        return; // What was written stays there.
+        return; // The draft is kept.
       }
       throw error;
     }
@@ -272,7 +275,7 @@ export class Uploads {
     drafts.discard(draftKey, content);
   }
 
-  /** The server has forgotten it. */
+  /** Uploads a file again after it has expired on the server. */
   #sendAgain(draftKey: string, upload: Upload): void {
     this.#change(
       draftKey,
@@ -362,7 +365,7 @@ function failureOf(error: unknown): Partial<Upload> {
   return { failure: "refused" };
 }
 
-/** How long until it may arrive; undefined when it never will. */
+/** Returns the retry delay, or undefined if the error is permanent. */
 function retryDelayOf(error: unknown): number | undefined {
   if (error instanceof NetworkError) {
     return RETRY_DELAY_MS;

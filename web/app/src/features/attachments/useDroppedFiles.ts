@@ -1,9 +1,9 @@
 import { type RefObject, useEffect, useState } from "react";
 
 /**
- * Tells of files that are dropped on the page, which the browser would open instead. They go to where
- * something is written in the part of the page under them, elsewhere to the room. Answers where that part
- * is while files are held over it.
+ * Handles files dropped on the page, which the browser would otherwise open. They go to the
+ * composer of the pane under the pointer, or else to the room's. Returns that pane's bounds while
+ * files are dragged over it.
  *
  * @param form marked with `data-composer`
  */
@@ -23,7 +23,7 @@ export function useDroppedFiles(
     };
     const onDragLeave = ({ relatedTarget }: DragEvent) => {
       if (!relatedTarget) {
-        setOver(null); // They have left the window.
+        setOver(null); // The drag left the window.
       }
     };
     const onDrop = (event: DragEvent) => {

@@ -30,7 +30,9 @@ interface State {
   readonly failedLink?: FileLink;
 }
 
-/** Gives an element a file's URL. After an error, renews the URL and has the element load again. */
+/**
+ * Provides a file's URL to a media element. After an error, renews the URL and reloads the element.
+ */
 export function useFileSource(fileId: string): FileSource {
   const [link, renew] = useFileLink(fileId);
   const [state, setState] = useState<State>({ fileId, errors: 0 });

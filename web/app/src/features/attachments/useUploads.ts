@@ -5,7 +5,7 @@ import type { Upload } from "./uploadBatch";
 
 const EMPTY: readonly Upload[] = [];
 
-/** The files beside what is written in a place, and whether that waits for them. */
+/** Returns a composer's uploads, and whether a message is waiting for them. */
 export function useUploads(draftKey: string) {
   const all = uploadsOf(useChat());
   const batch = useStore(all.batches, (batches) => batches.get(draftKey));

@@ -6,7 +6,7 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { Setting } from "../../ui/Setting";
 
-/** All that the server has of this person, as a file. */
+/** Exports all of the user's personal data as a file. */
 export function AccountArchiveButton() {
   const t = useT();
   const { api } = useChat().client;

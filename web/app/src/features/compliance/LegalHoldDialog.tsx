@@ -9,7 +9,7 @@ import { ErrorNotice } from "../../ui/Notice";
 
 const MAX_REASON_LENGTH = 500;
 
-/** Places a legal hold on a room, or on what a person writes. */
+/** Places a legal hold on a room or on a user's messages. */
 export function LegalHoldDialog({
   of,
   name,

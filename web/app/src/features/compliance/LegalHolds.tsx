@@ -9,7 +9,7 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { Setting, SettingGroup } from "../../ui/Setting";
 
-/** The legal holds that stand, if any: what is under one can be saved, and each released. */
+/** Lists the active legal holds, if any. Each can be exported or released. */
 export function LegalHolds() {
   const t = useT();
   const { api } = useChat().client;
@@ -17,7 +17,7 @@ export function LegalHolds() {
   const [ending, setEnding] = useState<LegalHold>();
   const saving = useAction();
   const load = useCallback(
-    () => api.admin.holds().then(setHolds, () => undefined), // beside the settings, which say what failed
+    () => api.admin.holds().then(setHolds, () => undefined), // the settings on the same page report failures
     [api],
   );
   useEffect(() => {

@@ -6,10 +6,13 @@ import { Setting } from "../../ui/Setting";
 const FOREVER = 0;
 const YEAR = 365;
 const PRESETS = [FOREVER, 30, 90, 180, YEAR, 3 * YEAR, 5 * YEAR, 10 * YEAR];
-/** As the server's rule is spelled where it is one of the choices. */
+/** The select value for "use the server default". */
 const SERVER_DEFAULT = "server";
 
-/** For how long messages are kept, to choose; asks first where that deletes some. */
+/**
+ * A select for the message retention period. Asks for confirmation if the new period would delete
+ * messages.
+ */
 export function RetentionField({
   label,
   days,
@@ -18,11 +21,11 @@ export function RetentionField({
   onChange,
 }: {
   readonly label: string;
-  /** 0 is for good; undefined: as the server says. */
+  /** 0 means forever. Undefined means the server default. */
   readonly days: number | undefined;
-  /** Where a room may follow the server. */
+  /** The server default, if a room can inherit it. */
   readonly serverDays?: number;
-  /** How far backups go back, where that is known. */
+  /** The backup retention in days, if known. */
   readonly backupDays?: number | undefined;
   readonly onChange: (days: number | undefined) => Promise<unknown>;
 }) {
@@ -82,12 +85,12 @@ export function RetentionField({
   );
 }
 
-/** Whether some of what is kept now would go. */
+/** Whether the new period would delete messages that are currently retained. */
 function isShorter(next: number, now: number): boolean {
   return next !== FOREVER && (now === FOREVER || next < now);
 }
 
-/** In years where that is a whole number of them. */
+/** Formats a number of days, as years if it is a whole number of years. */
 export function formatRetention(days: number, language: Language): string {
   const unit = days % YEAR === 0 ? "year" : "day";
   const format = new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" });

@@ -6,7 +6,7 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 
-/** All messages and files of the room, as pages to read without a server. */
+/** Exports all messages and files of the room as HTML pages for offline reading. */
 export function RoomArchiveButton({ room }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;

@@ -6,7 +6,10 @@ import { useAction } from "../../requests/useAction";
 import { ErrorNotice } from "../../ui/Notice";
 import { formatRetention, RetentionField } from "./RetentionField";
 
-/** For how long the room keeps its messages: to choose for who may, else to know where it is not for good. */
+/**
+ * The room's retention period: editable for users with permission, and otherwise shown unless it is
+ * forever.
+ */
 export function RoomRetention({ room }: { readonly room: Room }) {
   const t = useT();
   const language = useLanguage((state) => state.language);
@@ -15,7 +18,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
   const saving = useAction();
   useEffect(() => {
     const asking = new AbortController();
-    // A server of the version before keeps everything, and knows no such call.
+    // The previous server version has no retention endpoint and keeps all messages.
     api.retention(room.roomId, { signal: asking.signal }).then(setHeld, () => undefined);
     return () => asking.abort();
   }, [api, room.roomId]);

@@ -3,7 +3,10 @@ import { useEffect, useState } from "react";
 
 const DAY_MS = 86_400_000;
 
-/** How far the server's backups go back, in days begun: so long they have what was deleted. */
+/**
+ * Returns the age of the oldest backup in days, rounded up. Deleted data remains in backups for
+ * that long.
+ */
 export function useBackupDays(admin: AdminApi): number | undefined {
   const [days, setDays] = useState<number>();
   useEffect(() => {
@@ -14,7 +17,7 @@ export function useBackupDays(admin: AdminApi): number | undefined {
           setDays(Math.max(1, Math.ceil((Date.parse(timestamp) - Date.parse(oldest)) / DAY_MS)));
         }
       },
-      () => undefined, // it is said without a number
+      () => undefined, // the hint is shown without a number
     );
   }, [admin]);
   return days;

@@ -1,7 +1,7 @@
 import { Archive } from "lucide-react";
 import { useT } from "../../i18n/i18n";
 
-/** Stands where people write in other rooms. */
+/** Replaces the composer in an archived room. */
 export function ArchivedNote() {
   const t = useT();
   return (

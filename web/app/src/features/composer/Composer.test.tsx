@@ -43,7 +43,7 @@ beforeEach(() => {
 });
 
 describe("Composer", () => {
-  it("shouldSendOnEnterAndBeEmptyAfterwards", async () => {
+  it("sends on Enter and clears the input", async () => {
     const { client, box } = setUp();
     await userEvent.type(box, "  hello  {Enter}");
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "hello");
@@ -64,14 +64,14 @@ describe("Composer", () => {
     expect(screen.getByRole("textbox", { name: focused })).toHaveFocus();
   });
 
-  it("shouldBreakTheLineOnShiftEnter", async () => {
+  it("inserts a line break on Shift+Enter", async () => {
     const { client, box } = setUp();
     await userEvent.type(box, "one{Shift>}{Enter}{/Shift}two");
     expect(client.send).not.toHaveBeenCalled();
     expect(box).toHaveValue("one\ntwo");
   });
 
-  it("shouldNotSendOnTheEnterThatCommitsAComposition", () => {
+  it("does not send on the Enter that commits an IME composition", () => {
     const { client, box } = setUp();
     fireEvent.compositionStart(box);
     fireEvent.change(box, { target: { value: "日本" } });
@@ -81,7 +81,7 @@ describe("Composer", () => {
     expect(box).toHaveValue("日本");
   });
 
-  it("shouldNotSendWhenTheCompositionEndsBeforeTheKeyIsTold", () => {
+  it("does not send when compositionend precedes the keydown", () => {
     const { client, box } = setUp();
     fireEvent.compositionStart(box);
     fireEvent.change(box, { target: { value: "日本" } });
@@ -100,14 +100,14 @@ describe("Composer", () => {
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "日本");
   });
 
-  it("shouldSendNothingThatIsBlank", async () => {
+  it("does not send blank text", async () => {
     const { client, box } = setUp();
     await userEvent.type(box, "   {Enter}");
     expect(client.send).not.toHaveBeenCalled();
     expect(screen.getByRole("button", { name: "Send" })).toBeDisabled();
   });
 
-  it("shouldKeepADraftPerRoom", async () => {
+  it("keeps one draft per room", async () => {
     const first = setUp("r1");
     await userEvent.type(first.box, "not yet");
     first.view.unmount();
@@ -121,7 +121,7 @@ describe("Composer", () => {
     expect(setUp("r1").box).toHaveValue("");
   });
 
-  it("shouldCountCodePointsAndRefuseWhatIsTooLong", () => {
+  it("counts code points and rejects text that is too long", () => {
     const { client, store, box } = setUp();
     act(() => store.setState({ maxContent: 5 }));
     fireEvent.change(box, { target: { value: "👍👍👍👍👍" } });
@@ -133,7 +133,7 @@ describe("Composer", () => {
     expect(codePoints("a👍\n")).toBe(3);
   });
 
-  it("shouldKeepWhatIsWrittenWhenTheOutboxIsFull", async () => {
+  it("keeps the text when the outbox is full", async () => {
     const { client, box } = setUp();
     client.send.mockImplementation(() => {
       throw new OutboxFullError("full");
@@ -143,7 +143,7 @@ describe("Composer", () => {
     expect(screen.getByRole("alert")).toBeInTheDocument();
   });
 
-  it("shouldRepairPastedText", async () => {
+  it("sanitizes pasted text", async () => {
     const { client, box } = setUp();
     await userEvent.click(box);
     await userEvent.paste("a\vb\fc\x85d\u2028e\u2029f\0g\ud83d");
@@ -153,7 +153,7 @@ describe("Composer", () => {
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "dropped \ufffd");
   });
 
-  it("shouldRepairAStoredDraftAndRemoveItOnceSent", async () => {
+  it("sanitizes a stored draft and removes it after sending", async () => {
     new Drafts(SELF).put("r1", "old\0\vdraft");
     const { client, box } = setUp();
     expect(box).toHaveValue("old\ndraft");
@@ -162,7 +162,7 @@ describe("Composer", () => {
     expect(new Drafts(SELF).keys()).toEqual([]);
   });
 
-  it("shouldExplainAnEmptyCodeBlockAndKeepTheText", () => {
+  it("explains an empty code block and keeps the text", () => {
     const { client, box } = setUp();
     fireEvent.change(box, { target: { value: "```\n```" } });
     fireEvent.submit(box);
@@ -171,7 +171,7 @@ describe("Composer", () => {
     expect(client.send).not.toHaveBeenCalled();
   });
 
-  it("shouldTellThatSomebodyTypes", async () => {
+  it("sends typing indicators", async () => {
     const { client, box } = setUp();
     await userEvent.type(box, "ab");
     expect(client.typing).toHaveBeenLastCalledWith("r1", true);
@@ -181,7 +181,7 @@ describe("Composer", () => {
     expect(client.typing).toHaveBeenLastCalledWith("r1", false);
   });
 
-  it("shouldBreakTheLineOnEnterWhereThatIsWanted", async () => {
+  it("inserts a line break on Enter if the user prefers that", async () => {
     setPreferences({ enterSends: false });
     const { client, box } = setUp();
     await userEvent.type(box, "one{Enter}two");
@@ -192,7 +192,7 @@ describe("Composer", () => {
     setPreferences({ enterSends: true });
   });
 
-  it("shouldNameAMemberByPartOfTheirName", async () => {
+  it("completes a mention from part of a name", async () => {
     const { client, store, box } = setUp();
     const member = { role: "member", readSeq: 0 } as const;
     const users = [
@@ -216,7 +216,7 @@ describe("Composer", () => {
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "はい@haru @be");
   });
 
-  it("shouldPutAnEmojiInThePlaceOfItsName", async () => {
+  it("replaces a shortcode with its emoji", async () => {
     const { box } = setUp();
     await userEvent.type(box, "ありがとう:tada:");
     await waitFor(() => expect(box).toHaveValue("ありがとう🎉"));
@@ -226,7 +226,7 @@ describe("Composer", () => {
     expect(box).toHaveValue("ありがとう🎉 🌸");
   });
 
-  it("shouldKeepPastedCellsAsATableWithAWayBack", async () => {
+  it("attaches pasted cells as a table that can be moved back into the input", async () => {
     const { client, box } = setUp();
     const clipboardData = {
       files: [],
@@ -245,7 +245,7 @@ describe("Composer", () => {
     expect(screen.queryByText("Table, 2 × 2")).toBeNull();
   });
 
-  it("shouldSendFilesWithWhatIsWrittenOnceTheyAreThere", async () => {
+  it("sends the message once its files are uploaded", async () => {
     const { client, files, box } = setUp();
     let arrive: (file: Attachment) => void = () => undefined;
     files.send.mockReturnValueOnce(
@@ -268,7 +268,7 @@ describe("Composer", () => {
     expect(screen.queryByText("花見.txt")).toBeNull();
   });
 
-  it("shouldNotSendByItselfWhatIsStillBeingWritten", async () => {
+  it("does not send automatically after the user resumes typing", async () => {
     const { client, files, box } = setUp();
     let arrive: (file: Attachment) => void = () => undefined;
     files.send.mockReturnValueOnce(
@@ -284,7 +284,7 @@ describe("Composer", () => {
     expect(box).toHaveValue("look here");
   });
 
-  it("shouldTakeWhatIsDroppedAnywhereAndNoMoreThanAMessageHas", async () => {
+  it("accepts files dropped anywhere, up to the per-message limit", async () => {
     const { client, files, box } = setUp();
     const many = Array.from({ length: 11 }, (_, index) => new File(["x"], `${index}.txt`));
     const dropped = { dataTransfer: { types: ["Files"], files: many } };
@@ -305,7 +305,7 @@ describe("Composer", () => {
     expect(options?.files).toHaveLength(9);
   });
 
-  it("shouldSayWhatIsTooLarge", async () => {
+  it("reports a file that is too large", async () => {
     const { files, box } = setUp();
     files.send.mockRejectedValueOnce(new ProblemError(413, "too_large", "too large", undefined));
     const dropped = { files: [new File(["x"], "film.mp4")], getData: () => "" };

@@ -39,7 +39,7 @@ export function Composer({
   rootSeq,
 }: {
   readonly room: Room;
-  /** The message that begins the thread in which this is written. */
+  /** The root message, if this is the composer of a thread. */
   readonly rootSeq?: number;
 }) {
   const t = useT();
@@ -81,8 +81,8 @@ export function Composer({
     useCallback((added) => dropped.current(added), []),
   );
   useEffect(() => {
-    // Where there is a keyboard on the desk, writing can begin at once; on a phone one would pop up.
-    // A thread that loads late must not take the rest of a sentence from the room's input.
+    // Autofocus only with a physical keyboard, because a phone would open its on-screen keyboard. A
+    // thread that loads late must not take the rest of a sentence from the room's input.
     const isTyping = lastTyped === document.activeElement && lastTyped?.value;
     if (hasKeyboard() && !isTyping) {
       area.current?.focus();
@@ -103,7 +103,7 @@ export function Composer({
     uploads.every(({ failure }) => failure === undefined) &&
     length <= maxContent;
 
-  /** Sends it, or has a program do what it says. */
+  /** Sends the message or runs the slash command. */
   const submit = async () => {
     if (!shareable || commands.isRunning) {
       return;
@@ -115,7 +115,7 @@ export function Composer({
     } else if (outcome === "done") {
       sent();
     } else {
-      setFailure(outcome.failure); // What was written stays here.
+      setFailure(outcome.failure); // The draft is kept.
     }
   };
 
@@ -135,7 +135,7 @@ export function Composer({
     } catch (error) {
       if (error instanceof OutboxFullError) {
         setFailure(t("composer.full"));
-        return; // What was written stays here.
+        return; // The draft is kept.
       }
       throw error;
     }
@@ -148,11 +148,11 @@ export function Composer({
   const isEmpty = content === "" && uploads.length === 0;
   useEffect(() => {
     if (isEmpty && !isWaiting) {
-      setInRoom(false); // It went by itself.
+      setInRoom(false); // The message was sent automatically after its uploads.
     }
   }, [isEmpty, isWaiting]);
 
-  /** In a thread nobody is told: it would look as if it were for the room. */
+  /** Threads send no typing indicator, because it would appear in the room. */
   const type = (isTyping: boolean) => {
     if (rootSeq === undefined) {
       chat.client.typing(roomId, isTyping);
@@ -161,7 +161,7 @@ export function Composer({
 
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (event.key === "Tab" && event.shiftKey && focusLastMessage(event.currentTarget)) {
-      event.preventDefault(); // What lies between is reached from there, forwards.
+      event.preventDefault(); // The controls in between are reached by tabbing forward from the messages.
     } else if (quoted && event.key === "Escape") {
       event.preventDefault();
       endQuote();
@@ -219,7 +219,7 @@ export function Composer({
               hidden
               onChange={({ target }) => {
                 attach([...(target.files ?? [])]);
-                target.value = ""; // so that the same can be chosen again
+                target.value = ""; // allows selecting the same file again
               }}
             />
             <IconButton

@@ -8,7 +8,7 @@ import { Popover } from "../../ui/Popover";
 
 const EmojiPicker = lazyComponent(() => import("../emoji/EmojiPicker"));
 
-/** The emoji and short answers behind the face in the composer. */
+/** The composer's emoji button, which opens the picker for emoji and quick replies. */
 export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) => void }) {
   const t = useT();
   return (
@@ -27,7 +27,7 @@ export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) 
           <EmojiPicker
             onChoose={(text) => {
               close();
-              onChoose(text); // The field takes the focus.
+              onChoose(text); // This moves focus to the input.
             }}
           />
         </Suspense>

@@ -6,7 +6,7 @@ import { IconButton } from "../../ui/Button";
 import { FileName, plainName } from "../../ui/FileName";
 import type { Upload } from "../attachments/uploadBatch";
 
-/** The files that go out with what is written, each with how far it is. */
+/** The files attached in the composer, with their upload progress. */
 export default function ComposerFiles({
   uploads,
   onRemove,
@@ -68,7 +68,7 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
   );
 }
 
-/** A picture as it is, before it has gone anywhere. */
+/** A local preview of an image, shown before it is uploaded. */
 function ImagePreview({ file }: { readonly file: Upload["file"] }) {
   const [url, setUrl] = useState<string | null>(null);
   useEffect(() => {

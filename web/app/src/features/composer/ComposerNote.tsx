@@ -3,10 +3,10 @@ import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { useEnterSends } from "./enterKey";
 
-/** From here on it is told how many characters are left. */
+/** The number of remaining characters at which the counter appears. */
 const WARN_BELOW_REMAINING = 200;
 
-/** The line below the field: what went wrong, how much room is left, or else what Enter does. */
+/** The line below the input: an error, the remaining characters, or else what Enter does. */
 export function ComposerNote({
   id,
   error,
@@ -14,11 +14,11 @@ export function ComposerNote({
   remaining,
 }: {
   readonly id: string;
-  /** Why something was not taken. */
+  /** The error message, if the input was rejected. */
   readonly error: string | null;
-  /** What it waits for, or will do instead of going as a message. */
+  /** A status text: what the message is waiting for, or which command it will run. */
   readonly progress?: string | undefined;
-  /** How many characters there is room for. */
+  /** The number of remaining characters. */
   readonly remaining: number;
 }) {
   const t = useT();

@@ -5,7 +5,7 @@ import { IconButton } from "../../ui/Button";
 import { userColor } from "../../ui/userColor";
 import { Excerpt } from "../messages/Excerpt";
 
-/** What is being answered, above the answer. */
+/** The quoted message, shown above the input. */
 export default function ComposerQuote({
   message,
   onRemove,

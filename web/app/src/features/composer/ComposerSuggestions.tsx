@@ -7,7 +7,7 @@ import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { BotBadge } from "../users/UserBadges";
 import { optionId, type Suggestion, type Suggestions } from "./useSuggestions";
 
-/** What is suggested, above the field. The focus stays in the field, which has the keys. */
+/** The autocomplete list above the input. Focus stays in the input, which handles the keys. */
 export default function ComposerSuggestions({
   id,
   suggestions: { items, active, choose },
@@ -15,7 +15,7 @@ export default function ComposerSuggestions({
 }: {
   readonly id: string;
   readonly suggestions: Suggestions;
-  /** How many people hear of `@all`. */
+  /** The number of users that `@all` notifies. */
   readonly othersCount: number;
 }) {
   const t = useT();
@@ -149,7 +149,7 @@ function Option({
   );
 }
 
-/** A command among what is suggested. */
+/** A slash command suggestion. */
 function CommandOption({
   command: { name, hint, description },
 }: {

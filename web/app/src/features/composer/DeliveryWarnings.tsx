@@ -12,7 +12,7 @@ import { Button, IconButton } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { type MentionWarning, mentionWarningsOf } from "./mentionWarnings";
 
-/** Warns the sender, above the composer, about users whom their messages do not reach. */
+/** Warns the sender, above the composer, about users their messages do not reach. */
 export default function DeliveryWarnings({
   room,
   rootSeq,

@@ -3,7 +3,10 @@ import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import type { PastedBlock } from "./paste";
 
-/** What was pasted and goes out below the text, each with a way back into the field. */
+/**
+ * Pasted tables and long texts that are sent below the message. Each can be moved back into the
+ * input.
+ */
 export default function PastedBlocks({
   blocks,
   onMoveToInput,

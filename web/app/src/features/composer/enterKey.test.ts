@@ -13,29 +13,29 @@ const press = {
 const NEVER = Number.NEGATIVE_INFINITY;
 
 describe("Enter in the composer", () => {
-  it("shouldSendWhenAlone", () => {
+  it("sends without modifiers", () => {
     expect(shouldSend(press, NEVER, true)).toBe(true);
   });
 
-  it("shouldBreakTheLineWithShift", () => {
+  it("inserts a line break with Shift", () => {
     expect(shouldSend({ ...press, shiftKey: true }, NEVER, true)).toBe(false);
   });
 
-  it("shouldNotSendWhileComposing", () => {
+  it("does not send during IME composition", () => {
     expect(shouldSend({ ...press, isComposing: true, keyCode: 229 }, NEVER, true)).toBe(false);
     expect(shouldSend({ ...press, isComposing: true }, NEVER, true)).toBe(false);
   });
 
-  it("shouldNotSendThePressThatSafariTellsAfterTheComposition", () => {
+  it("does not send on the keydown that Safari fires after compositionend", () => {
     expect(shouldSend({ ...press, keyCode: 229 }, 999, true)).toBe(false);
     expect(shouldSend(press, 995, true)).toBe(false);
   });
 
-  it("shouldSendTheNextPress", () => {
+  it("sends on the next key press", () => {
     expect(shouldSend({ ...press, timeStamp: 1200 }, 1000, true)).toBe(true);
   });
 
-  it("shouldBreakTheLineWhereThatIsWanted", () => {
+  it("inserts a line break if the user prefers that", () => {
     expect(shouldSend(press, NEVER, false)).toBe(false);
   });
 
@@ -47,7 +47,7 @@ describe("Enter in the composer", () => {
     );
   });
 
-  it("shouldIgnoreOtherKeys", () => {
+  it("ignores other keys", () => {
     expect(shouldSend({ ...press, key: "a", keyCode: 65 }, NEVER, true)).toBe(false);
   });
 });

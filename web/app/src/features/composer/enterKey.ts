@@ -2,7 +2,7 @@ import { useMediaQuery } from "../../browser/page";
 import { usePreferences } from "../../browser/preferences";
 import { isComposing } from "../../ui/composing";
 
-/** What is known of a key press in the composer. */
+/** The relevant fields of a keydown event in the composer. */
 export interface KeyPress {
   readonly key: string;
   readonly shiftKey: boolean;
@@ -14,22 +14,26 @@ export interface KeyPress {
   readonly timeStamp: number;
 }
 
-/** Longer than the two events of one press are apart, shorter than two presses. */
+/**
+ * Longer than the gap between two events of one key press, and shorter than the gap between two
+ * presses.
+ */
 const SAME_PRESS_MS = 30;
 
 /**
- * Whether a key press is one of this person's: not one that commits or leads through what an input
- * method is composing. Chrome and Firefox tell that press while `isComposing`. Safari ends the
- * composition first and tells the press after it, no longer composing but with key code 229; where
- * even that is missing, the press comes in the same moment as the end of the composition.
+ * Whether a key press is meant for the app rather than the IME. Chrome and Firefox fire an IME
+ * keydown with `isComposing` set. Safari ends the composition first and then fires the keydown with
+ * key code 229. If even that is missing, the keydown has almost the same timestamp as the end of
+ * the composition.
  */
 export function isNonImePress(press: KeyPress, compositionEndedAt: number): boolean {
   return !isComposing(press) && press.timeStamp - compositionEndedAt > SAME_PRESS_MS;
 }
 
 /**
- * Whether a press sends the message: Enter with Ctrl or ⌘ always, and Enter alone where that is wanted.
- * Otherwise it breaks the line, as it does on keyboards of phones, which have no Shift+Enter.
+ * Whether a key press sends the message: Ctrl+Enter and ⌘+Enter always do, and plain Enter does if
+ * the user prefers it. Otherwise Enter inserts a line break, as on phone keyboards, which have no
+ * Shift+Enter.
  */
 export function shouldSend(
   press: KeyPress,

@@ -1,6 +1,6 @@
 /**
- * Writes into a field in place of a part of it, as if it had been typed: it can be taken back with Ctrl Z,
- * and the field tells the change. Only the old command does that.
+ * Replaces a range of a text area as if the user had typed: Ctrl+Z undoes it and an input event
+ * fires. Only the deprecated `execCommand` does both.
  */
 export function insertText(
   area: HTMLTextAreaElement,

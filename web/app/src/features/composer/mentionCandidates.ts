@@ -2,14 +2,14 @@ import type { User } from "@kodama/client";
 import { fold, matchRank } from "../../text/fold";
 import { toRomaji } from "../../text/romaji";
 
-/** Somebody who can be named, or everybody in the room. */
+/** A mention target: a user, or all members of the room. */
 export type MentionCandidate = User | "all";
 
 const MAX_CANDIDATES = 8;
 
 /**
- * Who may be meant by what stands behind an `@`: any part of a name or user name, in any width, kana or
- * rōmaji; those come first whose names begin with it.
+ * Returns the suggestions for the text after `@`. Matches any part of a display name or username,
+ * in any width, kana or romaji. Prefix matches come first.
  */
 export function findMentionCandidates(
   query: string,
@@ -31,7 +31,7 @@ export function findMentionCandidates(
 function rankOf(user: User, query: string): number | undefined {
   const { displayName, username, reading = "" } = user;
   const direct = [displayName, username, reading].map((name) => matchRank(name, query));
-  // What an input method has half of is a letter behind kana: たn.
+  // Drops the incomplete syllable that an IME leaves after kana, as in たn.
   const sound = toRomaji(fold(query).replace(/(?<=[ぁ-ゖー])[a-z]+$/, ""));
   const received = /^[a-z ]+$/.test(sound)
     ? [displayName, reading].map((name) => matchRank(toRomaji(fold(name)), sound))

@@ -1,17 +1,18 @@
 import type { KodamaApi, Message, User } from "@kodama/client";
 import { tokenize } from "../../markdown/tokenize";
 
-/** The most mentions of one message that are looked up. */
+/** The maximum number of mentions looked up per message. */
 const MAX_LOOKUPS = 20;
-/** The largest page of the user search. */
+/** The maximum page size of the user search. */
 const PAGE_SIZE = 100;
 
 /** `@` and the characters that a username can have, unless it is part of an email address. */
 const MENTION = /(?<![a-z0-9])@([\p{L}\p{N}\p{M}._-]{1,64})/gu;
 
 /**
- * Returns the users whom a message mentions but did not notify, because they are deactivated or not in
- * the room. Names are resolved with the user search, so only users that the sender may see are found.
+ * Returns the users that a message mentions but did not notify, because they are deactivated or not
+ * in the room. Names are resolved with the user search, so only users that the sender may see are
+ * found.
  */
 export async function missedMentions(
   message: Message,
@@ -61,7 +62,7 @@ function normalize(text: string): string {
   return text.normalize("NFKC").toLowerCase();
 }
 
-/** Returns a message's text without its code and addresses. */
+/** Returns a message's text without its code and URLs. */
 function proseOf(content: string): string {
   const spans = tokenize(content);
   return [0, ...spans.map(({ to }) => to)]

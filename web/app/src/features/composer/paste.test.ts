@@ -3,8 +3,8 @@ import { joinContent, pastedBlockOf, trimContent } from "./paste";
 
 const HTML = "<html><table><tr><td>";
 
-describe("what is pasted", () => {
-  it("shouldBecomeATableWhereItIsCells", () => {
+describe("pasted content", () => {
+  it("becomes a table if it is spreadsheet cells", () => {
     const block = pastedBlockOf(
       '部材\t数量\t\r\n杉 | 柱\t48\tx\r\n"二行\nです"\t1,200\t\r\n',
       HTML,
@@ -25,25 +25,25 @@ describe("what is pasted", () => {
     ["if x:\n\treturn 1\n\n\t\tpass", ""],
     ["hello", "<p>hello</p>"],
     ["", ""],
-  ])("shouldStayInTheField: %j", (text, html) => {
+  ])("stays in the input: %j", (text, html) => {
     expect(pastedBlockOf(text, html)).toBeNull();
   });
 
-  it("shouldStandApartWhereItIsLong", () => {
+  it("is attached separately if it is long", () => {
     const log = "line\n".repeat(100);
     expect(pastedBlockOf(log, "")).toEqual({ text: log, rows: null });
     expect(joinContent({ text: "", blocks: [{ text: log, rows: null }] })).toBe(log);
   });
 });
 
-describe("what is sent", () => {
+describe("the sent text", () => {
   it.each([
     ["  hello  ", "hello"],
     ["\n \n  if x:\n    y\n\n", "  if x:\n    y"],
     ["\t2\n1\t", "\t2\n1"],
     ["\ta", "\ta"],
     ["　字下げ", "字下げ"],
-  ])("shouldHaveNoBlanksAround %j", (written, expected) => {
+  ])("is trimmed: %j", (written, expected) => {
     expect(trimContent(written)).toBe(expected);
   });
 });

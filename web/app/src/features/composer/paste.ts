@@ -1,14 +1,14 @@
 import { isLong } from "../../markdown/excerpt";
 
-/** Something that was pasted and stands beside what is written: cells of a spreadsheet, or a long text. */
+/** Pasted content that is kept outside the input: spreadsheet cells or a long text. */
 export interface PastedBlock {
-  /** As it was on the clipboard. */
+  /** The original clipboard text. */
   readonly text: string;
-  /** Null for a text. */
+  /** Null for plain text. */
   readonly rows: readonly (readonly string[])[] | null;
 }
 
-/** What is better kept apart from the field, of what is pasted; null for the rest. */
+/** Returns a tile for a pasted table or long text, or null if the content belongs in the input. */
 export function pastedBlockOf(text: string, html: string): PastedBlock | null {
   const rows = cellsOf(text);
   const [first = []] = rows;
@@ -20,7 +20,9 @@ export function pastedBlockOf(text: string, html: string): PastedBlock | null {
   return isTable ? { text, rows } : isLong(text) ? { text, rows: null } : null;
 }
 
-/** What is sent: the text, and below it what was pasted, cells as a table of Markdown. */
+/**
+ * Returns the text to send: the typed text followed by the tiles, with cells as a Markdown table.
+ */
 export function joinContent({
   text,
   blocks,
@@ -34,15 +36,18 @@ export function joinContent({
 }
 
 /**
- * Without the blanks around it. Before several lines or cells they stay, because they put the first one in
- * its place.
+ * Trims surrounding whitespace. Keeps the leading indentation of text with several lines or cells,
+ * because it aligns the first one.
  */
 export function trimContent(content: string): string {
   const text = content.trimEnd().replace(/^(?:[^\S\n]*\n)+/, "");
   return /[\n\t]\s*\S/.test(text) ? text : text.trim();
 }
 
-/** Spreadsheets part cells with tabs, and quote those that hold line breaks, tabs or quotes. */
+/**
+ * Parses clipboard cells. Spreadsheets separate them with tabs, and quote those that contain line
+ * breaks, tabs or quotes.
+ */
 function cellsOf(text: string): readonly (readonly string[])[] {
   const rows: string[][] = [];
   let row: string[] = [];

@@ -33,7 +33,7 @@ function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DE
 
 beforeEach(() => useLanguage.getState().choose("en"));
 
-test("a command is offered, runs, and its answer stands in the room for who ran it", async () => {
+test("suggests and runs a command and shows its ephemeral response", async () => {
   const { run, send, store, box } = setUp();
   run.mockResolvedValueOnce({ text: "Under way" });
   await userEvent.type(box, "/d");
@@ -52,7 +52,7 @@ test("a command is offered, runs, and its answer stands in the room for who ran 
   ]);
 });
 
-test("what a program does not answer can be written on", async () => {
+test("keeps the draft when the bot fails to respond", async () => {
   const { run, store, box } = setUp();
   run.mockRejectedValueOnce(new ProblemError(502, "bot_failed", "timed out", undefined));
   await userEvent.type(box, "/deploy staging{Enter}");
@@ -69,7 +69,7 @@ test.each(["/etc/hosts is wrong", "/shrug"])("%s is a message", async (text) => 
   expect(box).toHaveValue("");
 });
 
-test("a server that knows no commands is sent messages", async () => {
+test("sends a plain message if the server does not support commands", async () => {
   const { send, box } = setUp(() => Promise.reject(new Error("404")));
   await userEvent.type(box, "/deploy{Enter}");
   await waitFor(() => expect(send).toHaveBeenCalledExactlyOnceWith("r1", "/deploy"));

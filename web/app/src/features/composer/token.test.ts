@@ -18,7 +18,7 @@ test.each([
   ["件名:予定", null, ""],
   ["https://a", null, ""],
   ["::ab", null, ""],
-])("%j is about %s %j", (text, kind, requested) => {
+])("%j yields the token %s %j", (text, kind, requested) => {
   const token = tokenAt(text, text.length);
   expect(token?.kind ?? null).toBe(kind);
   expect(token?.query ?? "").toBe(requested);
@@ -27,7 +27,7 @@ test.each([
   }
 });
 
-test("an emoji may be named to its end", () => {
+test("recognizes a completed shortcode", () => {
   expect(shortcodeAt("ありがとう:祈り:", 9)).toEqual({ from: 5, name: "祈り" });
   expect(shortcodeAt("a :tada:", 8)).toEqual({ from: 2, name: "tada" });
   expect(shortcodeAt("12:30:", 6)).toBeNull();

@@ -1,26 +1,29 @@
 import { plainTextTest } from "../../markdown/parse";
 import { mayStartShortcode, shortcodesIn } from "../../markdown/shortcodes";
 
-/** What somebody is about to name, where they write: a person behind `@`, an emoji behind `:`, a command behind `/`. */
+/**
+ * The autocomplete token at the caret: a user after `@`, an emoji after `:`, or a command after
+ * `/`.
+ */
 export interface Token {
   readonly kind: "person" | "emoji" | "command";
   readonly from: number;
   readonly to: number;
-  /** What stands behind the sign. */
+  /** The text after the trigger character. */
   readonly query: string;
 }
 
 const MAX_LENGTH = 40;
-/** Japanese may stand right before the sign, an address of mail may not. */
+/** Japanese text may directly precede the `@`, but the local part of an email address may not. */
 const MENTION = /(?<![A-Za-z0-9._+-])[@＠]([^\s@＠]*)$/;
-/** Not 件名:予定 or the port :8080, and at least two Latin letters because of :D and :p. */
+/** Excludes 件名:予定 and the port :8080, and requires two Latin letters because of :D and :p. */
 const EMOJI =
   /(?<!\p{L})[:：](?!(?!100$)\d+$)((?:[a-z0-9_+-]{2}|(?![a-z])\p{L})[\p{L}\p{M}\p{N}_+ー-]*)$/iu;
 
-/** Only what a message begins with. */
+/** Matches only at the start of a message. */
 const COMMAND = /^[/／]([^\s/／]*)$/;
 
-/** Returns what the user is typing at the caret, unless it is in code or in an address. */
+/** Returns the token at the caret, unless it is in code or in a URL. */
 export function tokenAt(text: string, caret: number): Token | null {
   const before = text.slice(Math.max(0, caret - MAX_LENGTH), caret);
   for (const [kind, pattern] of [

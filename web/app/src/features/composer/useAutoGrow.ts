@@ -1,9 +1,9 @@
 import { type RefObject, useLayoutEffect } from "react";
 
-/** Whether the browser does it by itself, which spares it to lay out the page twice more for each key. */
+/** Whether the browser resizes text areas natively, which saves two layouts per keystroke. */
 const HAS_FIELD_SIZING = globalThis.CSS?.supports?.("field-sizing", "content") === true;
 
-/** Keeps a text area as high as what is written in it; its style bounds that. */
+/** Resizes a text area to fit its content, within the limits of its CSS. */
 export function useAutoGrow(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text is what makes it grow
   useLayoutEffect(() => {

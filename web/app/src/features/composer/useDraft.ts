@@ -7,10 +7,10 @@ import { contentOf, type Draft } from "./content";
 
 const EMPTY: Draft = { text: "", blocks: [] };
 
-/** Until the page is reloaded, what was pasted stays apart from the text. By room. */
+/** Keeps pasted tiles separate from the text until the page is reloaded. By room. */
 const draftCache = new WeakMap<Drafts, Map<string, Draft>>();
 
-/** The draft of a room, and what changes it here and for other tabs. */
+/** Returns a room's draft, with functions that update it in this tab and in others. */
 export function useDraft(roomId: string) {
   const drafts = draftsOf(useChat());
   const [draft, setDraft] = useState(() => loadDraft(drafts, roomId));
@@ -24,7 +24,7 @@ export function useDraft(roomId: string) {
     },
     [drafts, roomId],
   );
-  /** It was sent: there is nothing left of it, in any tab. */
+  /** Clears the draft in all tabs after sending. */
   const sent = () => {
     drafts.sent(roomId, contentOf(draft));
     setDraft(EMPTY);

@@ -29,11 +29,11 @@ export interface Suggestions {
   readonly items: readonly Suggestion[];
   readonly active: number;
   readonly choose: (index: number) => void;
-  /** Says whether the press was for the list. */
+  /** Returns whether the list handled the key press. */
   readonly press: (event: KeyboardEvent) => boolean;
 }
 
-/** Where the mark is, for `aria-activedescendant`. */
+/** Returns the element ID of an option, for `aria-activedescendant`. */
 export function optionId(listId: string, index: number): string {
   return `${listId}-${index}`;
 }
@@ -42,8 +42,8 @@ const MAX_SUGGESTIONS = 8;
 const NO_USERS: readonly User[] = [];
 
 /**
- * What somebody may be about to name where the cursor stands: people behind `@`, emoji behind `:`, and behind a
- * `/` at the beginning what programs can do here.
+ * Autocomplete at the caret: users after `@`, emoji after `:`, and slash commands after a leading
+ * `/`.
  */
 export function useSuggestions(
   room: Room,
@@ -52,13 +52,16 @@ export function useSuggestions(
   caret: number,
   commands: SlashCommands | undefined,
 ): Suggestions {
-  useParser(); // `tokenAt` needs the parser for text with code or addresses.
+  useParser(); // Finding the token needs the parser for text with code or URLs.
   const token = tokenAt(text, caret);
   const key = token && `${token.from}${token.kind}${token.query}`;
   const users = useMentionCandidates(room, token?.kind === "person" ? token.query : null);
   const emoji = useEmoji(token?.kind === "emoji" ? token.query : null);
   useShortcodeReplacement(area, text);
-  /** The one that is marked, and for what; the mark begins at the first one again with each letter. */
+  /**
+   * The highlighted option and its token. The highlight resets to the first option on each
+   * keystroke.
+   */
   const [marked, setMarked] = useState({ key, index: 0 });
   const [closed, setClosed] = useState<number | null>(null);
 
@@ -110,7 +113,7 @@ function textOf(item: Suggestion): string {
   }
 }
 
-/** A name that stands there whole needs no suggestion, and Enter sends. */
+/** A fully typed name needs no suggestion, so that Enter sends the message. */
 function isComplete(items: readonly Suggestion[], { query }: Token): boolean {
   const [first] = items;
   return (
@@ -121,7 +124,7 @@ function isComplete(items: readonly Suggestion[], { query }: Token): boolean {
   );
 }
 
-/** People of the room first, then others; nobody where nobody is asked for. */
+/** Suggests room members first, then other users. Returns nothing if the query is null. */
 function useMentionCandidates(room: Room, query: string | null): readonly Suggestion[] {
   const t = useT();
   const chat = useChat();

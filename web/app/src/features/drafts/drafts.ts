@@ -2,19 +2,18 @@ import { clearStorage, readStorage, storageKeys, writeStorage } from "../../brow
 import { sanitizeText } from "./sanitize";
 
 /**
- * What is written in a room and not sent yet; kept over reloads, per person, on this device.
- *
- * Each tab has drafts of its own, and the newest of all tabs is what a further tab offers. What one tab
- * sends is gone in the others too, unless something else is being written there. Tabs hear of each other
- * by the events of `localStorage`, which come in order.
+ * Unsent message drafts, stored per user on this device and kept across reloads. Each tab has
+ * separate drafts, and a tab without one shows the most recent draft of any tab. Sending a draft
+ * clears it in the other tabs too, unless they hold different text. Tabs communicate through
+ * `localStorage` events, which arrive in order.
  */
 export class Drafts {
   readonly #userId: string;
   readonly #watchers = new Map<string, (text: string) => void>();
   readonly #listeners = new Set<() => void>();
-  /** By room: what was written in this tab. */
+  /** Drafts written in this tab, by room. */
   readonly #own = new Map<string, string>();
-  /** By room: what was written elsewhere and is shown here. */
+  /** Drafts written in another tab and shown in this one, by room. */
   readonly #offered = new Map<string, string>();
 
   constructor(userId: string) {
@@ -57,7 +56,7 @@ export class Drafts {
     this.#watchers.get(draftKey)?.(text);
   }
 
-  /** Somebody has written this here. */
+  /** Saves text that the user typed in this tab. */
   put(roomId: string, text: string): void {
     const before = this.#ownIn(roomId) || this.#offered.get(roomId);
     this.#persist(roomId, text);
@@ -72,7 +71,7 @@ export class Drafts {
     this.#broadcast(roomId, "");
   }
 
-  /** It was sent from here: there is nothing left to send, in any tab. */
+  /** Clears a draft in all tabs after it was sent from this one. */
   sent(roomId: string, text: string): void {
     this.#persist(roomId, "");
     if (sanitizeText(readStorage(this.#key(roomId)) ?? "").trim() === sanitizeText(text).trim()) {
@@ -81,13 +80,16 @@ export class Drafts {
     this.#broadcast(roomId, text.trim());
   }
 
-  /** The same for what went by itself: where it is still shown, it is so no more. */
+  /** Clears a draft that was sent automatically, and empties the composer that shows it. */
   discard(roomId: string, text: string): void {
     this.sent(roomId, text);
     this.#watchers.get(roomId)?.("");
   }
 
-  /** Tells what is to be shown in a room instead, because of another tab; returns what ends that. */
+  /**
+   * Calls back when another tab changes the text to show for a room. Returns a function that
+   * unsubscribes.
+   */
   watch(roomId: string, changed: (text: string) => void): () => void {
     this.#watchers.set(roomId, changed);
     return () => {
@@ -97,7 +99,7 @@ export class Drafts {
     };
   }
 
-  /** Begins to hear other tabs; returns what ends that. */
+  /** Starts listening to other tabs. Returns a function that stops listening. */
   listen(): () => void {
     const received = ({ key, newValue }: StorageEvent) => {
       const written = this.#roomOf(key, this.#key(""));
@@ -116,25 +118,25 @@ export class Drafts {
     return () => removeEventListener("storage", received);
   }
 
-  /** Forgets all of this person's, in all tabs, for signing out. */
+  /** Deletes the user's drafts in all tabs, on sign-out. */
   clear(): void {
     this.#removeOwn();
     clearStorage(this.#key(""));
     this.#broadcast("", "");
   }
 
-  /** Another tab has sent this, or given up what it showed (then it is empty). */
+  /** Handles another tab sending this text, or discarding its draft if the text is empty. */
   #clearedElsewhere(roomId: string, sent: string): void {
     const own = this.#ownIn(roomId);
     if (own === "") {
       return;
     }
-    // What was sent may have been this draft, with more written after it.
+    // The sent text may be this draft with more text appended.
     if (sent.startsWith(own.trim())) {
       this.#persist(roomId, "");
       this.#watchers.get(roomId)?.("");
     } else if (readStorage(this.#key(roomId)) === null) {
-      // The place that all tabs share is free again, for who opens the room later.
+      // The shared slot is free again, so store this draft for tabs that open the room later.
       writeStorage(this.#key(roomId), own);
     }
   }
@@ -159,7 +161,7 @@ export class Drafts {
     return `kodama.draft.${this.#userId}.${roomId}`;
   }
 
-  /** Under this key other tabs are told something; it is gone at once. */
+  /** The key used to signal other tabs. It is removed right after it is written. */
   #note(roomId: string): string {
     return `kodama.sent.${this.#userId}.${roomId}`;
   }

@@ -1,12 +1,12 @@
 import type { Message } from "@kodama/client";
 import type { ChatStore } from "../../chat/store/store";
 
-/** Where something is written: a room, or a thread in it. */
+/** Returns the key of a composer: a room, or a thread in it. */
 export function draftKeyOf(roomId: string, rootSeq?: number): string {
   return rootSeq === undefined ? roomId : `${roomId}/${rootSeq}`;
 }
 
-/** What is written next at a place answers this message; null for none. */
+/** Sets the message that a composer's next message quotes, or clears it with null. */
 export function setQuote(store: ChatStore, draftKey: string, message: Message | null): void {
   store.setState(({ quoted }) => {
     const next = new Map(quoted);

@@ -15,7 +15,7 @@ import { type Emoji, findEmojiByName, loadEmoji } from "./emoji";
 const MAX_BYTES = 256 * 1024;
 const NAME_PATTERN = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;
 
-/** The server's own emoji: adds some, and removes those that this person may. */
+/** A dialog for adding custom emoji and removing those the user has permission to remove. */
 export default function CustomEmojiDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { byName } = useCustomEmoji();
@@ -121,7 +121,7 @@ function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> 
   );
 }
 
-/** What a picture's file is called, as far as an emoji can be. */
+/** Derives a valid emoji name from a file name. */
 function nameOf({ name }: File): string {
   return name
     .replace(/\.[^.]*$/, "")
@@ -131,7 +131,7 @@ function nameOf({ name }: File): string {
     .slice(0, 30);
 }
 
-/** Where a picture is chosen, or dropped. */
+/** An image picker and drop zone. */
 function ImageDropZone({
   image,
   onChoose,
@@ -188,7 +188,7 @@ function ImageDropZone({
         aria-label={t("emoji.choose")}
         onChange={({ target }) => {
           onChoose(target.files?.[0]);
-          target.value = ""; // The same one can be chosen again.
+          target.value = ""; // Allows selecting the same file again.
         }}
       />
     </>

@@ -7,7 +7,7 @@ import { useCustomEmoji } from "./customEmoji";
 
 const CustomEmojiDialog = lazyComponent(() => import("./CustomEmojiDialog"));
 
-/** The way to the server's own emoji, for who may add some. */
+/** The setting that opens the custom emoji dialog. Shown only to users who may add emoji. */
 export function CustomEmojiSetting() {
   const t = useT();
   const { byName, mayAdd } = useCustomEmoji();

@@ -9,10 +9,11 @@ import {
   useEmojiSegments,
 } from "./customEmoji";
 
-/** A text with the server's own emoji in it as pictures. */
+/** Renders text with its custom emoji as images. */
 export function TextWithEmoji({ text }: { readonly text: string }) {
   const parts = useEmojiSegments(text);
-  // As a whole, because a translator may have replaced any part of it.
+  // The key remounts the whole span, because browser translation may have replaced any of its
+  // nodes.
   return (
     <span key={parts.map(({ emoji }) => emoji?.url).join()}>
       {parts.map(({ text: part, emoji }, index) =>
@@ -27,7 +28,7 @@ export function TextWithEmoji({ text }: { readonly text: string }) {
   );
 }
 
-/** One emoji, the server's own or any other; what is none stays the word it is. */
+/** Renders one custom or standard emoji. Anything else is rendered as text. */
 export function EmojiGlyph({
   glyph,
   name = glyph,

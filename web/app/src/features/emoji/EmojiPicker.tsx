@@ -13,16 +13,16 @@ const KEY = "kodama.emoji";
 const ROW_LENGTH = 8;
 const MAX_SHOWN = 5 * ROW_LENGTH;
 
-/** What can be put into a message: short answers, emoji, and a search for more. */
+/** A picker with quick replies, emoji and an emoji search. */
 export default function EmojiPicker({
   onChoose,
   hidesQuickReplies = false,
   plain = false,
 }: {
   readonly onChoose: (text: string) => void;
-  /** Emoji alone. */
+  /** Hides the quick replies. */
   readonly hidesQuickReplies?: boolean;
-  /** Without the server's own. */
+  /** Hides custom emoji. */
   readonly plain?: boolean;
 }) {
   const t = useT();
@@ -133,7 +133,7 @@ function Heading({ text }: { readonly text: string }) {
   return <h3 className="px-1 pt-3 pb-1.5 text-xs font-semibold text-ink-soft">{text}</h3>;
 }
 
-/** What this person chose last in this browser, filled up with what most people use. */
+/** Returns the emoji recently used in this browser, padded with popular ones. */
 function recentEmoji(own: readonly Emoji[] = []): readonly string[] {
   const isThere = (emoji: string) =>
     !emoji.startsWith(":") || own.some((item) => item.glyph === emoji);

@@ -9,21 +9,21 @@ const KNOWN = new Map(
   ]),
 );
 
-/** What is shown as pictures, in its order. */
+/** Returns the names of the emoji rendered as images, in order. */
 function shown(text: string): readonly string[] {
   const parts = splitByEmoji(text, KNOWN);
   expect(parts.map((part) => part.text).join("")).toBe(text);
   return parts.flatMap(({ emoji }) => emoji?.name ?? []);
 }
 
-describe("emoji of the server in a text", () => {
+describe("custom emoji in text", () => {
   it.each([
     ["done :shipit:", ["shipit"]],
     [":ShipIt:", ["shipit"]],
     ["承知しました:了解です:。", ["了解です"]],
     [":shipit::party_parrot:", ["shipit", "party_parrot"]],
     [":shipit: and :gone: and :party_parrot:", ["shipit", "party_parrot"]],
-  ])("should be found: %s", (text, names) => {
+  ])("finds the emoji in %s", (text, names) => {
     expect(shown(text)).toEqual(names);
   });
 
@@ -34,13 +34,13 @@ describe("emoji of the server in a text", () => {
     },
   );
 
-  it("should be reactions with and without colons", () => {
+  it("resolves reactions with and without colons", () => {
     expect(findCustomEmoji(":shipit:", KNOWN)?.name).toBe("shipit");
     expect(findCustomEmoji("shipit", KNOWN)?.name).toBe("shipit");
     expect(findCustomEmoji("👍", KNOWN)).toBeUndefined();
   });
 
-  it("should be chosen by what stands in a text", () => {
+  it("inserts the shortcode when picked", () => {
     expect(asEmoji({ name: "shipit", url: "", userId: "1" }).glyph).toBe(":shipit:");
   });
 });

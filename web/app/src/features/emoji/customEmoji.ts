@@ -8,23 +8,23 @@ import { shortcodesIn } from "../../markdown/shortcodes";
 import { fold } from "../../text/fold";
 import type { Emoji } from "./emoji";
 
-/** The server's own emoji, as far as this page knows. */
+/** The cached list of custom emoji. */
 export interface CustomEmojiState {
   readonly byName: ReadonlyMap<string, CustomEmoji>;
   readonly mayAdd: boolean;
 }
 
-/** So old may the list be where all names in a text are known, and where one is not. */
+/** The maximum age of the list if all shortcodes in a text are known, and if one is unknown. */
 const MAX_AGE_MS = 5 * 60_000;
 const UNKNOWN_NAME_MAX_AGE_MS = 15_000;
 export const RETRY_MS = 5_000;
 const EMPTY: CustomEmojiState = { byName: new Map(), mayAdd: false };
 
 const storeOf = perChat(() => createStore(() => EMPTY));
-/** When the server was asked last. */
+/** The time of the last request. */
 const requestedAt = new WeakMap<Chat, number>();
 
-/** Asks the server, unless it was asked a moment ago. Retries after a temporary failure. */
+/** Fetches the list unless it is newer than `maxAgeMs`. Retries after a temporary failure. */
 export async function loadCustomEmoji(chat: Chat, maxAgeMs: number): Promise<void> {
   const store = storeOf(chat);
   const now = Date.now();
@@ -48,12 +48,12 @@ export async function loadCustomEmoji(chat: Chat, maxAgeMs: number): Promise<voi
   }
 }
 
-/** The same after this person has changed them. */
+/** Refetches the list after the user has changed it. */
 export function reloadCustomEmoji(chat: Chat): Promise<void> {
   return loadCustomEmoji(chat, 0);
 }
 
-/** All of them, as they are while something that shows them is open. */
+/** Returns all custom emoji, and refreshes the list on mount if it is stale. */
 export function useCustomEmoji(isEnabled = true): CustomEmojiState {
   const chat = useChat();
   useEffect(() => {
@@ -66,11 +66,11 @@ export function useCustomEmoji(isEnabled = true): CustomEmojiState {
 
 export interface Segment {
   readonly text: string;
-  /** What is shown in its place. */
+  /** The emoji that replaces the text. */
   readonly emoji?: CustomEmoji;
 }
 
-/** A text, parted where it has emoji of the server. New ones are looked for when a name is unknown. */
+/** Splits a text at its custom emoji. Refreshes the list if a shortcode is unknown. */
 export function useEmojiSegments(text: string): readonly Segment[] {
   const chat = useChat();
   const byName = useStore(storeOf(chat), (state) => state.byName);
@@ -103,7 +103,7 @@ export function splitByEmoji(text: string, byName: CustomEmojiState["byName"]): 
   return end < text.length || parts.length === 0 ? [...parts, { text: text.slice(end) }] : parts;
 }
 
-/** What a reaction or a choice stands for, where it is the name of one, with or without colons. */
+/** Returns the custom emoji for a name, with or without colons. */
 export function findCustomEmoji(
   emoji: string,
   byName: CustomEmojiState["byName"],
@@ -111,7 +111,10 @@ export function findCustomEmoji(
   return byName.get(emoji.replace(/^:(.+):$/u, "$1").toLowerCase());
 }
 
-/** Like the others, so that they are found and chosen together. */
+/**
+ * Converts a custom emoji to the standard shape, so that both kinds are searched and picked
+ * together.
+ */
 export function asEmoji({ name }: CustomEmoji): Emoji {
   return { glyph: `:${name}:`, name, names: [name], japanese: name, words: [fold(name)] };
 }

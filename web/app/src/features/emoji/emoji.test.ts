@@ -39,12 +39,12 @@ test.each([
   expect(findEmoji(all, requested, 8)[0]?.glyph).toBe(emoji);
 });
 
-test("what has no emoji finds none, rather than any that begins alike", () => {
+test("a word without an emoji matches nothing, not a similar prefix", () => {
   expect(findEmoji(all, "にちようび", 8)).toEqual([]);
   expect(findEmoji(all, "だいじょうぶ", 8)).toEqual([]);
 });
 
-test("the nearest comes first", () => {
+test("the best match comes first", () => {
   expect(findEmoji(all, "heart", 1)[0]?.names).toContain("heart");
   expect(findEmoji(all, "qqq", 8)).toEqual([]);
   expect(findEmojiByName(all, "tada")?.glyph).toBe("🎉");

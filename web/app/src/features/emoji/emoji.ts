@@ -3,23 +3,23 @@ import { toRomaji } from "../../text/romaji";
 
 export interface Emoji {
   readonly glyph: string;
-  /** What stands between colons: `pray`. */
+  /** The shortcode, without colons: `pray`. */
   readonly name: string;
   readonly names: readonly string[];
-  /** What it is called in Japanese. */
+  /** The Japanese name. */
   readonly japanese: string;
-  /** Other words for it in English and Japanese, folded; the last is how it is said, as `romaji` writes that. */
+  /** Normalized English and Japanese keywords. The last is the reading in canonical romaji. */
   readonly words: readonly string[];
 }
 
 let loading: Promise<readonly Emoji[]> | undefined;
 
-/** All emoji in their usual order. Their names are loaded when somebody first needs them. */
+/** Loads all emoji, in their standard order, on first use. */
 export function loadEmoji(): Promise<readonly Emoji[]> {
   loading ??= import("virtual:emoji").then(
     ({ default: lines }) => lines.split("\n").map(parse),
     (failure: unknown) => {
-      loading = undefined; // The next who asks tries again.
+      loading = undefined; // The next call retries.
       throw failure;
     },
   );
@@ -39,12 +39,15 @@ function parse(line: string): Emoji {
   };
 }
 
-/** Emoji by a name or word, or its beginning, in English, Japanese or rōmaji; the nearest first. */
+/**
+ * Searches emoji by name, keyword or prefix, in English, Japanese or romaji. Best matches come
+ * first.
+ */
 export function findEmoji(all: readonly Emoji[], requested: string, max: number): readonly Emoji[] {
   const text = fold(requested).replaceAll(" ", "_");
   const sound = toRomaji(text);
   const found = ranked(all, text, sound).slice(0, max);
-  // Japanese words end in other ways than the dictionary's: わらい, 笑う.
+  // Falls back to the stem, because inflected forms differ from the dictionary form: わらい, 笑う.
   const stem = /^[ぁ-ゖー]{2,}$/.test(text) ? sound.replace(/[aiueo]$/, "") : "";
   return found.length === 0 && stem.length > 2 ? ranked(all, text, stem).slice(0, max) : found;
 }
@@ -60,7 +63,7 @@ function ranked(all: readonly Emoji[], text: string, sound: string): readonly Em
   return ranks.flat();
 }
 
-/** The smaller the nearer; -1 where it is something else. */
+/** Returns the match rank, where lower is better, or -1 for no match. */
 function rankOf({ names, words }: Emoji, text: string, sound: string): number {
   const phrase = text.replaceAll("_", " ");
   const begins = (word: string) =>
@@ -76,7 +79,7 @@ function rankOf({ names, words }: Emoji, text: string, sound: string): number {
   ].indexOf(true);
 }
 
-/** The emoji of exactly that name or word. */
+/** Returns the emoji with exactly this name or keyword. */
 export function findEmojiByName(all: readonly Emoji[], name: string): Emoji | undefined {
   const text = fold(name);
   return (

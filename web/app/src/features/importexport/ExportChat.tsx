@@ -12,10 +12,10 @@ import { SettingGroup } from "../../ui/Setting";
 const POLL_INTERVAL_MS = 1000;
 const FORMATS = ["kodama", "mattermost", "html"] as const;
 
-/** The browser asks for what it saves at once, or never. */
+/** The browser starts the download promptly or not at all, so give up after this many polls. */
 const MAX_POLLS = 30;
 
-/** Takes along what everybody wrote; the browser saves it while the server writes it. */
+/** Exports all messages. The browser downloads the file while the server writes it. */
 export function ExportChat() {
   const t = useT();
   const { api } = useChat().client;

@@ -11,7 +11,7 @@ const POLL_INTERVAL_MS = 1000;
 const KINDS = ["people", "rooms", "messages", "files", "emoji"] as const;
 const OUTCOMES = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
 
-/** Brings what people wrote in another chat: first it says what would come. */
+/** Imports messages from another chat system, starting with a dry run. */
 export function ImportChat() {
   const t = useT();
   const { api } = useChat().client;

@@ -9,14 +9,16 @@ import { ErrorNotice } from "../../ui/Notice";
 
 const MAX_NAME_LENGTH = 64;
 
-/** What the server tells this once, for the other program. */
+/** A secret for an integration, which the server returns only once. */
 export interface OneTimeSecret {
   readonly label: string;
   readonly hint?: string;
   readonly value: string;
 }
 
-/** Asks what there is to know of a program, has it added, and then shows what is told once. */
+/**
+ * A dialog that collects an integration's details, creates it, and then shows its one-time secrets.
+ */
 export function IntegrationDialog({
   title,
   hint,
@@ -29,14 +31,14 @@ export function IntegrationDialog({
 }: {
   readonly title: string;
   readonly hint: string;
-  /** What the button says. */
+  /** The label of the submit button. */
   readonly add?: string;
-  /** Those that there are already. */
+  /** The list of existing integrations. */
   readonly listSlot?: ReactNode;
   readonly isValid: boolean;
   readonly onAdd: () => Promise<readonly OneTimeSecret[]>;
   readonly onClose: () => void;
-  /** The fields. */
+  /** The form fields. */
   readonly children?: ReactNode;
 }) {
   const t = useT();
@@ -81,7 +83,7 @@ export function IntegrationDialog({
   );
 }
 
-/** In a dialog: what is told once, to be copied before that is closed. */
+/** Dialog content that shows one-time secrets to copy before closing. */
 export function OneTimeSecrets({
   secrets,
   onClose,
@@ -108,7 +110,7 @@ export function OneTimeSecrets({
   );
 }
 
-/** Whether a program can be called so. */
+/** Whether this is a valid name for an integration. */
 export function isIntegrationName(name: string): boolean {
   return name.trim() !== "" && [...name].length <= MAX_NAME_LENGTH;
 }
@@ -134,7 +136,7 @@ export function NameField({
   );
 }
 
-/** Where a program is called. */
+/** The field for an integration's callback URL. */
 export function UrlField({
   onChange,
   ...rest

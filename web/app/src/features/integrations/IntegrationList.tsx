@@ -4,15 +4,15 @@ import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 
-/** Other programs that have to do with this server, as it lists them. */
+/** A list of integrations loaded from the server. */
 export interface Integrations<T> {
-  /** Undefined until they are told, or for good where the server knows no such call. */
+  /** Undefined until loaded. Stays undefined if the server does not support the request. */
   readonly items: readonly T[] | undefined;
   readonly error: string | null;
-  /** Does something about them, and reads them again. */
+  /** Runs a change, then reloads the list. */
   readonly change: (task: () => Promise<unknown>) => void;
   readonly refresh: () => void;
-  /** There is another one. */
+  /** Appends a newly created item. */
   readonly added: (item: T) => void;
 }
 
@@ -30,7 +30,7 @@ export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrati
   return { items, error, change, refresh, added };
 }
 
-/** One of a list: its name, what is known of it, and what can be done about it. */
+/** A list row with an integration's name, details and actions. */
 export function IntegrationItem({
   name,
   removeLabel,
@@ -42,7 +42,7 @@ export function IntegrationItem({
   readonly children?: ReactNode;
 } & (
   | {
-      /** What the button says that ends it. */
+      /** The label of the remove button. */
       readonly removeLabel: string;
       readonly onRemove: () => void;
       readonly actionsSlot?: never;
@@ -67,7 +67,7 @@ export function IntegrationItem({
   );
 }
 
-/** When it came last. */
+/** Shows when an integration was last used. */
 export function LastUsed({ at }: { readonly at: string | undefined }) {
   const t = useT();
   const dates = useDates();

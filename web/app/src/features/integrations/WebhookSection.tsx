@@ -24,7 +24,7 @@ interface WebhookSectionProps<T> {
   readonly children: (webhook: T, change: Integrations<T>["change"]) => ReactNode;
 }
 
-/** Those of one kind that a room has, with a button to add another. */
+/** A section with a room's integrations of one kind, and a button to add one. */
 export function WebhookSection<T>({
   roomId,
   title,

@@ -29,7 +29,7 @@ function show(api: object, Part: typeof OutgoingWebhooksNotice) {
 
 beforeEach(() => useLanguage.getState().choose("en"));
 
-test("a program that is let in is told its address once", async () => {
+test("a new incoming webhook shows its URL once", async () => {
   const webhooks = vi.fn(async () => [CI]);
   const makeWebhook = vi.fn(async (_: string, name: string) => ({
     ...CI,
@@ -61,7 +61,7 @@ test("a program that is let in is told its address once", async () => {
   expect(screen.queryByText("CI")).toBeNull();
 });
 
-test("a program hears again what it did not take", async () => {
+test("an outgoing webhook redelivers failed events", async () => {
   const outgoingWebhooks = vi.fn(async () => [ARCHIVE]);
   const retryFailedDeliveries = vi.fn(async () => undefined);
   show({ outgoingWebhooks, retryFailedDeliveries }, OutgoingWebhooks);
@@ -102,7 +102,7 @@ test("a member sees that the room has outgoing webhooks", async () => {
   expect(screen.queryByRole("button")).toBeNull();
 });
 
-test("a server of the version before has no such part", async () => {
+test("the section is hidden on the previous server version", async () => {
   const webhooks = vi.fn(() => Promise.reject(new Error("404")));
   show({ webhooks }, IncomingWebhooks);
   await expect(webhooks.mock.results[0]?.value).rejects.toThrow();

@@ -6,7 +6,7 @@ import { lazyComponent } from "../../ui/lazy";
 
 const BulkInviteDialog = lazyComponent(() => import("./BulkInviteDialog"));
 
-/** For administrators: to invite everybody in a list. */
+/** Opens the bulk invitation dialog. Shown only to administrators. */
 export function BulkInviteButton() {
   const t = useT();
   const isAdmin = useChatState((state) => state.self.admin === true);

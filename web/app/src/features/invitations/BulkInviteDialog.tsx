@@ -12,7 +12,7 @@ import { inviteAll, type ManualInvitation } from "./inviteAll";
 import { RoomPicker } from "./RoomPicker";
 
 const MONTH_S = 30 * 86_400;
-/** Names, the same in every language. */
+/** Encoding names, which are not translated. */
 const ENCODINGS: Readonly<Record<ListEncoding, string>> = {
   utf_8: "UTF-8",
   utf_16le: "UTF-16 LE",
@@ -21,7 +21,7 @@ const ENCODINGS: Readonly<Record<ListEncoding, string>> = {
   cp1252: "Windows-1252",
 };
 
-/** Invites everybody in a list, after showing what will happen to each row. */
+/** Invites all users in a CSV file, after previewing the result for each row. */
 export default function BulkInviteDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;
@@ -117,7 +117,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
   );
 }
 
-/** Each row, with what will happen or has happened. */
+/** Lists each row with its planned or actual result. */
 function UserRows({
   users,
   done,

@@ -8,14 +8,14 @@ import { Spinner } from "../../ui/Spinner";
 import { InvitationLink } from "./InvitationLink";
 import { createInvitation, type ShareableInvitation } from "./invitations";
 
-/** Makes a room for everybody, and an invitation into it to send. */
+/** Creates the team's first room and an invitation to it. */
 export default function FirstInvitation({
   api,
   heading,
   onDone,
 }: {
   readonly api: KodamaApi;
-  /** Where the page around it has none. */
+  /** Whether to render a heading, for pages that have none. */
   readonly heading?: boolean;
   readonly onDone: (roomId: string) => void;
 }) {
@@ -30,7 +30,7 @@ export default function FirstInvitation({
     () =>
       void run(async () => {
         const name = t("onboarding.room");
-        // There is one already where an earlier try got that far.
+        // An earlier attempt may already have created the room.
         const { rooms } = await api.rooms();
         const { roomId } =
           rooms.find((room) => room.name === name) ??

@@ -6,7 +6,7 @@ import { QrCode } from "../../ui/QrCode";
 import { SegmentedControl } from "../../ui/SegmentedControl";
 import { invitationText, type ShareableInvitation } from "./invitations";
 
-/** The link of an invitation: to show, to copy, or to send with a few words. */
+/** Shows an invitation as a QR code, a link to copy, and a ready-made message. */
 export function InvitationLink({ invitation }: { readonly invitation: ShareableInvitation }) {
   const t = useT();
   const dates = useDates();

@@ -6,7 +6,7 @@ import { lazyComponent } from "../../ui/lazy";
 
 const InviteDialog = lazyComponent(() => import("./InviteDialog"));
 
-/** Leads to an invitation; what makes one is loaded then. */
+/** Opens the lazily loaded invitation dialog. */
 export function InviteButton() {
   const t = useT();
   const [open, setOpen] = useState(false);

@@ -16,7 +16,10 @@ const DAY_S = 86_400;
 const DAYS = { "1": 1, "7": 7, "30": 30 } as const;
 const USES = { "1": 1, "10": 10, any: undefined } as const;
 
-/** Makes an invitation: for how long, for how many, into which conversations; then shows its link. */
+/**
+ * Creates an invitation with an expiry, a maximum number of uses and a set of rooms, then shows its
+ * link.
+ */
 export default function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;
@@ -32,7 +35,7 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   useEffect(() => {
     api.server().then(
       (server) => setSendsMail(server.email === true),
-      () => undefined, // A link to hand on is always there.
+      () => undefined, // An invitation link works without email.
     );
   }, [api]);
   const emails = parseAddresses(typed);

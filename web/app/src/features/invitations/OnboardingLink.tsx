@@ -1,7 +1,7 @@
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 
-/** For the first person on a server, to its first questions. */
+/** A link to the initial setup page, for the first user on a server. */
 export function OnboardingLink() {
   const t = useT();
   return (

@@ -15,10 +15,13 @@ import FirstInvitation from "./FirstInvitation";
 
 type Registration = "invite" | "open";
 
-/** What a server is called until somebody says otherwise. */
+/** The server's default name. */
 const DEFAULT_NAME = "Kodama";
 
-/** The same for who has an account on a new server already, made by a command for example. */
+/**
+ * The initial setup page for a user who already has an account on a new server, such as one created
+ * from the command line.
+ */
 export default function OnboardingPage() {
   const t = useT();
   const { api } = useChat().client;
@@ -57,7 +60,7 @@ function OnboardingForm({
   const [registration, setRegistration] = useState<Registration>("invite");
   const [tried, setTried] = useState(false);
   const saving = useAction();
-  // What the server's own files say is not asked.
+  // Settings fixed by the server's configuration are not offered.
   const asksName = !fixed.includes("name");
   const asksRegistration = !fixed.includes("registration");
   const problem =

@@ -9,14 +9,17 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 
-/** The links that still let people in, to withdraw one that went astray; administrators see everybody's. */
+/**
+ * Lists the active invitation links, so that a leaked one can be revoked. Administrators see those
+ * of all users.
+ */
 export function PendingInvitations() {
   const t = useT();
   const { api } = useChat().client;
   const [invites, setInvites] = useState<readonly Invite[]>([]);
   const ending = useAction();
   useEffect(() => {
-    // Who makes an invitation can do without the others.
+    // Creating an invitation works without this list.
     api.invites().then(setInvites, () => undefined);
   }, [api]);
   const end = (inviteId: string) =>

@@ -4,7 +4,7 @@ import { useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { mayInviteTo } from "./invitations";
 
-/** The conversations that the invited will be in, out of those to which the person may invite. */
+/** Selects the rooms that invited users will join, among those that the user may invite to. */
 export function RoomPicker({
   chosen,
   onChange,

@@ -1,9 +1,12 @@
-/** The most that go at once. */
+/** The maximum number of addresses per request. */
 export const MAX_ADDRESSES = 200;
 
 const ADDRESS = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
 
-/** Addresses as people paste them: one a line, with commas between, or as `"Doe, Ann" <ann@example.com>`. */
+/**
+ * Parses pasted email addresses: one per line, comma-separated, or as `"Doe, Ann"
+ * <ann@example.com>`.
+ */
 export function parseAddresses(text: string): readonly string[] {
   const parts = text
     .normalize("NFKC")

@@ -14,7 +14,7 @@ import OnboardingPage from "./OnboardingPage";
 
 const URL = "https://chat.example/invite/abc";
 
-/** Somebody in these rooms, on a server whose settings are these. */
+/** A fake chat with these rooms, on a server where these settings are fixed. */
 function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[] = []) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   store.setState({ rooms: new Map(rooms.map((room) => [room.roomId, room])) });
@@ -41,7 +41,7 @@ function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[
 beforeEach(() => useLanguage.getState().choose("en"));
 
 describe("an invitation", () => {
-  it("shouldBeMadeForAWhileForSomePeopleAndRooms", async () => {
+  it("is created with an expiry, a use limit and rooms", async () => {
     const { api, value } = chat([
       room({ roomId: "mine", name: "Tea", role: "owner" }),
       room({ roomId: "other", name: "News", role: "member" }),
@@ -66,7 +66,7 @@ describe("an invitation", () => {
     );
   });
 
-  it("shouldGoByEMailWhereTheServerSendsIt", async () => {
+  it("is sent by email if the server supports it", async () => {
     const { api, value } = chat([]);
     render(
       <ChatProvider value={value}>
@@ -87,7 +87,7 @@ describe("an invitation", () => {
     });
   });
 
-  it("shouldFindAddressesAsPeoplePasteThem", () => {
+  it("parses pasted addresses", () => {
     expect(
       parseAddresses(
         '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ann@a.example ',
@@ -95,7 +95,7 @@ describe("an invitation", () => {
     ).toEqual(["ann@a.example", "ben@a.example", "cai@a.example"]);
   });
 
-  it("shouldBeWithdrawnWhenItsLinkWentAstray", async () => {
+  it("can be revoked", async () => {
     const { api, value } = chat([]);
     render(
       <ChatProvider value={value}>
@@ -108,7 +108,7 @@ describe("an invitation", () => {
     await waitFor(() => expect(screen.queryByText("Links that work now")).toBeNull());
   });
 
-  it("shouldComeWithAFewWordsInBothLanguages", () => {
+  it("has a message text in both languages", () => {
     const shareable = {
       url: URL,
       expiresAt: "2027-01-08T03:00:00.000Z",
@@ -123,14 +123,14 @@ describe("an invitation", () => {
     );
   });
 
-  it("shouldLeadOnlyToRoomsOfWhichOneIsInCharge", () => {
+  it("includes only rooms that the user administers", () => {
     expect(mayInviteTo(room({ role: "admin" }))).toBe(true);
     expect(mayInviteTo(room({ role: "member" }))).toBe(false);
     expect(mayInviteTo(room({ role: "owner", roomType: "direct" }))).toBe(false);
   });
 });
 
-describe("a list of people", () => {
+describe("a bulk invitation", () => {
   const ANN = { line: 3, name: "Ann", email: "ann@a.example" };
   const CAI = { line: 5, name: "Cai" };
   const preview = {
@@ -138,10 +138,10 @@ describe("a list of people", () => {
     people: [ANN, { line: 4, name: "Ben", email: "ben@a.example", leftOut: "has_account" }, CAI],
   };
 
-  it("shouldShowWhatWillHappenAndThenInviteEachPersonOnce", async () => {
+  it("previews the result and then invites each user once", async () => {
     const { api, value } = chat([]);
     Object.assign(api.admin, { previewPeople: vi.fn(async () => preview) });
-    // A mail goes out before the server is busy for a moment.
+    // One email is sent before the server fails temporarily.
     api.invite.mockRejectedValueOnce(new Error("busy"));
     render(
       <ChatProvider value={value}>
@@ -162,7 +162,7 @@ describe("a list of people", () => {
   });
 });
 
-describe("the first questions", () => {
+describe("the initial setup", () => {
   const show = (value: Chat) =>
     render(
       <ChatProvider value={value}>
@@ -170,7 +170,7 @@ describe("the first questions", () => {
       </ChatProvider>,
     );
 
-  it("shouldEndWithAnInvitationToTheFirstRoom", async () => {
+  it("ends with an invitation to the first room", async () => {
     const { api, value } = chat([]);
     show(value);
     await userEvent.click(await screen.findByRole("button", { name: /invitation/ }));
@@ -187,7 +187,7 @@ describe("the first questions", () => {
     expect(api.invite).toHaveBeenCalledWith({ roomIds: ["new"] });
   });
 
-  it("shouldNotAskWhatTheServersFilesSay", async () => {
+  it("skips settings that are fixed by configuration", async () => {
     const { api, value } = chat([room({ name: "Everyone" })], ["name", "registration"]);
     show(value);
     await userEvent.click(await screen.findByRole("button", { name: /invitation/ }));

@@ -2,11 +2,11 @@ import type { InviteRequest, KodamaApi, Room } from "@kodama/client";
 import { dates } from "../../i18n/dates";
 import { type Language, translator } from "../../i18n/i18n";
 
-/** An invitation that can be sent: its link works by itself. */
+/** An invitation with a self-contained link, ready to share. */
 export interface ShareableInvitation {
   readonly url: string;
   readonly expiresAt: string;
-  /** The server's name, and who invites, as the invited will read them. */
+  /** The server name and the inviter's name, as the recipient sees them. */
   readonly server: string;
   readonly invitedBy: string;
 }
@@ -20,7 +20,7 @@ export async function createInvitation(
   return { url, expiresAt, server, invitedBy };
 }
 
-/** What to write to whoever is invited, in their language. */
+/** Returns the invitation text in the recipient's language. */
 export function invitationText(invitation: ShareableInvitation, language: Language): string {
   const t = translator(language);
   return t("invite.letter", {
@@ -31,7 +31,7 @@ export function invitationText(invitation: ShareableInvitation, language: Langua
   });
 }
 
-/** Whether somebody can bring others into a room. */
+/** Whether the user may invite others to a room. */
 export function mayInviteTo(room: Room): boolean {
   return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
 }

@@ -1,7 +1,7 @@
 import type { KodamaApi, UserListEntry } from "@kodama/client";
 import { MAX_ADDRESSES } from "./emailAddresses";
 
-/** Somebody who has to be given their link by hand. */
+/** A recipient whose invitation link must be delivered manually. */
 export interface ManualInvitation {
   readonly name: string;
   readonly email: string;
@@ -15,8 +15,9 @@ export interface InviteOptions {
 }
 
 /**
- * Invites each person for themselves: by e-mail where the server sends it and they have an address, else by a link to
- * hand on. `onDone` hears of each as soon as it is done, so that who goes on after a failure invites nobody twice.
+ * Invites each user individually: by email if the server supports it and the user has an address,
+ * otherwise with a link to deliver manually. `onDone` reports progress as it happens, so that a
+ * retry after a failure sends no duplicates.
  */
 export async function inviteAll(
   api: KodamaApi,

@@ -6,7 +6,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { IntegrationDialog, isIntegrationName, NameField } from "../integrations/IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../integrations/IntegrationList";
 
-/** The assistants that the person let in, and a token for another. */
+/** Lists the user's MCP clients and creates a token for a new one. */
 export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;

@@ -9,7 +9,7 @@ import { ServerList } from "../../chat/store/serverList";
 import { createChatStore } from "../../chat/store/store";
 import ForYouPage from "./ForYouPage";
 
-test("opens at what is new, also when that is known later", async () => {
+test("opens the tab with unread items, even if the counts load later", async () => {
   const mentions = new ServerList<Message>("mentions", new Refresher(() => true), async () => ({
     items: [],
   }));

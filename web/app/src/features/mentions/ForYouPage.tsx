@@ -15,10 +15,10 @@ import { useUnreadActivity } from "./useUnreadActivity";
 
 type Tab = "mentions" | "threads";
 
-/** Who comes back to the page finds what they left. */
+/** The last selected tab, restored when the user returns to the page. */
 let lastTab: Tab | undefined;
 
-/** What concerns this person: who named them, and threads that they follow. */
+/** The page with the user's mentions and followed threads. */
 export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: ReactNode }) {
   const t = useT();
   const unread = useUnreadActivity();
@@ -27,7 +27,8 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
   const knowsCounts = useChatState((state) => state.roomsStatus === "ready");
   const [chosen, setPart] = useState(lastTab);
   const first = unread.mentions === 0 && unread.threads > 0 ? "threads" : "mentions";
-  // What is new may be known only after the page has opened; from then on nothing changes by itself.
+  // The unread counts may load after the page opens. Once they have, the tab no longer changes
+  // automatically.
   if (chosen === undefined && knowsCounts) {
     setPart(first);
   }

@@ -4,7 +4,7 @@ import { useT } from "../../i18n/i18n";
 import { userColor } from "../../ui/userColor";
 import { usePreview } from "./preview";
 
-/** Who wrote what, in one line, with the colour of who did. */
+/** A one-line summary of a message, with its author's name in the author's colour. */
 export function Excerpt({ message }: { readonly message: Message | null }) {
   const t = useT();
   const text = usePreview(message);

@@ -12,7 +12,10 @@ import { Link } from "../../ui/Link";
 import { routeOf } from "./navigation";
 import { usePreview } from "./preview";
 
-/** A message in a list of several rooms: who wrote what, where and when. A tap leads to its place. */
+/**
+ * A message in a cross-room list, with its author, room and time. Clicking it opens the message in
+ * context.
+ */
 export function MessageListItem({
   message,
   to,
@@ -21,11 +24,11 @@ export function MessageListItem({
   actionsSlot,
 }: {
   readonly message: Message;
-  /** Where it leads; by default to the place of the message. */
+  /** The link target. Defaults to the message's position in its room. */
   readonly to?: Route;
-  /** Since somebody looked here last. */
+  /** Whether the message arrived since the user last viewed this list. */
   readonly isNew?: boolean;
-  /** A line below it. */
+  /** An extra line below the message. */
   readonly note?: string;
   readonly actionsSlot?: ReactNode;
 }) {

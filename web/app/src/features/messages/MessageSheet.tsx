@@ -11,7 +11,7 @@ import { type EmojiSlot, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 
-/** On a phone, where a finger rested on a message: what one can do with it. */
+/** The message actions sheet that a long press opens on phones. */
 export default function MessageSheet({
   room,
   rootSeq,

@@ -26,7 +26,7 @@ function Deleted({ message }: { readonly message: Message }) {
         <button
           type="button"
           onClick={({ currentTarget }) => {
-            currentTarget.closest("article")?.focus(); // The button goes away.
+            currentTarget.closest("article")?.focus(); // The button is about to be removed.
             changes.discard(deletion.clientId);
           }}
           className="min-h-7 rounded-md px-1.5 font-semibold text-accent-text hover:bg-wash max-md:min-h-11"

@@ -27,12 +27,14 @@ const ReactorsDialog = lazyComponent(() => import("./ReactorsDialog"));
 interface ToolsProps {
   readonly room: Room;
   readonly messages: readonly Message[];
-  /** Where they are those of a thread: the message that begins it. */
+  /** The root message, if the messages belong to a thread. */
   readonly rootSeq?: number | undefined;
   readonly emojiSlot: EmojiSlot;
 }
 
-/** What one can do with messages: a bar on the one under the mouse, a sheet on phones, and keys. */
+/**
+ * Message actions: a toolbar on the hovered message, a sheet on phones, and keyboard shortcuts.
+ */
 export default function MessageTools({ room, messages, rootSeq, emojiSlot }: ToolsProps) {
   const part = rootSeq === undefined ? "#main" : "[data-part=panel]";
   const bar = useRef<HTMLDivElement>(null);
@@ -108,7 +110,7 @@ function Toolbar({
   const t = useT();
   const chat = useChat();
   const frequent = useFrequentReactions((state) => state.signs);
-  useServerList(chat.saved.list, (messages) => messages); // What can be done depends on it.
+  useServerList(chat.saved.list, (messages) => messages); // The available actions depend on the saved list.
   const actions = messageActions(chat, message, room, rootSeq);
   return (
     <div
@@ -186,11 +188,11 @@ function Toolbar({
 interface MessageScope {
   readonly room: Room;
   readonly rootSeq: number | undefined;
-  /** Of the page. */
+  /** The CSS selector of the pane. */
   readonly part: string;
 }
 
-/** Letters mean something while a message has the focus, and ↑ where nothing is written yet. */
+/** Single-letter shortcuts apply while a message has focus, and ↑ while the composer is empty. */
 function useMessageShortcuts(
   { room, rootSeq, part }: MessageScope,
   messages: readonly Message[],
@@ -251,7 +253,7 @@ function useMessageShortcuts(
   }, [chat, room, rootSeq, part, messages, find, bar]);
 }
 
-/** Does something to a message if this person may; false where that is not so. */
+/** Runs an action on a message. Returns false if it is not available to the user. */
 function runAction(
   chat: Chat,
   message: Message | undefined,

@@ -9,7 +9,10 @@ import { routeOf } from "./navigation";
 import { withPin } from "./pinned";
 import { usePreview } from "./preview";
 
-/** What is pinned in a room, one at a time: a tap goes to it, and the next one to the one pinned before. */
+/**
+ * Shows a room's pinned messages one at a time. A click jumps to the current pin and advances to
+ * the next older one.
+ */
 export default function PinBar({
   room,
   onGo,
@@ -71,7 +74,10 @@ function PinLine({
   );
 }
 
-/** Pinned last first: read when the room opens and after each connect, and kept as changes come. */
+/**
+ * Returns the pins, most recently pinned first. They are fetched when the room opens and after each
+ * connect, and updated live.
+ */
 function usePins(roomId: string): readonly Message[] {
   const chat = useChat();
   const online = useChatState((state) => state.connection.status === "online");
@@ -81,7 +87,7 @@ function usePins(roomId: string): readonly Message[] {
       return;
     }
     const { client } = chat;
-    /** What was told while the list was being read. */
+    /** Changes received while the list was loading. */
     let concurrent: Message[] | null = [];
     let isOver = false;
     const end = client.on("changed", (message) => {
@@ -97,7 +103,7 @@ function usePins(roomId: string): readonly Message[] {
         }
         concurrent = null;
       },
-      // What was known stays, until the next connect.
+      // Keep the known pins until the next connect.
       () => {
         concurrent = null;
       },

@@ -26,13 +26,13 @@ beforeEach(() => {
   );
 });
 
-test("one tap answers", async () => {
+test("a quick reply adds a reaction", async () => {
   await userEvent.click(screen.getByRole("button", { name: "Thumbs up" }));
   expect(react).toHaveBeenCalledExactlyOnceWith(question, "👍");
   expect(toggle).not.toHaveBeenCalled();
 });
 
-test("who will look later finds it again", async () => {
+test("the will-look-later reply also saves the message", async () => {
   await userEvent.click(screen.getByRole("button", { name: "Will look later" }));
   expect(react).toHaveBeenCalledExactlyOnceWith(question, "あとで見ます");
   expect(toggle).toHaveBeenCalledExactlyOnceWith(question);

@@ -5,7 +5,7 @@ import { GOT_IT, LATER } from "./frequentReactions";
 import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 
-/** Under a message that waits for a word: one tap is enough. */
+/** One-tap quick replies below a message that awaits a reply. */
 export function QuickReplies({ message }: { readonly message: Message }) {
   const t = useT();
   const chat = useChat();
@@ -22,7 +22,7 @@ export function QuickReplies({ message }: { readonly message: Message }) {
           type="button"
           aria-label={emoji === "👍" ? t("message.thumbsUp") : undefined}
           onClick={({ currentTarget }) => {
-            // These go away.
+            // These buttons are about to be removed.
             currentTarget.closest("article")?.focus();
             toggleReaction(chat, message, emoji);
             if (emoji === LATER && !chat.saved.has(message.messageId)) {

@@ -6,7 +6,9 @@ import { userColor } from "../../ui/userColor";
 import { Excerpt } from "./Excerpt";
 import { routeOf, useGoToMessage } from "./navigation";
 
-/** Above an answer: what it answers, as that is now. A tap leads there. */
+/**
+ * Shows the current state of the quoted message above a reply. Clicking it jumps to that message.
+ */
 export default function Quote({ roomId, seq }: { readonly roomId: string; readonly seq: number }) {
   const t = useT();
   const go = useGoToMessage();

@@ -16,7 +16,7 @@ export function reactionName(reaction: string, t: Translate): string {
       : reaction;
 }
 
-/** How others answered without words: one tap joins them, another takes that back. */
+/** A message's reactions. Clicking one toggles the user's own reaction. */
 export function Reactions({ message }: { readonly message: Message }) {
   const { reactions = [] } = message;
   return reactions.length === 0 ? null : (
@@ -64,7 +64,7 @@ function Chip({ message, reaction }: { readonly message: Message; readonly react
   );
 }
 
-/** Who reacted, oneself first. */
+/** Lists the users who reacted, with the current user first. */
 function useReactorNames(
   { count, mine }: Reaction,
   users: readonly { readonly userId: string; readonly displayName: string }[],

@@ -14,7 +14,7 @@ import { reactionName } from "./Reactions";
 
 type ReactionGroup = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };
 
-/** Everybody who reacted to a message, by what they chose. */
+/** Lists all users who reacted to a message, grouped by reaction. */
 export default function ReactorsDialog({
   message: { roomId, seq },
   onClose,

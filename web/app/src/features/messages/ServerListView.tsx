@@ -5,7 +5,7 @@ import { LoadMore } from "../../requests/LoadMore";
 import { useAction } from "../../requests/useAction";
 import { ErrorNotice } from "../../ui/Notice";
 
-/** A list of the server's, read anew when it is shown, with the way to more of it. */
+/** Renders a paginated server list and reloads it on mount. */
 export function ServerListView<T>({
   list,
   label,

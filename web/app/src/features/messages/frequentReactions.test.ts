@@ -4,13 +4,13 @@ import { type FrequentReactions, GOT_IT, withUse } from "./frequentReactions";
 const first: FrequentReactions = { signs: [GOT_IT, "👍", "🙏", "😊"], uses: {} };
 const use = (emojis: readonly string[], from = first) => emojis.reduce(withUse, from);
 
-test("what is used often takes the place of what is not, and the others stay where they are", () => {
+test("a frequent reaction replaces a rare one, and the others keep their positions", () => {
   expect(use(["🎉"]).signs).toEqual([GOT_IT, "👍", "🙏", "🎉"]);
   expect(use(["😊", "🙏", "👍", GOT_IT, "🎉"]).signs).toEqual(first.signs);
   expect(use(["😊", "🙏", "👍", GOT_IT, "🎉", "🎉"]).signs).toEqual([GOT_IT, "👍", "🙏", "🎉"]);
 });
 
-test("habits change", () => {
+test("old usage decays", () => {
   const once = use(Array(100).fill("👍"));
   const now = use(Array(200).fill("👀"), once);
   expect(now.signs).toContain("👀");

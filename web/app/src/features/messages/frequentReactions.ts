@@ -1,30 +1,32 @@
 import { create } from "zustand";
 import { readStorage, writeStorage } from "../../browser/storage";
 
-/** What Japanese teams answer most: a word, which others read in their own language. */
+/**
+ * The most common reply in Japanese teams. It is a word that each user sees in their own language.
+ */
 export const GOT_IT = "了解";
-/** That somebody will look into it. */
+/** The "will look later" reaction. */
 export const LATER = "あとで見ます";
 
-/** The reactions that are one tap away, and how often each was used of late. */
+/** The quick reactions and their recent usage counts. */
 export interface FrequentReactions {
-  /** Each keeps its place as long as it is among them. */
+  /** Each keeps its position for as long as it is in the set. */
   readonly signs: readonly string[];
   readonly uses: Readonly<Record<string, number>>;
 }
 
 const KEY = "kodama.reactions";
 const DEFAULTS: FrequentReactions = { signs: [GOT_IT, "👍", "🙏", "😊"], uses: {} };
-/** What was used long ago counts less and less. */
+/** The decay applied to all counts on each use. */
 const DECAY = 0.97;
 const MIN_SCORE = 0.1;
 
-/** Whether it is set as text is, and not as a picture. */
+/** Whether a reaction is rendered as text rather than as an emoji. */
 export function isTextReaction(emoji: string): boolean {
   return /^[\p{L}\p{N}]/u.test(emoji) && !/\p{RI}|\u20e3/u.test(emoji);
 }
 
-/** What this person reacts with most in this browser. */
+/** The user's most frequent reactions in this browser. */
 export const useFrequentReactions = create<FrequentReactions>(() => read(readStorage(KEY)));
 
 export function countUse(emoji: string): void {
@@ -33,7 +35,9 @@ export function countUse(emoji: string): void {
   writeStorage(KEY, JSON.stringify(next));
 }
 
-/** After one more use: a sign that is used more than one of the four takes its place. */
+/**
+ * Records one use. A reaction that is used more than one of the four quick reactions replaces it.
+ */
 export function withUse({ signs, uses }: FrequentReactions, emoji: string): FrequentReactions {
   const faded = Object.entries(uses)
     .map(([item, count]) => [item, count * DECAY] as const)

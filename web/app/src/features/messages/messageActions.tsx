@@ -23,10 +23,10 @@ import { draftKeyOf, setQuote } from "../drafts/quoting";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
 import { showReactors } from "./reactors";
 
-/** All emoji; calls back with the one that is chosen. */
+/** Renders the full emoji picker and calls back with the chosen emoji. */
 export type EmojiSlot = (onChoose: (emoji: string) => void) => ReactNode;
 
-/** Something that can be done to a message. The menu, the sheet of phones and the keys read these. */
+/** A message action. The menu, the phone sheet and the keyboard shortcuts share these. */
 export interface MessageAction {
   readonly name:
     | "quote"
@@ -54,20 +54,20 @@ export interface MessageAction {
     | "message.delete";
   readonly icon: ReactNode;
   readonly danger?: true;
-  /** Whether it has a button of its own beside the menu. */
+  /** Whether the action has a dedicated toolbar button next to the menu. */
   readonly isInToolbar?: true;
   readonly run: () => unknown;
 }
 
-/** What changes a message, or answers it. */
+/** The actions that change a message or reply to it. */
 const WRITE_ACTIONS: readonly MessageAction["name"][] = ["quote", "edit", "pin", "delete"];
 
-/** What this person may do to a message, apart from reacting. */
+/** Returns the actions available to the user for a message, except reactions. */
 export function messageActions(
   chat: Chat,
   message: Message,
   room: Room,
-  /** The message that begins the thread, where it is seen there. */
+  /** The thread's root message, if the message is shown in a thread. */
   rootSeq: number | undefined,
 ): readonly MessageAction[] {
   const isOwn = message.userId === chat.client.userId;
@@ -138,7 +138,7 @@ export function messageActions(
         icon: <UsersRound size={17} aria-hidden="true" />,
         run: () => showReactors(message),
       },
-    // It moves the room's marker, which says nothing about a reply that only its thread shows.
+    // Marking unread moves the room's marker, which does not cover thread-only replies.
     isInRoom(message) && {
       name: "markUnread",
       label: "message.markUnread",
@@ -158,7 +158,7 @@ export function messageActions(
     .filter(({ name }) => !room.archived || !WRITE_ACTIONS.includes(name));
 }
 
-/** Where a message opens in its conversation. */
+/** Returns a message's permalink. */
 function permalinkOf({ roomId, seq }: Message): string {
   return location.origin + pathOf({ page: "room", roomId, seq });
 }

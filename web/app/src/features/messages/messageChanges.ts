@@ -5,10 +5,10 @@ import { useChat } from "../../chat/context";
 import { currentTranslator } from "../../i18n/i18n";
 import { countUse, LATER } from "./frequentReactions";
 
-/** How long a deletion can be taken back. */
+/** How long a deletion can be undone. */
 const UNDO_MS = 10_000;
 
-/** What this person has done to a message and the server does not know yet, or has refused. */
+/** Returns the user's pending or rejected change of this kind to a message. */
 export function usePendingChanges(
   { roomId, seq }: Message,
   kind: PendingChange["deed"]["kind"],
@@ -26,7 +26,7 @@ export function usePendingChanges(
   return useSyncExternalStore(pending.subscribe, find);
 }
 
-/** Changes something here, and on the server as soon as that is possible; false where too much waits. */
+/** Applies a change locally and queues it for the server. Returns false if the outbox is full. */
 function change(chat: Chat, make: (changes: Chat["client"]["changes"]) => unknown): boolean {
   try {
     make(chat.client.changes);
@@ -40,17 +40,17 @@ function change(chat: Chat, make: (changes: Chat["client"]["changes"]) => unknow
   }
 }
 
-/** Adds one's own reaction, or takes it back. */
+/** Toggles the user's reaction. */
 export function toggleReaction(chat: Chat, message: Message, reaction: string): void {
   const mine = message.reactions?.some((item) => item.mine && isSameEmoji(item.reaction, reaction));
   change(chat, (changes) => changes[mine ? "unreact" : "react"](message, reaction));
-  // That one has its place where it is needed.
+  // That reaction is already offered as a quick reply.
   if (!mine && reaction !== LATER) {
     countUse(reaction);
   }
 }
 
-/** The server adds or takes away the sign that asks for a picture. */
+/** Compares without the emoji variation selector, which the server may add or remove. */
 function isSameEmoji(item: string, other: string): boolean {
   return item.replaceAll("\ufe0f", "") === other.replaceAll("\ufe0f", "");
 }
@@ -59,12 +59,15 @@ export function pin(chat: Chat, message: Message): void {
   change(chat, (changes) => changes[message.pinnedAt === undefined ? "pin" : "unpin"](message));
 }
 
-/** The server will say how many are unread then; until it does, all that came since are. */
+/** Counts all later messages as unread until the server returns the exact count. */
 export function markUnread(chat: Chat, message: Message, { lastSeq }: Room): void {
   change(chat, (changes) => changes.markUnread(message, lastSeq - message.seq + 1));
 }
 
-/** Deletes a message for everybody; for a while, and as long as there is no connection, that can be taken back. */
+/**
+ * Deletes a message for all users. The deletion can be undone for a short time, and for as long as
+ * the client is offline.
+ */
 export function deleteMessage(chat: Chat, message: Message): void {
   change(chat, (changes) => changes.delete(message, UNDO_MS));
 }

@@ -1,8 +1,8 @@
 import type { KeyboardEvent } from "react";
 
 /**
- * Puts the focus on the next message below (1) or above (-1), or first on the last one that is on the screen.
- * Says whether there is one. Near the end of what is on the page more comes there in time.
+ * Focuses the next message below (1) or above (-1), or the last visible one if none has focus.
+ * Returns whether there was one. The list renders more rows as focus nears the edge.
  */
 function moveFocus(log: HTMLElement, by: 1 | -1): boolean {
   const messages = [...log.querySelectorAll("article")];
@@ -16,7 +16,9 @@ function moveFocus(log: HTMLElement, by: 1 | -1): boolean {
   return next !== undefined;
 }
 
-/** Puts the focus on the last message on the screen of the talk that somebody writes in; says whether there is one. */
+/**
+ * Focuses the last visible message of the composer's conversation. Returns whether there was one.
+ */
 export function focusLastMessage(field: Element): boolean {
   for (let at = field.parentElement; at !== null; at = at.parentElement) {
     const log = at.querySelector<HTMLElement>('[role="log"]');
@@ -27,7 +29,7 @@ export function focusLastMessage(field: Element): boolean {
   return false;
 }
 
-/** The arrows go from message to message, unless something in one of them has the focus. */
+/** Moves between messages with the arrow keys, unless an element inside a message has focus. */
 export function handleArrowKeys(event: KeyboardEvent<HTMLElement>): void {
   const { key, target, currentTarget } = event;
   const by = key === "ArrowDown" ? 1 : key === "ArrowUp" ? -1 : 0;

@@ -2,10 +2,10 @@ import { isInRoom, type Message } from "@kodama/client";
 import { createContext, use } from "react";
 import { navigate, type Route } from "../../browser/router";
 
-/** Shows a message in its place. */
+/** Jumps to a message. */
 export type GoToMessage = (roomId: string, seq: number) => void;
 
-/** How that is done depends on what is on the page already. */
+/** The implementation depends on what the page already shows. */
 export const GoToMessageContext = createContext<GoToMessage>((roomId, seq) =>
   navigate({ page: "room", roomId, seq }),
 );

@@ -15,7 +15,7 @@ function change(state: Partial<PendingChange>): PendingChange {
   };
 }
 
-/** A message as it is shown, where this was done to it. */
+/** Renders a message with this pending change applied. */
 function show(pending: PendingChange) {
   const discard = vi.fn();
   const all = [pending];
@@ -32,14 +32,14 @@ function show(pending: PendingChange) {
   return discard;
 }
 
-test("a deletion can be taken back until it is sent", async () => {
+test("a deletion can be undone until it is sent", async () => {
   const discard = show(change({}));
   expect(screen.getByText("Message deleted")).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Undo" }));
   expect(discard).toHaveBeenCalledWith("c");
 });
 
-test("a deletion that is on its way cannot", () => {
+test("a deletion that was sent cannot be undone", () => {
   show(change({ state: "sent" }));
   expect(screen.queryByRole("button")).toBeNull();
 });

@@ -1,6 +1,6 @@
 import type { Message } from "@kodama/client";
 
-/** The pinned messages of a room, pinned last first, after one of its messages has changed. */
+/** Applies a message change to a room's pins, which are ordered most recently pinned first. */
 export function withPin(pins: readonly Message[], message: Message): readonly Message[] {
   const known = pins.find(({ seq }) => seq === message.seq);
   const isOld = known !== undefined && (known.rev ?? 0) >= (message.rev ?? 0);

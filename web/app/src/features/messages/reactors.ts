@@ -1,7 +1,7 @@
 import type { Message } from "@kodama/client";
 import { create } from "zustand";
 
-/** The message of which somebody wants to know who reacted; null while nobody does. */
+/** The message whose reactions dialog is open, or null if it is closed. */
 export const useReactorsOf = create<{ readonly message: Message | null }>(() => ({
   message: null,
 }));

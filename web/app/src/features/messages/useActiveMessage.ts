@@ -1,17 +1,19 @@
 import { type RefObject, useEffect, useState } from "react";
 
-/** A message on the page. */
+/** A rendered message. */
 export interface ActiveMessage {
   readonly element: HTMLElement;
   readonly seq: number;
-  /** Whether there is no room above it in the list. */
+  /** Whether the list has no space for the toolbar above it. */
   readonly isHigh: boolean;
 }
 
 const BAR_HEIGHT = 32;
 const MESSAGE = "[role=log] article[data-seq]";
 
-/** The message at that place, as long as it is in a part of the page, which a selector names. */
+/**
+ * Returns the message that contains the target, if it is inside the pane that matches the selector.
+ */
 export function messageAt(target: EventTarget | null, part: string): ActiveMessage | null {
   const element =
     target instanceof Element && target.closest(part) ? target.closest<HTMLElement>(MESSAGE) : null;
@@ -23,7 +25,9 @@ export function messageAt(target: EventTarget | null, part: string): ActiveMessa
   return { element, seq: Number(element.dataset["seq"]), isHigh: above < BAR_HEIGHT };
 }
 
-/** The message under the mouse, or the one with the focus; as long as something of its bar is open, that one. */
+/**
+ * Returns the hovered or focused message. The result does not change while a toolbar menu is open.
+ */
 export function useActiveMessage(
   bar: RefObject<HTMLElement | null>,
   part: string,
@@ -57,10 +61,10 @@ export function useActiveMessage(
 }
 
 const LONG_PRESS_MS = 450;
-/** A finger that moves farther scrolls; in pixels. */
+/** A touch that moves more than this many pixels is a scroll. */
 const MOVE_TOLERANCE = 8;
 
-/** Calls back with the message on which a finger rests. */
+/** Calls back when a message is long-pressed. */
 export function useLongPress(onLongPress: (seq: number) => void, part: string): void {
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -84,13 +88,13 @@ export function useLongPress(onLongPress: (seq: number) => void, part: string): 
         end();
       }
     };
-    // No click follows, which would be one beside what has opened.
+    // Suppresses the following click, which would land outside the opened sheet.
     const release = (event: TouchEvent) => {
       if (isHeld && event.cancelable) {
         event.preventDefault();
       }
     };
-    // The browser's own menu of a long press.
+    // Suppresses the browser's long-press context menu.
     const menu = (event: Event) => {
       const isTouch = event instanceof PointerEvent && event.pointerType === "touch";
       if (isTouch && messageAt(event.target, part)) {

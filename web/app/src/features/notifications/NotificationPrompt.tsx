@@ -10,7 +10,10 @@ import { enablePush, pushState } from "./push";
 
 const PROMPTED_KEY = "kodama.push-offered";
 
-/** Offers notifications, once on each device; the browser asks only those who want them. */
+/**
+ * Offers push notifications once per device. The browser's permission prompt appears only if the
+ * user accepts.
+ */
 export function NotificationPrompt() {
   const t = useT();
   const { api, userId } = useChat().client;

@@ -12,7 +12,9 @@ import { WeekdayPicker } from "../../ui/WeekdayPicker";
 import { disablePush, enablePush, type PushState, pushState } from "./push";
 import { playSound } from "./sound";
 
-/** What the person is told of, on this device and in general; saved at once. */
+/**
+ * The notification settings for this device and for the account. Changes are saved immediately.
+ */
 export default function NotificationSettings() {
   const chat = useChat();
   const t = useT();
@@ -85,7 +87,7 @@ function DeviceSettings() {
   );
 }
 
-/** What it does, or honestly why it is not to be had here. */
+/** Returns the hint for the push setting: what it does, or why it is unavailable. */
 function hintOf(state: PushState) {
   if (state === "blocked") {
     return "notify.blocked";

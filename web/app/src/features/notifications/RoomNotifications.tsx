@@ -12,14 +12,14 @@ import { SegmentedControl } from "../../ui/SegmentedControl";
 
 const MUTE_HOURS = 8;
 
-/** What the person is notified of in one room; saved at once. */
+/** The notification settings of one room. Changes are saved immediately. */
 export default function RoomNotifications({ room }: { readonly room: Room }) {
   const t = useT();
   const dates = useDates();
   const chat = useChat();
   const { api } = chat.client;
   const { roomId, notificationSettings: settings = {} } = room;
-  // What is chosen for all rooms holds here too, until something else is chosen here.
+  // The account's level applies unless the room overrides it.
   const general = useChatState((state) => state.notificationSettings?.level ?? "all");
   const saving = useAction();
   const marking = useAction();

@@ -4,7 +4,7 @@ import type { ChatState } from "../../chat/store/store";
 import { playSound } from "./sound";
 import { shouldPlaySound } from "./soundRules";
 
-/** Messages that come together make one sound. */
+/** Messages within this interval play only one sound. */
 const MIN_INTERVAL_MS = 1_500;
 
 let playedAt = Number.NEGATIVE_INFINITY;
@@ -26,7 +26,7 @@ export function playMessageSound(
   }
 }
 
-/** Where several tabs are open, the first to hear of it does it. */
+/** Runs the action only in the first tab that receives the message. */
 async function inOneTab(act: () => void): Promise<void> {
   try {
     await navigator.locks.request("kodama.sound", { ifAvailable: true }, async (lock) => {
@@ -36,6 +36,6 @@ async function inOneTab(act: () => void): Promise<void> {
       }
     });
   } catch {
-    act(); // There are none, or this browser refuses them: then each tab is alone.
+    act(); // Web Locks are unavailable or denied, so each tab acts independently.
   }
 }

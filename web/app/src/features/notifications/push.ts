@@ -3,12 +3,12 @@ import { navigate, parseRoute } from "../../browser/router";
 import { readStorage, writeStorage } from "../../browser/storage";
 import type { Language } from "../../i18n/i18n";
 
-/** Whether this browser shows notifications while the page is closed. */
+/** The state of push notifications in this browser. */
 export type PushState = "unsupported" | "blocked" | "off" | "on";
 
-/** What this browser is called among the person's devices. */
+/** This browser's device ID. */
 const DEVICE_KEY = "kodama.push-device";
-/** Who wants notifications here; after the next sign-in they are back without a question. */
+/** The user who enabled push here. It is restored without a prompt after their next sign-in. */
 const ENABLED_BY_KEY = "kodama.push-user";
 
 export async function pushState(userId: string): Promise<PushState> {
@@ -24,7 +24,7 @@ export async function pushState(userId: string): Promise<PushState> {
   return isOn ? "on" : "off";
 }
 
-/** Asks the person for permission if need be, so only call it when they want this. */
+/** Prompts for permission if necessary, so call it only when the user has opted in. */
 export async function enablePush(
   api: KodamaApi,
   userId: string,
@@ -58,15 +58,15 @@ export async function disablePush(api: KodamaApi): Promise<PushState> {
   return "off";
 }
 
-/** Nothing more is shown here until somebody signs in again. */
+/** Cancels the browser's push subscription until the next sign-in. */
 export async function unsubscribePush(): Promise<void> {
   const subscription = await (await registration())?.pushManager.getSubscription();
   await subscription?.unsubscribe();
 }
 
 /**
- * Tells the server once more where this browser is, as its address may have changed, and a sign-in
- * takes the notifications that it asked for along when it ends.
+ * Registers the subscription with the server again. Its endpoint may have changed, and the server
+ * deletes a session's subscriptions when the session ends.
  */
 export async function renewPush(api: KodamaApi, userId: string, language: Language): Promise<void> {
   if (readStorage(ENABLED_BY_KEY) === userId && globalThis.Notification?.permission === "granted") {
@@ -74,7 +74,7 @@ export async function renewPush(api: KodamaApi, userId: string, language: Langua
   }
 }
 
-/** What is looked at need not be told of any more. */
+/** Closes the notifications of a room that the user is viewing. */
 export async function dismissNotifications(roomId: string): Promise<void> {
   const worker = await registration();
   for (const shown of (await worker?.getNotifications({ tag: `room-${roomId}` })) ?? []) {
@@ -82,7 +82,7 @@ export async function dismissNotifications(roomId: string): Promise<void> {
   }
 }
 
-/** A notification that is pressed opens its room in a page that is there; call once. */
+/** Navigates this tab to the room of a clicked notification. Call once. */
 export function handleNotificationClicks(): void {
   globalThis.navigator?.serviceWorker?.addEventListener("message", (event: MessageEvent) => {
     const path: unknown = event.data?.open;
@@ -100,7 +100,7 @@ async function registration(): Promise<ServiceWorkerRegistration | undefined> {
   return await workers.getRegistration();
 }
 
-/** A subscription is bound to the server's key: one for another key is of no use. */
+/** A subscription is bound to the server's key, so one for a different key is replaced. */
 async function subscribe(
   worker: ServiceWorkerRegistration,
   applicationServerKey: Uint8Array<ArrayBuffer>,

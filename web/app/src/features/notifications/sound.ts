@@ -2,13 +2,13 @@ import type { Sound } from "../../browser/preferences";
 
 let audio: AudioContext | undefined;
 
-/** Plays a short sound, made here: two clappers on each other, or a drop that falls into a pond. */
+/** Plays a short synthesized sound: wooden clappers or a water drop. */
 export function playSound(sound: Sound): void {
   if (sound === "none" || typeof AudioContext === "undefined") {
     return;
   }
   audio ??= new AudioContext();
-  // A browser keeps a page silent until somebody has used it.
+  // Browsers suspend audio until the user has interacted with the page.
   void audio.resume().catch(() => undefined);
   const now = audio.currentTime + 0.02;
   if (sound === "block") {

@@ -42,12 +42,12 @@ test.each([
   ["22:00", "07:00", "2026-01-15T22:00:00Z", false],
   ["12:00", "13:00", "2026-01-15T03:00:00Z", true],
   ["12:00", "13:00", "2026-01-15T04:00:00Z", false],
-])("from %s to %s it is quiet at %s in Tokyo: %s", (from, to, now, expected) => {
+])("quiet hours from %s to %s apply at %s in Tokyo: %s", (from, to, now, expected) => {
   const quietHours = { from, to, timeZone: "Asia/Tokyo" };
   expect(isQuietHours({ level: "all", quietHours }, new Date(now))).toBe(expected);
 });
 
-test("a day of the week can be quiet as a whole", () => {
+test("a whole weekday can be quiet", () => {
   const quietHours = { from: "22:00", to: "07:00", timeZone: "Asia/Tokyo", days: [6, 7] };
   const isQuietAt = (now: string) => isQuietHours({ level: "all", quietHours }, new Date(now));
   expect(isQuietAt("2026-01-16T03:00:00Z")).toBe(false); // Friday

@@ -9,7 +9,7 @@ import { mentionsUser } from "../../chat/store/mentions";
 import { isMuted } from "../../chat/store/names";
 import { localTimeAt } from "../users/workingHours";
 
-/** Whether a message is worth a sound, by what the person has chosen in general and for its room. */
+/** Whether a message should play a sound, according to the account's and the room's settings. */
 export function shouldPlaySound({
   message,
   room,
@@ -22,7 +22,7 @@ export function shouldPlaySound({
   readonly room: Room | undefined;
   readonly self: Self;
   readonly general: NotificationSettings;
-  /** For this room alone. */
+  /** The room's own settings. */
   readonly own: RoomNotificationSettings | undefined;
   readonly now: Date;
 }): boolean {
@@ -39,7 +39,7 @@ export function shouldPlaySound({
   }
 }
 
-/** Whether it is one of the hours in which the person wants to hear nothing; they may span midnight. */
+/** Whether a time is within the user's quiet hours, which may span midnight. */
 export function isQuietHours({ quietHours }: NotificationSettings, now: Date): boolean {
   if (!quietHours) {
     return false;

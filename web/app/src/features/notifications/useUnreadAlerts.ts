@@ -7,8 +7,8 @@ import { isMuted } from "../../chat/store/names";
 const MAX_TIMER_MS = 2 ** 31;
 
 /**
- * Tells of what is new while the page is open: by a sound where it is not looked at, by the tab's title
- * and by the number on the app's icon.
+ * Signals new messages while the page is open: with a sound if the user is not viewing the room, in
+ * the tab title, and on the app badge.
  */
 export function useUnreadAlerts(openRoomId: string | undefined): void {
   const chat = useChat();
@@ -30,7 +30,7 @@ export function useUnreadAlerts(openRoomId: string | undefined): void {
   useMuteExpiry();
   useEffect(() => {
     document.title = unread > 0 ? `(${unread}) ${team}` : team;
-    // Only what is installed has an icon with a number.
+    // Only an installed app has a badge.
     void navigator.setAppBadge?.(unread).catch(() => undefined);
     return () => {
       document.title = team;

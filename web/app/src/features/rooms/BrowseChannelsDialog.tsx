@@ -13,12 +13,12 @@ import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 
-/** The channels of the server: those the person is in to open, the others to join. */
+/** Browses the server's channels, to open joined ones or join others. */
 export default function BrowseChannelsDialog({
   onCreate,
   onClose,
 }: {
-  /** For who does not find the one that they want. */
+  /** Called when the user wants to create a channel instead. */
   readonly onCreate: () => void;
   readonly onClose: () => void;
 }) {

@@ -13,7 +13,7 @@ import { UserPicker } from "../users/UserPicker";
 
 export type CreateKind = "channel" | "group" | "direct";
 
-/** Makes a channel, a group or a direct chat, and goes there. */
+/** Creates a channel, group or direct room and opens it. */
 export default function CreateRoomDialog({
   kind,
   onClose,

@@ -27,7 +27,7 @@ function show(children: React.ReactNode) {
 
 beforeEach(() => useLanguage.getState().choose("en"));
 
-test("programs stand apart from people, and are not offered for a talk or an office", async () => {
+test("bots are listed separately and are not offered direct messages or roles", async () => {
   const open = { onInvite: vi.fn(), onRemove: vi.fn(), onTransferOwnership: vi.fn() };
   show(<Members room={room({ role: "owner" })} {...open} />);
   const [users, bots] = screen.getAllByRole("list") as [HTMLElement, HTMLElement];
@@ -44,7 +44,7 @@ test("programs stand apart from people, and are not offered for a talk or an off
 test.each([
   [false, ["builds", "ben"]],
   [true, ["ben"]],
-])("of those who can be chosen, with one alone: %s", async (single, names) => {
+])("lists the selectable users with single selection %s", async (single, names) => {
   show(<UserPicker single={single} chosen={[]} onChange={vi.fn()} />);
   await screen.findByText("@ben");
   const shown = screen.getAllByText(/^@/).map((name) => name.textContent);

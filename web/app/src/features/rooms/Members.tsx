@@ -16,7 +16,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { StatusBadge } from "../users/UserBadges";
 
-/** Who is in a room, and what may be done about each. */
+/** Lists a room's members with the actions available for each. */
 export function Members({
   room,
   onInvite,
@@ -142,7 +142,7 @@ function MemberItem({
     !isSelf &&
     member.role !== "owner" &&
     (room.role === "owner" || room.role === "admin");
-  // Most programs do not read what is written to them alone; who knows one that does finds it by its name.
+  // Most bots do not read direct messages. One that does can be found by name.
   const mayMessage = !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
   return (
     <div className="flex min-h-13 items-center gap-3 rounded-lg px-3 py-1.5">

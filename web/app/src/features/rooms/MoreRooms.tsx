@@ -5,7 +5,7 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Spinner } from "../../ui/Spinner";
 
-/** Reads the next page of rooms when its end of the list comes near. */
+/** Loads the next page of rooms when the end of the list nears the viewport. */
 export default function MoreRooms() {
   const t = useT();
   const chat = useChat();

@@ -13,12 +13,12 @@ import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 import { UserPicker } from "../users/UserPicker";
 
-/** What is being changed about a room. */
+/** The room action that the user selected. */
 export type RoomAction =
   | { readonly kind: "rename" | "archive" | "leave" | "delete" | "invite" }
   | { readonly kind: "remove" | "handOver"; readonly member: Member };
 
-/** The dialog for what was chosen. */
+/** Renders the dialog for the selected action. */
 export function RoomActionDialog({
   room,
   change,

@@ -20,14 +20,14 @@ import { UserProfile } from "../users/UserProfile";
 import { Members } from "./Members";
 import { type RoomAction, RoomActionDialog } from "./RoomActionDialog";
 
-/** Who is in a conversation, and what may be changed. */
+/** The room details panel: members, settings and actions. */
 export default function RoomDetails({
   room,
   notificationsSlot,
   onClose,
 }: {
   readonly room: Room;
-  /** What this person hears of the room. */
+  /** The room's notification settings. */
   readonly notificationsSlot: ReactNode;
   readonly onClose: () => void;
 }) {
@@ -35,11 +35,11 @@ export default function RoomDetails({
   const chat = useChat();
   const name = useRoomName(room);
   const [change, setChange] = useState<RoomAction | null>(null);
-  // Who came or left since the room was opened is not told to everybody.
+  // Refresh, because not every member is notified of joins and leaves.
   useEffect(() => {
     void chat.members.refresh(room.roomId);
   }, [chat, room.roomId]);
-  const isAlone = useWidth() === "narrow"; // In place of the conversation.
+  const isAlone = useWidth() === "narrow"; // On narrow screens the panel replaces the conversation.
   const closeButton = useFocusWithin();
   return (
     <>
@@ -96,12 +96,12 @@ export default function RoomDetails({
   );
 }
 
-/** Whether this person looks after the room. */
+/** Whether the user is an owner or admin of the room. */
 function canManage(room: Room): boolean {
   return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
 }
 
-/** What this person may do with the room, what cannot be undone last. */
+/** The room actions available to the user, with irreversible ones last. */
 function Actions({
   room,
   onChoose,
@@ -146,7 +146,7 @@ function Actions({
   );
 }
 
-/** Has the focus from the beginning, and gives it back in the end. */
+/** Focuses an element on mount and restores the previous focus on unmount. */
 function useFocusWithin() {
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => {

@@ -15,13 +15,13 @@ import { draftsOf } from "../drafts/plugin";
 import { usePreview } from "../messages/preview";
 import { StatusBadge } from "../users/UserBadges";
 
-/** A line of the list: low on a desk, and easy to hit on a phone. */
+/** The row style of the list: compact on desktops, with a larger touch target on phones. */
 export const ROW_CLASSES =
   "relative flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base outline-offset-[-2px] md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /**
- * A room in the sidebar, in one line: what it is, its name, and who calls there or how much is unread.
- * Folded to a rail it is its sign alone; on a phone an unread one also shows its last message.
+ * A room in the sidebar: its icon, its name, and the latest mention's author or the unread count.
+ * The collapsed rail shows only the icon. On phones an unread room also previews its last message.
  */
 export const RoomItem = memo(function RoomItem({
   room,
@@ -32,7 +32,7 @@ export const RoomItem = memo(function RoomItem({
   readonly room: Room;
   readonly open: boolean;
   readonly rail?: boolean;
-  /** `replace` where one goes there from something that is over then. */
+  /** Use `replace` when the current page should not stay in the history. */
   readonly how?: "replace";
 }) {
   const t = useT();
@@ -99,7 +99,7 @@ export function routeTo({ roomId, unread, mentions }: Room): Route {
   };
 }
 
-/** Rooms on the screen are asked what the list does not tell. */
+/** Loads a room's extra details once it is visible. */
 function useLoadGroupMembers(room: Room) {
   const chat = useChat();
   const item = useRef<HTMLSpanElement>(null);
@@ -120,7 +120,9 @@ function useLoadGroupMembers(room: Room) {
   return item;
 }
 
-/** A draft changes only while its room is open; to open or to leave one draws this anew. */
+/**
+ * A draft changes only while its room is open, and opening or leaving the room re-renders this row.
+ */
 function useHasDraft(room: Room, open: boolean): boolean {
   const chat = useChat();
   return !open && draftsOf(chat).get(room.roomId).trim() !== "";
@@ -173,7 +175,7 @@ function RoomIcon({
   );
 }
 
-/** Who else is in a group that is called after them. */
+/** The avatars of the members that an unnamed group is named after. */
 function GroupAvatars({ room }: { readonly room: Room }) {
   const ids = useChatState((state) => state.groupMembers.get(room.roomId));
   const users = useChatState((state) => state.users);
@@ -191,7 +193,7 @@ function GroupAvatars({ room }: { readonly room: Room }) {
   return <AvatarStack users={shown} className="[--around:var(--ground)]" />;
 }
 
-/** Whoever calls, by their face and in their colour. */
+/** A mention badge with the avatar and colour of the user who sent the mention. */
 function MentionAvatar({
   userId,
   count,
@@ -238,7 +240,7 @@ function Unread({ count, rail }: { readonly count: number; readonly rail: boolea
   );
 }
 
-/** On a phone there is room for what was said last. */
+/** A preview of the last message, shown on phones. */
 function Preview({ room }: { readonly room: Room }) {
   const t = useT();
   const message = room.lastMessage;

@@ -13,7 +13,7 @@ import type { Sections } from "./roomOrder";
 
 const MoreRooms = lazyComponent(() => import("./MoreRooms"));
 
-/** The rooms in their sections, each room in one line. */
+/** The sidebar's room list, in sections. */
 export function RoomList({
   rooms,
   openRoomId,
@@ -26,7 +26,7 @@ export function RoomList({
   readonly openRoomId: string | undefined;
   readonly rail: boolean;
   readonly beforeSlot: ReactNode;
-  /** In the place of all sections while there is no room. */
+  /** Replaces all sections if the user has no rooms. */
   readonly emptySlot: ReactNode;
   readonly onCreate: (kind: CreateKind | "browse") => void;
 }) {
@@ -100,7 +100,7 @@ function Section({
   readonly rooms: readonly Room[];
   readonly openRoomId: string | undefined;
   readonly rail: boolean;
-  /** What its button is called. */
+  /** The label of the section's add button. */
   readonly add?: string;
   readonly onAdd?: () => void;
   readonly children?: ReactNode;
@@ -147,7 +147,7 @@ function Section({
   );
 }
 
-/** What can be done where there is nothing yet. */
+/** A suggested action for an empty section. */
 function EmptyList({
   onPress,
   children,

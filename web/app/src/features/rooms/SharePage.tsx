@@ -10,7 +10,7 @@ import { Page } from "../../ui/Page";
 import { draftsOf } from "../drafts/plugin";
 import { RoomItem } from "./RoomItem";
 
-/** What another app has shared: the person says where to, and goes on writing there. */
+/** The share target page. The user picks a room, and the shared text is added to its draft. */
 export default function SharePage() {
   const t = useT();
   const chat = useChat();
@@ -51,7 +51,7 @@ export default function SharePage() {
           <li
             key={room.roomId}
             onClickCapture={(event) => {
-              // The same line as in the list, but it takes the text along.
+              // Reuses the sidebar row, but intercepts the click to pass the text on.
               event.preventDefault();
               event.stopPropagation();
               choose(room.roomId);

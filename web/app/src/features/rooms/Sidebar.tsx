@@ -21,7 +21,7 @@ import { EMPTY_ORDER, orderRooms, type Sections, toSections } from "./roomOrder"
 const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));
 const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
 
-/** Every room of the person in one list, the search, and at its foot the way to themselves. */
+/** The sidebar: search, the user's rooms, and a footer with their account. */
 export function Sidebar({
   openRoomId,
   rail,
@@ -32,14 +32,14 @@ export function Sidebar({
   footerSlot,
 }: {
   readonly openRoomId: string | undefined;
-  /** Folded, because something else needs the room. */
+  /** Whether the sidebar is collapsed to make space for a panel. */
   readonly rail: boolean;
   readonly searchSlot: (rail: boolean) => ReactNode;
-  /** Ways to what is no room, above them. */
+  /** Links to pages other than rooms, shown above the list. */
   readonly linksSlot: (rail: boolean) => ReactNode;
-  /** What may be offered once, above the rooms. */
+  /** A one-time prompt, shown above the list. */
   readonly promptSlot?: ReactNode;
-  /** Where there is no room yet. */
+  /** Shown if the user has no rooms. */
   readonly emptySlot?: ReactNode;
   readonly footerSlot: (rail: boolean) => ReactNode;
 }) {
@@ -119,7 +119,7 @@ export function Sidebar({
   );
 }
 
-/** What can be begun. */
+/** The menu for starting a conversation. */
 function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "browse") => void }) {
   const t = useT();
   return (
@@ -147,7 +147,7 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
   );
 }
 
-/** The person's rooms where they stand; they move only when another room is opened. */
+/** Returns the user's rooms in sections. They are reordered only when another room is opened. */
 function useSections(openRoomId: string | undefined): Sections {
   const rooms = useChatState((state) => state.rooms);
   const language = useLanguage((state) => state.language);

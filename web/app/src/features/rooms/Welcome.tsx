@@ -10,7 +10,8 @@ const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"
 const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
 
 /**
- * Where no conversation is open: what to do next. `aloneSlot` is for the first one on a new server.
+ * The empty state when no conversation is open, with next steps. `aloneSlot` is shown to the first
+ * user on a new server.
  */
 export function Welcome({ onlyUserSlot }: { readonly onlyUserSlot: ReactNode }) {
   const t = useT();
@@ -75,7 +76,7 @@ function Greeting({
   );
 }
 
-/** Whether there is nobody else on this server; false until that is known. */
+/** Whether the user is the only one on this server. False until known. */
 function useIsOnlyUser(requested: boolean): boolean {
   const { api } = useChat().client;
   const [users, setUsers] = useState<readonly User[]>([]);

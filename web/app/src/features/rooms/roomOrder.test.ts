@@ -33,7 +33,7 @@ function shown(places: RoomOrder, of = rooms) {
 
 const read = (room: (typeof rooms)[number]) => ({ ...room, unread: 0 });
 
-test("unread rooms come first: who calls, then direct talks, then the newest", () => {
+test("unread rooms come first: mentions, then direct rooms, then the newest", () => {
   const places = orderRooms(EMPTY_ORDER, rooms, { ...CALM, isMentioned: (id) => id === "general" });
 
   expect(shown(places)).toEqual([["general", "ken", "tea"], [], ["few", "mei"]]);
@@ -67,7 +67,7 @@ test("a room with an unread mention is unread even if its messages are read", ()
   expect(shown(places, calm)[0]).toEqual(["tea"]);
 });
 
-test("what arrives in the open room moves nothing", () => {
+test("messages in the open room do not reorder the list", () => {
   const calm = rooms.map(read);
   const before = orderRooms(EMPTY_ORDER, calm, { ...CALM, openRoomId: "mei" });
   const busy = calm.map((item) =>
@@ -79,7 +79,7 @@ test("what arrives in the open room moves nothing", () => {
   );
 });
 
-test("a muted room comes up only for who calls", () => {
+test("a muted room becomes unread only for a mention", () => {
   const muted = { ...CALM, isMuted: (id: string) => id === "tea" };
 
   expect(shown(orderRooms(EMPTY_ORDER, rooms, muted))[1]).toEqual(["tea"]);
@@ -88,13 +88,13 @@ test("a muted room comes up only for who calls", () => {
   );
 });
 
-test("a muted room goes back as soon as it is known to be muted", () => {
+test("a room leaves the unread section as soon as it is muted", () => {
   const muted = { ...CALM, isMuted: (id: string) => id === "tea" };
 
   expect(shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, muted))[1]).toEqual(["tea"]);
 });
 
-test("so does the one that is open, unless somebody called there", () => {
+test("the open room also leaves when muted, unless it had a mention", () => {
   const open = { ...CALM, openRoomId: "tea" };
   const muted = { ...open, isMuted: (id: string) => id === "tea" };
   const called = { ...open, isMentioned: (id: string) => id === "tea" };
@@ -108,7 +108,7 @@ test("so does the one that is open, unless somebody called there", () => {
   ).toContain("tea");
 });
 
-test("placing twice is placing once", () => {
+test("placement is idempotent", () => {
   const context = { ...CALM, openRoomId: "ken" };
   const once = orderRooms(EMPTY_ORDER, rooms, context);
 

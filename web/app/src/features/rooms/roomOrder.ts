@@ -1,17 +1,17 @@
 import type { Room } from "@kodama/client";
 
-/** Where a room stands among those with something unread. */
+/** A room's sort key in the unread section. */
 interface Rank {
-  /** 0 for who calls, 1 for direct talks, 2 for the rest. */
+  /** 0 for rooms with a mention, 1 for direct rooms, 2 for the rest. */
   readonly group: 0 | 1 | 2;
   readonly activity: string;
 }
 
-/** Where every room stands, as it was when the room that is open was opened. */
+/** The order of all rooms, frozen when the current room was opened. */
 export interface RoomOrder {
   readonly openRoomId: string | undefined;
   readonly unread: ReadonlyMap<string, Rank>;
-  /** The newest activity of each room, by which the rest is in order. */
+  /** Each room's latest activity, which orders the remaining rooms. */
   readonly activity: ReadonlyMap<string, string>;
 }
 
@@ -23,14 +23,15 @@ export const EMPTY_ORDER: RoomOrder = {
 
 export interface OrderContext {
   readonly openRoomId: string | undefined;
-  /** Whether somebody calls the person there. */
+  /** Whether the room has an unread mention of the user. */
   readonly isMentioned: (roomId: string) => boolean;
   readonly isMuted: (roomId: string) => boolean;
 }
 
 /**
- * Puts each room in its place. Rooms enter and leave the unread section at once; whatever else would move waits
- * until the next room is opened, so that nothing moves under the eyes of who looks.
+ * Updates the room order. Rooms enter and leave the unread section immediately. All other
+ * reordering waits until another room is opened, so that the list does not shift while the user
+ * looks at it.
  */
 export function orderRooms(
   before: RoomOrder,
@@ -69,8 +70,8 @@ export interface Sections {
 }
 
 /**
- * Unread rooms first: those that call, then direct talks, then the newest. Then channels and groups
- * with a name, by name; then people, and groups that are called after them, the latest talk first.
+ * Groups the rooms. Unread rooms come first: mentions, then direct rooms, then the newest. Next are
+ * named channels and groups, by name. Last are direct rooms and unnamed groups, by latest activity.
  */
 export function toSections(rooms: readonly Room[], order: RoomOrder, language: string): Sections {
   const { compare } = new Intl.Collator(language, { numeric: true });

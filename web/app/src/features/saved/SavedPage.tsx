@@ -7,7 +7,7 @@ import { Page } from "../../ui/Page";
 import { MessageListItem } from "../messages/MessageListItem";
 import { ServerListView } from "../messages/ServerListView";
 
-/** What this person keeps for later. */
+/** The page with the user's saved messages. */
 export default function SavedPage() {
   const t = useT();
   const chat = useChat();

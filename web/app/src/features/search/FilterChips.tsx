@@ -9,7 +9,10 @@ import { type QueryTerm, withoutTerm } from "./queryParser";
 const CHIP =
   "inline-flex min-h-9 max-w-full items-center gap-1.5 rounded-full border px-3 text-fine md:min-h-7.5";
 
-/** The filters of a search in words, to be taken away, and others to add; both change what is written. */
+/**
+ * Chips for the active filters, which can be removed, and for further filters to add. Both edit the
+ * query text.
+ */
 export function FilterChips({
   text,
   parts,
@@ -58,7 +61,7 @@ export function FilterChips({
   );
 }
 
-/** Says what a filter means. */
+/** Returns a function that describes a filter in words. */
 function useFilterLabel(t: Translate): (part: QueryTerm) => string {
   const users = useChatState((state) => state.users);
   const dates = useDates();

@@ -18,12 +18,12 @@ const MAX_VALUES = 6;
 const ICONS = { file: File, image: Image, link: Link2 } as const;
 
 interface Values {
-  /** What is written of it so far. */
+  /** The part of the value typed so far. */
   readonly query: string;
   readonly onChoose: (value: string) => void;
 }
 
-/** What a filter that somebody has begun can be: each in words, with what is written for it. */
+/** Suggests values for the filter being typed, each with its label and its query syntax. */
 export function FilterValues({
   text,
   part,

@@ -12,10 +12,10 @@ import { Spinner } from "../../ui/Spinner";
 import { searchOf } from "./plugin";
 import { SearchHit } from "./SearchHit";
 
-/** How far below what is in sight the next page is asked for. */
+/** The next page is requested this far before the end of the list is visible. */
 const PRELOAD_MARGIN = "600px";
 
-/** The messages that say what is looked for, and more of them as somebody scrolls. */
+/** The message search results, with infinite scrolling. */
 export function MessageResults({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
   const t = useT();
   const search = searchOf(useChat());
@@ -105,7 +105,7 @@ function Failure({ failure }: { readonly failure: unknown }) {
   );
 }
 
-/** Asks for the next page before somebody gets there, and when they ask for it. */
+/** Loads the next page on scroll or on click. */
 function NextPage({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }) {
   const t = useT();
   const search = searchOf(useChat());
@@ -128,7 +128,7 @@ function NextPage({ scroller }: { readonly scroller: RefObject<HTMLElement | nul
   );
 }
 
-/** Reads the rooms that are on no page of the list yet: a message tells where it stands. */
+/** Loads the rooms that are not in the room list yet, because each result shows its room. */
 function useRooms(messages: readonly { readonly roomId: string }[]): void {
   const chat = useChat();
   useEffect(() => {

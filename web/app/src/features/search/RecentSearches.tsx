@@ -6,7 +6,7 @@ import { Button, IconButton } from "../../ui/Button";
 import { LIST_ITEM } from "../../ui/listNavigation";
 import { searchOf } from "./plugin";
 
-/** What this person looked for last, while they have written nothing yet. */
+/** The user's recent searches, shown while the search field is empty. */
 export function RecentSearches({ onChoose }: { readonly onChoose: (text: string) => void }) {
   const t = useT();
   const { recent } = searchOf(useChat());

@@ -15,7 +15,7 @@ import { LIST_ITEM } from "../../ui/listNavigation";
 import { ErrorNotice } from "../../ui/Notice";
 import { AccountBadge } from "../users/UserBadges";
 
-/** One of the person's own rooms, in a line. */
+/** Renders one of the user's rooms as a row. */
 export type RoomSlot = ComponentType<{
   readonly room: Room;
   readonly open: boolean;
@@ -25,12 +25,12 @@ export type RoomSlot = ComponentType<{
 const ROW_CLASSES =
   "flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base text-ink-soft outline-offset-[-2px] hover:bg-wash md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
-/** In sight at first, so that messages are too. */
+/** The number of rows shown initially, so that message results are visible too. */
 const COLLAPSED_COUNT = 5;
 
 /**
- * Whose name answers: the person's own rooms at once, then people and channels of the server. Who goes to
- * one has only switched: the browser's Back leads to where they were before.
+ * Matches by name: the user's own rooms immediately, then users and channels from the server.
+ * Opening one replaces the search page in the history, so Back returns to the previous page.
  */
 export function RoomResults({ query, Room }: { readonly query: string; readonly Room: RoomSlot }) {
   const t = useT();
@@ -112,7 +112,10 @@ export function RoomResults({ query, Room }: { readonly query: string; readonly 
   );
 }
 
-/** The rooms whose names answer; those that begin with it first: that is what Enter takes. */
+/**
+ * Returns the user's rooms that match by name. Prefix matches come first, and Enter opens the
+ * first.
+ */
 function useMatchingRooms(requested: string, t: Translate): readonly Room[] {
   const rooms = useChatState((state) => state.rooms);
   const groupMembers = useChatState((state) => state.groupMembers);
@@ -131,7 +134,7 @@ function useMatchingRooms(requested: string, t: Translate): readonly Room[] {
     .slice(0, 20);
 }
 
-/** A list under its title, of which a few are shown until somebody wants all. */
+/** A titled list that shows a few items until it is expanded. */
 function ResultGroup<T>({
   title,
   items,

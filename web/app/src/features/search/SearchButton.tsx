@@ -9,7 +9,7 @@ import { searchOf } from "./plugin";
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 
-/** The way to the search, above the conversations; folded, the sign of that. */
+/** The search button above the room list. Only its icon shows while the sidebar is collapsed. */
 export function SearchButton({ folded }: { readonly folded: boolean }) {
   const t = useT();
   const search = searchOf(useChat());
@@ -19,7 +19,7 @@ export function SearchButton({ folded }: { readonly folded: boolean }) {
       onShortcuts({
         search: () => {
           if (here) {
-            return false; // The field there hears it.
+            return false; // The search page handles the shortcut.
           }
           search.begin();
           navigate({ page: "search" });

@@ -17,7 +17,7 @@ import { useDisplayNames } from "./displayNames";
 import { type Fragment, highlightedName, highlightedSnippet } from "./highlight";
 import { searchOf } from "./plugin";
 
-/** A found message: who wrote it, where and when, and what was looked for in what is around it. */
+/** A search result: author, room, time, and a snippet with the matches highlighted. */
 export const SearchHit = memo(function Hit({ message }: { readonly message: SearchResult }) {
   const t = useT();
   const dates = useDates();
@@ -27,7 +27,7 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
   const name = useName(userId);
   const room = useChatState((state) => state.rooms.get(roomId));
   const at = new Date(timestamp);
-  // What a message of files alone says are their names.
+  // The text of a file-only message already consists of the file names.
   const found = useStore(search.store, (state) => state.found);
   const names =
     messageType === "file"
@@ -82,7 +82,7 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
   );
 });
 
-/** What somebody wrote in a direct talk stands where their name says. */
+/** Shows a result's room. A direct room is not named again if the peer is the author. */
 function HitLocation({ room, isTheirs }: { readonly room: Room; readonly isTheirs: boolean }) {
   const t = useT();
   const title = useRoomTitle(room);

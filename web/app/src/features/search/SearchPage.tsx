@@ -16,8 +16,8 @@ import type { RoomSlot } from "./RoomResults";
 const SearchResults = lazyComponent(() => import("./SearchResults"));
 
 /**
- * One field for people, conversations and messages. It is there at once, so that nothing is lost of what
- * somebody types right after its key; what it finds comes with the rest of the page.
+ * The search page, with one field for users, rooms and messages. The field is in the main bundle,
+ * so nothing typed right after the shortcut is lost. The results load lazily.
  */
 export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
   const t = useT();
@@ -35,7 +35,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
   }, [search]);
   useEffect(() => onShortcuts({ search: () => field.current?.select() }), []);
 
-  /** Something else than a key has changed the text: writing goes on at its end. */
+  /** Sets the text programmatically and moves the caret to its end. */
   const write = (next: string) => {
     flushSync(() => {
       search.setText(next);

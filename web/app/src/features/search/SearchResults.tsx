@@ -12,13 +12,13 @@ import { isTooLong, MAX_QUERY_LENGTH, parseQuery, toServerQuery } from "./queryP
 import { RecentSearches } from "./RecentSearches";
 import { RoomResults, type RoomSlot } from "./RoomResults";
 
-/** Below the field: how to narrow the search, and what it finds. */
+/** The filters and results below the search field. */
 export default function SearchResults({
   caret,
   onWrite,
   Room,
 }: {
-  /** Where somebody writes. */
+  /** The caret position in the field. */
   readonly caret: number;
   readonly onWrite: (text: string) => void;
   readonly Room: RoomSlot;
@@ -35,7 +35,7 @@ export default function SearchResults({
     search.setText(search.store.getState().text);
   }, [search]);
 
-  // Who comes back from a message finds everything as it was.
+  // Restores the scroll position and focus when the user returns from a result.
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element && search.scrollPosition) {

@@ -4,7 +4,7 @@ import { parseQuery } from "./queryParser";
 
 const writing = (text: string, caret = text.length) => filterAt(parseQuery(text), caret)?.filter;
 
-test("a filter asks for its value as long as that is written", () => {
+test("a filter suggests values while it is being typed", () => {
   expect(writing("花見 from:")).toBe("from");
   expect(writing("from:mei")).toBe("from");
   expect(writing("from:mei ")).toBeUndefined();
@@ -17,7 +17,7 @@ test("a filter asks for its value as long as that is written", () => {
   expect(writing("花見")).toBeUndefined();
 });
 
-test("a filter is told in words once it is written, with blanks of any width", () => {
+test("a filter becomes a chip once it is complete, with spaces of any width", () => {
   const countCommitted = (text: string) =>
     parseQuery(text).filter((part) => isCommitted(part, text)).length;
   expect(
@@ -35,14 +35,14 @@ test("only what the server applies as a filter becomes a chip", () => {
   expect(words.filter(isChip)).toEqual([]);
 });
 
-test("filters are written behind what stands there", () => {
+test("new filters are appended to the query", () => {
   expect(withFilter("", "from")).toBe("from:");
   expect(withFilter("花見 ", "in", "春 花見")).toBe('花見 in:"春 花見" ');
   expect(withFilter("花見", "has", "file")).toBe("花見 has:file ");
   expect(withFilter('module "a/b', "has", "file")).toBe('module "a/b" has:file ');
 });
 
-test("a value takes the place of what was written of it", () => {
+test("a selected value replaces the partial one", () => {
   const text = "-from:me 花見";
   const [part] = parseQuery(text);
   expect(part && withValue(text, part, "mei")).toBe("-from:mei 花見");
@@ -50,7 +50,7 @@ test("a value takes the place of what was written of it", () => {
   expect(open && withValue('in:"春', open, "春 花見")).toBe('in:"春 花見" ');
 });
 
-test("days are those of the calendar", () => {
+test("relative dates use calendar days", () => {
   const now = new Date(2026, 2, 1, 23, 59);
   expect(DAYS.map((day) => dayOf(daysAgo(day, now)))).toEqual([
     "2026-03-01",

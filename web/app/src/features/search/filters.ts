@@ -2,7 +2,7 @@ import type { Key } from "../../i18n/dictionary";
 import { type Filter, formatFilter, QUOTE } from "./query";
 import { KINDS, type QueryTerm } from "./queryParser";
 
-/** What can be had with one press; without a value it is asked for next. */
+/** The filters offered as chips. One without a value prompts for it next. */
 export const SUGGESTED_FILTERS = [
   { filter: "from", value: undefined, label: "search.filter.from" },
   { filter: "in", value: undefined, label: "search.filter.in" },
@@ -13,13 +13,13 @@ export const SUGGESTED_FILTERS = [
   { filter: "has", value: "link", label: "search.has.link" },
 ] as const satisfies readonly { filter: Filter; value: string | undefined; label: Key }[];
 
-/** The filter whose value somebody writes where the cursor stands. */
+/** Returns the filter whose value is being typed at the caret. */
 export function filterAt(parts: readonly QueryTerm[], caret: number): QueryTerm | undefined {
   const part = parts.find(({ filter, to }) => filter && to === caret);
   return part && !part.isClosed && !isComplete(part) ? part : undefined;
 }
 
-/** Whether it says something that needs no further choice. */
+/** Whether a filter's value is complete and needs no suggestions. */
 export function isComplete({ filter, value }: QueryTerm): boolean {
   switch (filter) {
     case "has":
@@ -32,7 +32,7 @@ export function isComplete({ filter, value }: QueryTerm): boolean {
   }
 }
 
-/** The forms of a date that the server's `Days` accepts. */
+/** The date formats that the server accepts. */
 const DAY_NAME = /^(today|yesterday|今日|本日|昨日|きのう|きょう|一昨日|おととい)$/u;
 const DAY = /^(?:(\d{4})[-/.年])?(\d{1,2})[-/.月](\d{1,2})日?$|^(\d{4})[-/.年](\d{1,2})月?$/u;
 const LEAP_YEAR = "2000";
@@ -57,14 +57,17 @@ function isAccepted(part: QueryTerm): boolean {
   }
 }
 
-/** Whether it is a filter that nobody is writing any more: a blank of any width follows, or its quote has ended. */
+/**
+ * Whether the user has finished typing a filter: whitespace of any width follows, or its quote is
+ * closed.
+ */
 export function isCommitted(part: QueryTerm, text: string): boolean {
   return (
     isAccepted(part) && (isComplete(part) || part.isClosed || /^\s/u.test(text.slice(part.to)))
   );
 }
 
-/** A search with one more filter; without a value it is to be written next. */
+/** Appends a filter to a query. Without a value, the user types it next. */
 export function withFilter(text: string, filter: Filter, value?: string): string {
   // An unclosed quote would swallow the filter.
   const isOpen = [...text].filter((char) => QUOTE.includes(char)).length % 2 === 1;
@@ -73,7 +76,7 @@ export function withFilter(text: string, filter: Filter, value?: string): string
   return before === "" ? added : `${before} ${added}`;
 }
 
-/** A search in which a filter that was begun has its value. */
+/** Completes a partially typed filter with a value. */
 export function withValue(
   text: string,
   { filter, not, from, to }: QueryTerm,
@@ -83,13 +86,13 @@ export function withValue(
   return `${text.slice(0, from)}${whole} ${text.slice(to).trimStart()}`;
 }
 
-/** A day as it is written in a search. */
+/** Formats a date for a query. */
 export function dayOf(date: Date): string {
   const two = (number: number) => String(number).padStart(2, "0");
   return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
 }
 
-/** Days that people mean most, from the last on: how many ago, or how many months. */
+/** Common relative dates, most recent first, as days or months ago. */
 export const DAYS = [
   { label: "history.today", days: 0, months: 0 },
   { label: "history.yesterday", days: 1, months: 0 },

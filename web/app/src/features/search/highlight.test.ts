@@ -2,14 +2,14 @@ import { beforeAll, describe, expect, it, test } from "vitest";
 import { loadParser, parseWithSource } from "../../markdown/parse";
 import { highlightedName, highlightedSnippet } from "./highlight";
 
-/** What is shown, with what is marked in brackets. */
+/** Returns the snippet with the matches in brackets. */
 function shown(content: string, ...matches: [number, number][]): string {
   return highlightedSnippet({ content, matches }, parseWithSource)
     .map(({ text, isMatch }) => (isMatch ? `[${text}]` : text))
     .join("");
 }
 
-/** Where a word stands, in code points. */
+/** Returns a word's range, in code points. */
 function at(content: string, word: string): [number, number] {
   const from = [...content.slice(0, content.indexOf(word))].length;
   return [from, from + [...word].length];
@@ -17,13 +17,13 @@ function at(content: string, word: string): [number, number] {
 
 beforeAll(loadParser);
 
-describe("a found message", () => {
-  it("should have marks in the places of whole characters", () => {
+describe("a search snippet", () => {
+  it("highlights whole characters", () => {
     expect(shown("🌸🌸花見は👨‍👩‍👧と", [2, 4])).toBe("🌸🌸[花見]は👨‍👩‍👧と");
     expect(shown("𠮷野家", [0, 1], [2, 3])).toBe("[𠮷]野[家]");
   });
 
-  it("should be without the marks of its own text", () => {
+  it("strips Markdown syntax", () => {
     for (const text of [
       "**花見**です",
       "~~花見~~です",
@@ -39,7 +39,7 @@ describe("a found message", () => {
     expect(shown(link, at(link, "plan"))).toBe("see the [plan] now");
   });
 
-  it("should show what is around the matches where it is long", () => {
+  it("shows the context around the matches in a long message", () => {
     const filler = "いろいろなことが書いてあります。".repeat(20);
     const text = `${filler}花見の場所${filler}花見の日${filler}`;
     const first = at(text, "花見");
@@ -49,18 +49,18 @@ describe("a found message", () => {
     expect(seen.length).toBeLessThan(500);
   });
 
-  it("should be as it is where it is short, and its beginning where nothing in it was looked for", () => {
+  it("shows a short message in full, and the start of a long one without matches", () => {
     expect(shown("short", [0, 5])).toBe("[short]");
     expect(shown("just so")).toBe("just so");
     expect(shown("word ".repeat(200))).toMatch(/^word .{200,260}…$/);
   });
 
-  it("should stand on one line, whatever the line breaks", () => {
+  it("is a single line, whatever the line endings", () => {
     expect(shown("one\r\n\r\n🌸 two\nthree", [7, 8], [9, 12])).toBe("one [🌸] [two] three");
     expect(shown("| a | b |\n| --- | --- |\n| c | d |", [26, 27])).toBe("a b [c] d");
   });
 
-  it("should not break on places that are not there", () => {
+  it("tolerates invalid ranges", () => {
     expect(shown("ab", [0, 1], [7, 9], [2, 2])).toBe("[a]b");
   });
 });

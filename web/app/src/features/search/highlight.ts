@@ -3,9 +3,9 @@ import type { ParsedText, Range } from "../../markdown/tree";
 import { matchRanges } from "../../text/fold";
 import { parseQuery } from "./queryParser";
 
-/** Longer texts are looked through up to here. */
+/** Only this many characters of a text are examined. */
 const MAX_SCANNED_LENGTH = 8_000;
-/** How much is shown before the first match, and on both sides of a gap between two. */
+/** The context shown before the first match, and on both sides of a gap between two matches. */
 const CONTEXT_BEFORE = 36;
 const CONTEXT_AFTER = 240;
 
@@ -15,14 +15,14 @@ export interface Fragment {
 }
 
 /**
- * What to show of a found message in one line, without the marks of its text: all of a short one,
- * otherwise what is around the matches.
+ * Builds a one-line snippet of a search result without Markdown syntax: the whole text if it is
+ * short, otherwise the context around the matches.
  */
 export function highlightedSnippet(
   { content, matches = [] }: Pick<SearchResult, "content" | "matches">,
   read: (text: string) => Pick<ParsedText, "shown">,
 ): readonly Fragment[] {
-  // The places of a text that is read are those after this.
+  // The parser's offsets refer to the text after line endings are normalized.
   const chars = Array.from(content.slice(0, MAX_SCANNED_LENGTH));
   const typed = chars.map((char, i) => (char !== "\r" ? char : chars[i + 1] === "\n" ? "" : "\n"));
   const ends: number[] = [];
@@ -36,7 +36,7 @@ export function highlightedSnippet(
   return pieces.map((piece, at) => ({ ...piece, text: shortened(piece, at, pieces.length) }));
 }
 
-/** A name, such as a file's, with what was looked for in it. */
+/** Highlights the query's words in a name, such as a file name. */
 export function highlightedName(name: string, query: string): readonly Fragment[] {
   const ranges = parseQuery(query)
     .filter((part) => part.filter === undefined && !part.not)
@@ -49,7 +49,7 @@ export function highlightedName(name: string, query: string): readonly Fragment[
   );
 }
 
-/** What is shown of a text, cut where a match begins or ends; on one line. */
+/** Splits the visible ranges of a text at match boundaries and joins them on one line. */
 function joined(
   text: string,
   shown: readonly Range[],
@@ -105,7 +105,7 @@ function shortened({ text, isMatch }: Fragment, at: number, count: number): stri
 
 const words = new Intl.Segmenter(undefined, { granularity: "word" });
 
-/** About that many letters, up to the end of a word. */
+/** Returns about `length` characters from the start, ending at a word boundary. */
 function beginning(text: string, length: number): string {
   let end = 0;
   for (const { index, segment } of words.segment(text.slice(0, 2 * length))) {
@@ -117,7 +117,7 @@ function beginning(text: string, length: number): string {
   return text.slice(0, end).trimEnd();
 }
 
-/** The same from the beginning of a word. */
+/** Returns about `length` characters from the end, starting at a word boundary. */
 function ending(text: string, length: number): string {
   const from = text.length - 2 * length;
   for (const { index, segment } of words.segment(text.slice(from))) {

@@ -22,7 +22,7 @@ afterEach(() => {
   localStorage.clear();
 });
 
-/** A server that answers when it is told to. */
+/** Sets up a fake server that responds when the test triggers it. */
 function open() {
   const requests: SearchRequest[] = [];
   const api = {
@@ -53,7 +53,7 @@ function open() {
 
 const found = (...seqs: number[]): SearchResult[] => seqs.map((seq) => message(seq));
 
-test("it is looked for once somebody pauses", async () => {
+test("searches once the user pauses typing", async () => {
   const { search, texts } = open();
   for (const text of ["h", "ha", "han"]) {
     search.setText(text);
@@ -66,7 +66,7 @@ test("it is looked for once somebody pauses", async () => {
   expect(texts()).toEqual(["han"]);
 });
 
-test("what an input method composes waits longer, and goes at once when it is done", async () => {
+test("waits longer during IME composition and uses the normal delay afterwards", async () => {
   const { search, texts } = open();
   search.setText("はなみ", true);
   await vi.advanceTimersByTimeAsync(500);
@@ -77,7 +77,7 @@ test("what an input method composes waits longer, and goes at once when it is do
   expect(texts()).toEqual(["花見"]);
 });
 
-test("an answer that was overtaken changes nothing", async () => {
+test("ignores a stale response", async () => {
   const { requests, search, seqs } = open();
   search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
@@ -90,7 +90,7 @@ test("an answer that was overtaken changes nothing", async () => {
   expect(seqs()).toEqual([]);
 });
 
-test("more comes behind what is there, each message once", async () => {
+test("appends further pages without duplicates", async () => {
   const { requests, search, seqs } = open();
   search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
@@ -108,7 +108,7 @@ test("more comes behind what is there, each message once", async () => {
   expect(requests[2]).toMatchObject({ sort: "best", cursor: undefined });
 });
 
-test("what failed is asked again, from where it stood", async () => {
+test("retries a failed request from the same cursor", async () => {
   const { requests, search, seqs } = open();
   search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
@@ -126,7 +126,7 @@ test("what failed is asked again, from where it stood", async () => {
   expect(requests).toHaveLength(4);
 });
 
-test("signs alone find nothing, and nothing has failed", async () => {
+test("a query with only punctuation returns no results and no error", async () => {
   const { requests, search } = open();
   search.setText("- -");
   await vi.advanceTimersByTimeAsync(200);
@@ -134,7 +134,7 @@ test("signs alone find nothing, and nothing has failed", async () => {
   expect(search.store.getState()).toMatchObject({ failure: null, searching: false, found: "- -" });
 });
 
-test("a message that is edited or deleted does not stay as it was", async () => {
+test("updates edited results and removes deleted ones", async () => {
   const { requests, search, seqs } = open();
   search.setText("a");
   await vi.advanceTimersByTimeAsync(200);
@@ -148,7 +148,7 @@ test("a message that is edited or deleted does not stay as it was", async () => 
   expect(seqs()).toEqual([2]);
 });
 
-test("the last searches stay on this device, the newest first", () => {
+test("stores recent searches on this device, newest first", () => {
   const { search } = open();
   for (let i = 1; i <= 10; i++) {
     search.recent.add(`search ${i}`);

@@ -5,10 +5,10 @@ import { SearchHistory } from "./searchHistory";
 export type Sort = "newest" | "best";
 
 interface State {
-  /** What stands in the field. */
+  /** The text in the search field. */
   readonly text: string;
   readonly sort: Sort;
-  /** What the messages were found for; they stay until there are newer ones. */
+  /** The query of the current results, which stay visible until newer ones arrive. */
   readonly found: string;
   readonly messages: readonly SearchResult[];
   readonly cursor: string | undefined;
@@ -18,11 +18,11 @@ interface State {
   readonly failure: unknown;
 }
 
-/** Where somebody was when they left for what they found. */
+/** The user's position in the results when they opened one. */
 export interface ScrollPosition {
-  /** How far they had scrolled, in pixels. */
+  /** The scroll offset in pixels. */
   readonly top: number;
-  /** The message that they opened. */
+  /** The message that the user opened. */
   readonly messageId: string | undefined;
 }
 
@@ -35,17 +35,17 @@ const EMPTY = {
 } as const satisfies Partial<State>;
 const PAGE_SIZE = 30;
 const DEBOUNCE_MS = 200;
-/** Half a word in kana is not what somebody looks for; but some keyboards compose all the time. */
+/** A partial word in kana is not the intended query, but some keyboards are always composing. */
 const COMPOSING_DEBOUNCE_MS = 700;
 
 /**
- * What somebody looks for, and the messages that say it. It stays while they read one of them, so that
- * they come back to what they left.
+ * The search query and its results. They persist while the user views a result, so that going back
+ * restores the list.
  */
 export class MessageSearch {
   readonly store = createStore<State>(() => ({ ...EMPTY, text: "", sort: "newest" }));
   readonly recent: SearchHistory;
-  /** Null for who begins. */
+  /** Null for a new search. */
   scrollPosition: ScrollPosition | null = null;
   /** Turns the text of the field into a query. The lazily loaded results page sets it. */
   toQuery = (text: string) => text.trim();
@@ -59,13 +59,13 @@ export class MessageSearch {
     this.recent = new SearchHistory(userId);
   }
 
-  /** Somebody looks for something else, with this text to begin with. */
+  /** Starts a new search with this initial text. */
   begin(text = ""): void {
     this.scrollPosition = null;
     this.setText(text);
   }
 
-  /** What stands in the field now. It is looked for once they pause. */
+  /** Sets the text of the field. The search is debounced. */
   setText(text: string, isComposing = false): void {
     const query = this.toQuery(text);
     const isSame = query === this.#query;
@@ -94,7 +94,7 @@ export class MessageSearch {
     }
   }
 
-  /** Asks again for what has failed, if something has. */
+  /** Retries the last request if it failed. */
   retry(): void {
     const { failure, cursor } = this.store.getState();
     if (failure !== null) {
@@ -102,7 +102,7 @@ export class MessageSearch {
     }
   }
 
-  /** Asks for the next page, where there is one and it is not on its way. */
+  /** Requests the next page, if there is one and no request is in flight. */
   loadMore(): void {
     const { cursor, searching, failure } = this.store.getState();
     if (cursor !== undefined && !searching && failure === null) {
@@ -110,7 +110,7 @@ export class MessageSearch {
     }
   }
 
-  /** A message is another now: what was looked for may stand elsewhere in it, or nowhere. */
+  /** Applies an edit or deletion to the results. An edit invalidates the match positions. */
   changed(message: Message): void {
     const isOlder = ({ messageId, rev = 0 }: Message) =>
       messageId === message.messageId && rev < (message.rev ?? 0);
@@ -121,7 +121,7 @@ export class MessageSearch {
     }
   }
 
-  /** What was asked before is answered to nobody. */
+  /** Cancels the pending and in-flight requests. */
   #stop(): void {
     clearTimeout(this.#debounce);
     this.#debounce = undefined;
@@ -159,7 +159,8 @@ export class MessageSearch {
         incomplete: page.incomplete,
       });
     } catch (failure) {
-      // Signs alone, for one: there is nothing to look for, and nothing has failed.
+      // A 422 means that the query has no searchable terms, such as only punctuation. That is not
+      // an error.
       const isNothing = failure instanceof ProblemError && failure.status === 422;
       end({
         ...((isNothing || first) && { ...EMPTY, found: query }),

@@ -3,7 +3,7 @@ export type Filter = "from" | "in" | "after" | "before" | "has";
 
 export const QUOTE = '"“”„＂';
 
-/** How a filter is written; what has blanks in it stands in quotes, which have none in them. */
+/** Formats a filter. A value that contains whitespace is quoted; values cannot contain quotes. */
 export function formatFilter(filter: Filter, value: string): string {
   const [longest = ""] = value
     .split(new RegExp(`[${QUOTE}]`, "u"))

@@ -5,8 +5,8 @@ import { MAX_QUERY_LENGTH, parseQuery, toServerQuery, withoutTerm } from "./quer
 const read = (text: string) =>
   parseQuery(text).map(({ filter, value, not }) => `${not ? "-" : ""}${filter ?? "word"}=${value}`);
 
-describe("a search", () => {
-  it("should be read as the server reads it", () => {
+describe("a search query", () => {
+  it("is parsed like on the server", () => {
     expect(read('花見 from:mei -in:"春 花見" "as it stands" -no has：file')).toEqual([
       "word=花見",
       "from=mei",
@@ -24,7 +24,7 @@ describe("a search", () => {
     expect(read('in:"not closed')).toEqual(["in=not closed"]);
   });
 
-  it("should leave out what is being written", () => {
+  it("omits unfinished filters", () => {
     expect(toServerQuery("花見 from:")).toBe("花見");
     expect(toServerQuery("from: 花見")).toBe("花見");
     expect(toServerQuery("has:im 花見 after:20")).toBe("花見");
@@ -34,7 +34,7 @@ describe("a search", () => {
     expect(toServerQuery(" in:")).toBe("");
   });
 
-  it("should read an option as a word, and a filter name of either width as a filter", () => {
+  it("treats an option as a word and accepts filter names of either width", () => {
     expect(read("push --force -v ＩＮ：a")).toEqual([
       "word=push",
       "word=--force",
@@ -43,7 +43,7 @@ describe("a search", () => {
     ]);
   });
 
-  it("should leave pasted text as it is", () => {
+  it("leaves pasted text unchanged", () => {
     for (const text of ["error in: main -v", "mail from: a@b has: none after:5 tries", 'a "b']) {
       expect(toServerQuery(text)).toBe(text);
     }
@@ -51,19 +51,19 @@ describe("a search", () => {
     expect(toServerQuery("a\0b\ud83cc 🌱")).toBe("a b c 🌱");
   });
 
-  it("should shorten a long text by whole characters and keep its filters", () => {
+  it("is truncated by whole characters and keeps its filters", () => {
     const requested = toServerQuery(`in:a ${"🌱".repeat(2 * MAX_QUERY_LENGTH)} from:mei has:`);
     expect(requested).toBe(`in:a ${"🌱".repeat(MAX_QUERY_LENGTH - 14)} from:mei`);
   });
 
-  it("should have names with blanks in quotes", () => {
+  it("quotes values that contain spaces", () => {
     expect(formatFilter("in", "花見")).toBe("in:花見");
     expect(formatFilter("in", "春 花見")).toBe('in:"春 花見"');
     expect(formatFilter("in", 'the "big spring" party')).toBe('in:"big spring"');
     expect(read(formatFilter("in", "春　花見"))).toEqual(["in=春　花見"]);
   });
 
-  it("should close the gap where a part was", () => {
+  it("closes the gap left by a removed token", () => {
     expect(withoutTerm("a from:b c", 2, 8)).toBe("a c");
     expect(withoutTerm("from:b c", 0, 6)).toBe("c");
   });

@@ -8,18 +8,18 @@ export const MAX_QUERY_LENGTH = 1_000;
 export const KINDS = ["file", "image", "link"] as const;
 export type Kind = (typeof KINDS)[number];
 
-/** Something that stands in a search between blanks. */
+/** A whitespace-separated token of a query. */
 export interface QueryTerm {
-  /** Its place in the text, in UTF-16 code units. */
+  /** The token's range in the text, in UTF-16 code units. */
   readonly from: number;
   readonly to: number;
-  /** Whether it is turned round by a minus. */
+  /** Whether the token is negated with a minus. */
   readonly not: boolean;
   /** Absent for words. */
   readonly filter?: Filter;
   /** Without quotes. */
   readonly value: string;
-  /** Whether a quote has both its ends. */
+  /** Whether the token has a closing quote. */
   readonly isClosed: boolean;
 }
 
@@ -34,7 +34,7 @@ const TERM = new RegExp(
   "giu",
 );
 
-/** A search as the server reads it: words, quotes and filters. */
+/** Parses a query like the server does, into words, phrases and filters. */
 export function parseQuery(text: string): readonly QueryTerm[] {
   return [...text.matchAll(TERM)].map((found) => {
     const [all, minus, name, quoted, quoteEnd, plain, phrase, phraseEnd, word] = found;
@@ -97,7 +97,7 @@ export function isTooLong(text: string): boolean {
   return [...text.trim()].length > MAX_QUERY_LENGTH;
 }
 
-/** A text without a part of it, and without the blanks that stood around that. */
+/** Removes a range from a text and collapses the whitespace around it. */
 export function withoutTerm(text: string, from: number, to: number): string {
   const before = text.slice(0, from).trimEnd();
   const after = text.slice(to).trimStart();

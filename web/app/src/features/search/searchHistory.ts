@@ -3,7 +3,7 @@ import { readStorage, writeStorage } from "../../browser/storage";
 
 const MAX_ENTRIES = 8;
 
-/** What this person looked for last, the newest first; kept on this device alone. */
+/** The user's recent searches, newest first. Stored only on this device. */
 export class SearchHistory {
   readonly store;
   readonly #key: string;

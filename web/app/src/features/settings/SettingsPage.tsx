@@ -21,7 +21,7 @@ import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
 import ShortcutsDialog from "./ShortcutsDialog";
 
-/** The person, and how they want Kodama to be: each choice holds at once. */
+/** The user's profile and preferences. Each change applies immediately. */
 export default function SettingsPage({
   notificationsSlot,
   emojiSlot,
@@ -78,7 +78,7 @@ export default function SettingsPage({
   );
 }
 
-/** A line that leads to more. */
+/** A settings row that opens a dialog. */
 function LinkRow({
   onPress,
   children,

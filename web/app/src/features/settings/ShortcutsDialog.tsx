@@ -13,7 +13,7 @@ const KEY_LABELS: Readonly<Record<string, string>> = {
   Escape: "Esc",
 };
 
-/** What the keyboard does: those that do the same in two directions share a line. */
+/** Lists the keyboard shortcuts. Pairs that differ only in direction share a line. */
 export default function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const writing = usePreferences(({ enterSends }) => (enterSends ? "enterSends" : "enterBreaks"));

@@ -9,7 +9,10 @@ import { Link } from "../../ui/Link";
 import { Tab } from "../../ui/Tab";
 import { StatusBadge } from "../users/UserBadges";
 
-/** At the foot of the sidebar: oneself, the others, the settings; on a phone as tabs. */
+/**
+ * The sidebar footer, with links to the user's profile, the user directory and settings. On phones
+ * it is a tab bar.
+ */
 export function SidebarFooter({
   rail,
   narrow,

@@ -9,7 +9,7 @@ import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 import { PasswordField } from "./PasswordField";
 
-/** Who somebody is, or with `register` wants to be. */
+/** The sign-in form, or the registration form if `register` is set. */
 export function AccountForm({
   register,
   title,
@@ -19,7 +19,7 @@ export function AccountForm({
   readonly register: boolean;
   readonly title?: string;
   readonly onEnter: (account: Registration) => Promise<unknown>;
-  /** Where somebody new can have a passkey instead of a password. */
+  /** Set if a new user may register with a passkey instead of a password. */
   readonly onPasskey?: ((user: Omit<Registration, "password">) => Promise<unknown>) | undefined;
 }) {
   const t = useT();

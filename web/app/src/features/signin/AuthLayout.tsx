@@ -4,7 +4,7 @@ import { BASE } from "../../browser/base";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 
-/** The page of who is not in the chat yet: a card, and below it other ways. */
+/** The layout of the signed-out pages: a card with further links below it. */
 export function AuthLayout({
   belowSlot,
   children,
@@ -40,7 +40,7 @@ export function AuthLayout({
   );
 }
 
-/** The other language, in its own words. */
+/** Switches to the other language, labelled in that language. */
 function LanguageSwitch() {
   const { language, choose } = useLanguage();
   const other = language === "ja" ? "en" : "ja";

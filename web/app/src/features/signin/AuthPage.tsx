@@ -12,7 +12,7 @@ import { useTwoFactor } from "./useTwoFactor";
 
 const RequestInvitationForm = lazyComponent(() => import("./RequestInvitationForm"));
 
-/** Signing in, or making an account; both lead into the chat. */
+/** The sign-in and registration page. */
 export default function AuthPage({
   session,
   serverInfo,
@@ -21,12 +21,12 @@ export default function AuthPage({
   ended,
 }: {
   readonly session: Session;
-  /** What the server says of who may come; null where it has not said. */
+  /** The server's registration policy. Null if it is unavailable. */
   readonly serverInfo: ServerInfo | null;
   readonly register: boolean;
-  /** The page that comes after signing in. */
+  /** The page to open after signing in. */
   readonly destination: Route;
-  /** A sign-in there was has come to an end by itself. */
+  /** Whether a previous session ended without the user signing out. */
   readonly ended: boolean;
 }) {
   const t = useT();

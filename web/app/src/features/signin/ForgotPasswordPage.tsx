@@ -8,7 +8,10 @@ import { Link } from "../../ui/Link";
 import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
 
-/** For who forgot their password: a link by e-mail, or else whom to ask for one. */
+/**
+ * The forgotten password page. It sends a reset link by email, or else refers the user to an
+ * administrator.
+ */
 export default function ForgotPasswordPage({
   baseUrl,
   sendsMail,

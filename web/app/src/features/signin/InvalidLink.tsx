@@ -2,7 +2,7 @@ import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 import { AuthLayout } from "./AuthLayout";
 
-/** A link that was good once, or never: what to do now. */
+/** The page for an expired or invalid link, with the next step. */
 export function InvalidLink({ title, hint }: { readonly title: string; readonly hint: string }) {
   const t = useT();
   return (

@@ -26,7 +26,7 @@ type InvitationLookup =
   | { readonly status: "failed"; readonly cause: unknown }
   | { readonly status: "found"; readonly invitation: Invitation };
 
-/** What opens by an invitation's link: who invites to what, and the way in. */
+/** The landing page of an invitation link: who invited the user to what, and a form to join. */
 export default function InvitePage({
   session,
   code,
@@ -85,7 +85,8 @@ function Welcome({
   readonly invitation: Invitation;
 }) {
   const t = useT();
-  // Who opened the link: entering changes that before it is done.
+  // The user at the time the link was opened. Signing in changes the session before the flow
+  // completes.
   const [self] = useState(session.user);
   const [hasAccount, setHasAccount] = useState(false);
   const second = useTwoFactor(session);
@@ -104,7 +105,7 @@ function Welcome({
     open();
   };
   const enterByPasskey = async (user: Omit<Registration, "password">) => {
-    const { access } = new KodamaApi({ baseUrl: session.api.baseUrl }); // Nobody is signed in yet.
+    const { access } = new KodamaApi({ baseUrl: session.api.baseUrl }); // No user is signed in yet.
     const requested = { ...user, invite: code };
     const answer = await createPasskey(await access.preparePasskeyAccount(requested));
     if (answer !== undefined) {
@@ -184,7 +185,7 @@ function Welcome({
   );
 }
 
-/** Who is signed in already only has to want it. */
+/** A signed-in user only has to confirm. */
 function Join({
   name,
   onJoin,

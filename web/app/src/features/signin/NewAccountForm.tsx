@@ -7,7 +7,7 @@ import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 
-/** What somebody wants to be called who needs no password. */
+/** Asks for the username and display name of a new account without a password. */
 export function NewAccountForm({
   identity,
   onEnter,

@@ -6,7 +6,7 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { getPasskey } from "./passkeys";
 
-/** Signs in with a passkey, which says who the person is. */
+/** Signs in with a discoverable passkey, so no username is needed. */
 export function PasskeyButton({
   session,
   onEntered,
@@ -18,7 +18,7 @@ export function PasskeyButton({
   const entering = useAction();
   const enter = () =>
     entering.run(async () => {
-      const open = new KodamaApi({ baseUrl: session.api.baseUrl }); // Nobody is signed in yet.
+      const open = new KodamaApi({ baseUrl: session.api.baseUrl }); // No user is signed in yet.
       const answer = await getPasskey(await open.access.passkeyOptions());
       if (answer !== undefined) {
         await session.enter((api) => api.access.signInByPasskey(answer));

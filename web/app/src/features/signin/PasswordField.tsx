@@ -4,7 +4,7 @@ import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 
-/** A password, which can be looked at while it is typed. */
+/** A password field with a visibility toggle. */
 export function PasswordField(props: Omit<ComponentProps<typeof Field>, "type" | "trailing">) {
   const t = useT();
   const [shown, setShown] = useState(false);

@@ -11,7 +11,9 @@ import { PasskeyButton } from "./PasskeyButton";
 import { canUsePasskeys } from "./passkeys";
 import { redirectToProvider } from "./singleSignOn";
 
-/** Without a password: with a passkey, or at a company's own page where the server knows one. */
+/**
+ * Passwordless sign-in options: a passkey, and single sign-on if the server has identity providers.
+ */
 export function PasswordlessSignIn({
   session,
   path,
@@ -19,10 +21,10 @@ export function PasswordlessSignIn({
   onPasskey,
 }: {
   readonly session: Session;
-  /** Where to go then. */
+  /** The page to open afterwards. */
   readonly path: string;
   readonly invite?: string;
-  /** Somebody has signed in with a passkey. */
+  /** Called after a sign-in with a passkey. */
   readonly onPasskey?: () => void;
 }) {
   const t = useT();
@@ -30,7 +32,7 @@ export function PasswordlessSignIn({
   const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
   const leaving = useAction();
   useEffect(() => {
-    // Without an answer there is still the password.
+    // If this fails, password sign-in still works.
     new KodamaApi({ baseUrl, fetch: fetchOrUsePrefetched }).access
       .providers()
       .then(setProviders, () => undefined);

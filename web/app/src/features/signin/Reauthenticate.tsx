@@ -6,14 +6,14 @@ import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
 import { PasswordField } from "./PasswordField";
 
-/** Who is signed in shows that it is them, before another account opens theirs. */
+/** Reauthenticates the signed-in user before an external identity is linked to their account. */
 export function Reauthenticate({
   hasPassword,
   onConfirm,
   onCancel,
 }: {
   readonly hasPassword: () => Promise<boolean>;
-  /** With the password, if there is one. */
+  /** Called with the password, if the user has one. */
   readonly onConfirm: (password: string | undefined) => Promise<unknown>;
   readonly onCancel: () => void;
 }) {
@@ -23,7 +23,7 @@ export function Reauthenticate({
   const confirming = useAction();
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is asked once
   useEffect(() => {
-    // Without an answer the server says later what is wrong.
+    // If this fails, the server reports the problem on submit.
     hasPassword().then(setPrompting, () => undefined);
   }, []);
   const submit = (event: FormEvent) => {

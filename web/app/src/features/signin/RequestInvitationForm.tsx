@@ -6,7 +6,9 @@ import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 
-/** Where the company's e-mail addresses open an account: the letter with the link that does. */
+/**
+ * Requests a registration link by email, on servers that allow certain email domains to register.
+ */
 export default function RequestInvitationForm({
   baseUrl,
   domains,

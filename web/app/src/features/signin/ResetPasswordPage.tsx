@@ -11,7 +11,7 @@ import { InvalidLink } from "./InvalidLink";
 import { PasswordField } from "./PasswordField";
 import { useTwoFactor } from "./useTwoFactor";
 
-/** What opens by an administrator's link: a new password for who forgot theirs. */
+/** The landing page of a password reset link. */
 export default function ResetPasswordPage({
   session,
   code,

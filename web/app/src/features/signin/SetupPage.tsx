@@ -10,7 +10,10 @@ import { AuthLayout } from "./AuthLayout";
 
 type SetupStep = "name" | "registration" | "account";
 
-/** What a new server asks the first person who opens it, one thing at a time; then the first invitation. */
+/**
+ * The setup wizard of a new server. It asks one question at a time and ends with the first
+ * invitation.
+ */
 export default function SetupPage({
   session,
   serverInfo: { fixed = [] },
@@ -20,11 +23,11 @@ export default function SetupPage({
   readonly session: Session;
   readonly serverInfo: ServerInfo;
   readonly invitationSlot: ReactNode;
-  /** Somebody else was faster, and the person goes on to the ordinary sign-in. */
+  /** Called if another user completed setup first, to continue to the normal sign-in. */
   readonly onAlreadySetUp: () => void;
 }) {
   const t = useT();
-  // What the server's own files say is not asked.
+  // Settings fixed by the server's configuration are skipped.
   const questions = (["name", "registration", "account"] as const).filter(
     (item) => !fixed.includes(item),
   );

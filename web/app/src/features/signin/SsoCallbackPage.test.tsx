@@ -9,7 +9,7 @@ import { redirectToProvider, type SsoIntent } from "./singleSignOn";
 const CONFIRMED = { identity: "who", known: true, username: "sakura", display_name: "さくら" };
 const ENTER: SsoIntent = { purpose: "enter", path: "/r/7" };
 
-/** A server that answers so when somebody comes back, and a browser that is not signed in. */
+/** A fake server with this response to the callback, and a signed-out session. */
 function server(confirmed: object, status = 200) {
   const calls = vi.fn(async (url: string, init?: RequestInit) => {
     const path = url.replace(/.*\/api\/v1/, "");
@@ -35,7 +35,7 @@ function server(confirmed: object, status = 200) {
   return { session: session as unknown as Session, calls, access, login: session.login };
 }
 
-/** Goes to the company, and comes back with that. */
+/** Redirects to the identity provider and returns with this query string. */
 async function comeBack(session: Session, intent: SsoIntent, search = "?state=abc&code=xyz") {
   await redirectToProvider(
     new KodamaApi({ baseUrl: "http://localhost" }),
@@ -52,7 +52,7 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-it("shouldSignInWhoHasAnAccountAndLeadToWhatTheyCameFor", async () => {
+it("signs in an existing user and opens the requested page", async () => {
   const { session, calls, access } = server(CONFIRMED);
   await comeBack(session, ENTER);
   await waitFor(() => expect(location.pathname + location.search).toBe("/r/7"));
@@ -61,7 +61,7 @@ it("shouldSignInWhoHasAnAccountAndLeadToWhatTheyCameFor", async () => {
   expect(JSON.parse(String(sent?.body))).toEqual({ ticket: "mine", state: "abc", code: "xyz" });
 });
 
-it("shouldAskSomebodyNewForTheirNames", async () => {
+it("asks a new user for their names", async () => {
   const { session, access } = server({ ...CONFIRMED, known: false });
   await comeBack(session, { ...ENTER, invite: "inv" });
   const username = await screen.findByLabelText("Username");
@@ -76,7 +76,7 @@ it("shouldAskSomebodyNewForTheirNames", async () => {
   });
 });
 
-it("shouldConnectTheAccountThatSomebodyHasAlready", async () => {
+it("links the identity to an existing account", async () => {
   const { session, access, login } = server({ ...CONFIRMED, known: false });
   await comeBack(session, ENTER);
   await userEvent.click(await screen.findByRole("button", { name: "Sign in and connect" }));
@@ -87,7 +87,7 @@ it("shouldConnectTheAccountThatSomebodyHasAlready", async () => {
   expect(location.pathname).toBe("/r/7");
 });
 
-it("shouldAskForThePasswordBeforeTheAccountIsConnected", async () => {
+it("asks for the password before linking", async () => {
   const { session, access } = server(CONFIRMED);
   await comeBack(session, { purpose: "link", path: "/settings" });
   await userEvent.type(await screen.findByLabelText("Current password"), "correct horse");
@@ -97,7 +97,7 @@ it("shouldAskForThePasswordBeforeTheAccountIsConnected", async () => {
   await waitFor(() => expect(location.pathname).toBe("/settings"));
 });
 
-it("shouldTakeNothingThatThisBrowserDidNotBegin", async () => {
+it("rejects a callback that this browser did not start", async () => {
   const { session, calls } = server(CONFIRMED);
   await comeBack(session, ENTER, "?state=of-somebody-else&code=xyz");
   expect(await screen.findByText(/Please try again/)).toBeVisible();

@@ -17,13 +17,13 @@ type CallbackResult =
   | { readonly status: "looking" }
   | { readonly status: "failed"; readonly why: string | undefined }
   | {
-      /** Who comes has no account by that yet, or is to say that it is to open theirs. */
+      /** The identity has no account yet, or the user must confirm linking it to their account. */
       readonly status: "new" | "link";
       readonly identity: ConfirmedIdentity;
       readonly intent: SsoIntent;
     };
 
-/** Where a company's page sends people back to: into the chat, or to a name for who is new. */
+/** The single sign-on callback page. It signs the user in, or asks a new user for a name. */
 export default function SsoCallbackPage({
   session,
   code: provider,
@@ -38,7 +38,7 @@ export default function SsoCallbackPage({
     if (started.current) {
       return;
     }
-    started.current = true; // What came back is good once.
+    started.current = true; // The authorization code can be used only once.
     const back = readCallback(location.search);
     history.replaceState(history.state, "", location.pathname);
     if (back === undefined) {
@@ -86,7 +86,9 @@ export default function SsoCallbackPage({
   }
 }
 
-/** Goes on with what somebody left for; answers who they are when they have no account yet. */
+/**
+ * Completes the sign-in. Returns the identity instead if it has no account yet or is to be linked.
+ */
 async function completeSignIn(
   session: Session,
   provider: string,
@@ -100,7 +102,7 @@ async function completeSignIn(
   if (confirmed.known) {
     await session.enter((api) => api.access.signIn(confirmed.identity));
     if (intent.invite !== undefined) {
-      await session.api.acceptInvite(intent.invite).catch(() => undefined); // It may be over.
+      await session.api.acceptInvite(intent.invite).catch(() => undefined); // The invitation may have expired.
     }
   } else {
     return confirmed;
@@ -113,7 +115,9 @@ function leave(intent: SsoIntent): void {
   navigate(intent.invite === undefined ? parseRoute(intent.path) : { page: "home" }, "replace");
 }
 
-/** Somebody whom the company knows and this server does not, or not by that. */
+/**
+ * Handles an identity without a linked account: the user registers or links an existing account.
+ */
 function NewAccountStep({
   session,
   identity,

@@ -17,7 +17,7 @@ const INVITATION = {
 };
 const ACCOUNT = { username: "ann", password: "correct horse" };
 
-/** Of somebody who may be signed in, where the server answers so when asked for the invitation. */
+/** A fake session, optionally signed in, and a server with this response for the invitation. */
 function open(status: number, answer: object, displayName?: string) {
   vi.stubGlobal(
     "fetch",
@@ -52,7 +52,7 @@ beforeEach(() => {
 });
 
 describe("an invitation", () => {
-  it("shouldMakeAnAccountAndLeadIntoItsRoom", async () => {
+  it("creates an account and opens its room", async () => {
     const { session, calls } = open(200, INVITATION);
     render(<InvitePage session={session} code="abc" />);
     const title = await screen.findByRole("heading");
@@ -65,7 +65,7 @@ describe("an invitation", () => {
     expect(location.pathname).toBe("/r/7");
   });
 
-  it("shouldLetSomebodyWithAnAccountSignInAndJoin", async () => {
+  it("lets an existing user sign in and join", async () => {
     const { session, calls } = open(200, INVITATION);
     render(<InvitePage session={session} code="abc" />);
     await userEvent.click(await screen.findByRole("button", { name: "Sign in" }));
@@ -77,24 +77,24 @@ describe("an invitation", () => {
     expect(location.pathname).toBe("/r/7");
   });
 
-  it("shouldAskWhoIsSignedInOnlyWhetherToJoin", async () => {
+  it("only asks a signed-in user to confirm", async () => {
     const { session, calls } = open(200, { ...INVITATION, rooms: [] }, "Ann");
     render(<InvitePage session={session} code="abc" />);
 
     await userEvent.click(await screen.findByRole("button", { name: "Join" }));
 
-    expect(calls.api.acceptInvite).not.toHaveBeenCalled(); // There is nothing to join but the chat.
+    expect(calls.api.acceptInvite).not.toHaveBeenCalled(); // The invitation has no rooms to join.
     expect(location.pathname).toBe("/");
   });
 
-  it("shouldSayKindlyThatItIsOver", async () => {
+  it("explains that it has expired", async () => {
     const { session } = open(404, { code: "not_found" });
     render(<InvitePage session={session} code="abc" />);
     expect(await screen.findByText(/Ask whoever sent it for a new one/)).toBeVisible();
     expect(screen.getByRole("link", { name: "To the chat" })).toBeVisible();
   });
 
-  it("shouldBeAskedForAgainWhenTheServerWasBusy", async () => {
+  it("can be retried when the server is busy", async () => {
     const { session } = open(503, { code: "busy" });
     render(<InvitePage session={session} code="abc" />);
     await screen.findByRole("alert");
@@ -104,8 +104,8 @@ describe("an invitation", () => {
   });
 });
 
-describe("a link for a new password", () => {
-  it("shouldSignInWithIt", async () => {
+describe("a password reset link", () => {
+  it("sets the password and signs in", async () => {
     const { session, calls } = open(200, {});
     render(<ResetPasswordPage session={session} code="xyz" />);
     await userEvent.type(screen.getByLabelText("New password"), "short{Enter}");
@@ -115,7 +115,7 @@ describe("a link for a new password", () => {
     expect(location.pathname).toBe("/");
   });
 
-  it("shouldSayThatItIsOver", async () => {
+  it("explains that it has expired", async () => {
     const { session, calls } = open(200, {});
     calls.resetPassword.mockRejectedValue(new ProblemError(403, "reset_invalid", "", undefined));
     render(<ResetPasswordPage session={session} code="xyz" />);
@@ -124,7 +124,7 @@ describe("a link for a new password", () => {
   });
 });
 
-it("shouldSayWhatToDoWhereNobodyComesWithoutAnInvitation", async () => {
+it("explains what to do when registration requires an invitation", async () => {
   const { session, calls } = open(200, {});
   calls.register.mockRejectedValue(new ProblemError(403, "registration_closed", "", undefined));
   const page = (register: boolean) => (
@@ -144,7 +144,7 @@ it("shouldSayWhatToDoWhereNobodyComesWithoutAnInvitation", async () => {
 });
 
 describe("a forgotten password", () => {
-  it("shouldHaveALinkSentWithoutSayingWhetherSomebodyIsMeant", async () => {
+  it("sends a link without revealing whether the account exists", async () => {
     open(204, {});
     vi.stubGlobal(
       "fetch",
@@ -161,7 +161,7 @@ describe("a forgotten password", () => {
     );
   });
 
-  it("shouldLeadToAnAdministratorWhereNoEMailIsSent", () => {
+  it("refers to an administrator if the server sends no email", () => {
     render(<ForgotPasswordPage baseUrl="http://localhost" sendsMail={false} />);
     expect(screen.getByText(/Ask an administrator/)).toBeVisible();
     expect(screen.queryByRole("textbox")).toBeNull();
@@ -186,7 +186,7 @@ describe("a new server", () => {
     return { setUp, onTaken };
   };
 
-  it("shouldAskItsFirstPersonThreeThingsAndEndWithAnInvitation", async () => {
+  it("asks the first user three questions and ends with an invitation", async () => {
     const { setUp } = first();
     await userEvent.type(screen.getByLabelText("Name of the team"), " {Enter}");
     expect(screen.getByText(/1 to 100 characters/)).toBeVisible();
@@ -201,7 +201,7 @@ describe("a new server", () => {
     expect(await screen.findByText("The link")).toBeVisible();
   });
 
-  it("shouldLeadWhoCameSecondToTheOrdinarySignIn", async () => {
+  it("sends a second user to the normal sign-in", async () => {
     const { setUp, onTaken } = first(["name", "registration"]);
     setUp.mockRejectedValue(new ProblemError(409, "already_set_up", "", undefined));
     await fillIn("Create account");
@@ -211,7 +211,7 @@ describe("a new server", () => {
   });
 });
 
-it("shouldGoOnWithACodeWhereThePasswordIsNotEnough", async () => {
+it("asks for a two-factor code after the password", async () => {
   const { session, calls } = open(200, { ...INVITATION, rooms: [] });
   const needed = new ProblemError(401, "second_step_required", "", undefined, "ticket");
   calls.login.mockRejectedValue(needed);
@@ -227,6 +227,6 @@ it("shouldGoOnWithACodeWhereThePasswordIsNotEnough", async () => {
   await userEvent.type(await screen.findByLabelText("Code"), "287 082{Enter}");
 
   expect(signInByTwoFactor).toHaveBeenCalledWith("ticket", "287 082");
-  expect(calls.api.acceptInvite).not.toHaveBeenCalled(); // There is no room in this one.
+  expect(calls.api.acceptInvite).not.toHaveBeenCalled(); // This invitation has no rooms.
   expect(location.pathname).toBe("/");
 });

@@ -1,6 +1,6 @@
 import type { AccessApi, PasskeyOptions, PasskeyResponse, Proof } from "@kodama/client";
 
-/** Browsers know passkeys on secure pages, and only of servers that have a name. */
+/** Passkeys require a secure context and a host name rather than an IP address. */
 export function canUsePasskeys(): boolean {
   return (
     globalThis.isSecureContext &&
@@ -9,22 +9,22 @@ export function canUsePasskeys(): boolean {
   );
 }
 
-/** Has the person choose a passkey and show that it is them; nothing when they would rather not. */
+/** Prompts the user to authenticate with a passkey. Returns undefined if they cancel. */
 export function getPasskey(requested: PasskeyOptions): Promise<PasskeyResponse | undefined> {
   const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(JSON.parse(requested.options));
   return answer(requested, () => navigator.credentials.get({ publicKey }));
 }
 
 /**
- * Has somebody without a password show that it is them, by a passkey if they have one; nothing when they would
- * rather not.
+ * Reauthenticates a user who has no password, with a passkey if they have one. Returns undefined if
+ * they cancel.
  */
 export async function proofWithoutPassword(access: AccessApi): Promise<Proof | undefined> {
   const passkeys = await access.passkeys();
   return passkeys.length === 0 ? "" : getPasskey(await access.passkeyOptions());
 }
 
-/** Has the device make one; nothing when the person would rather not. */
+/** Prompts the user to create a passkey. Returns undefined if they cancel. */
 export function createPasskey(requested: PasskeyOptions): Promise<PasskeyResponse | undefined> {
   const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(JSON.parse(requested.options));
   return answer(requested, () => navigator.credentials.create({ publicKey }));
@@ -39,7 +39,7 @@ async function answer(
     return credential === null ? undefined : { ticket, credential: serialize(credential) };
   } catch (rejection) {
     if (rejection instanceof DOMException) {
-      return undefined; // Closed, timed out, or there already; the browser has said so.
+      return undefined; // Cancelled, timed out or already registered. The browser has informed the user.
     }
     throw rejection;
   }

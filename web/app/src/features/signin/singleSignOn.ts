@@ -1,21 +1,21 @@
 import type { KodamaApi, ProviderCallback } from "@kodama/client";
 import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
 
-/** What somebody is on the way to while they sign in at a company's page. */
+/** The state saved while the user signs in at an identity provider. */
 export interface SsoIntent {
-  /** Into the chat, or to have the account there open the one they are signed in to. */
+  /** Whether to sign in, or to link the external identity to the current account. */
   readonly purpose: "enter" | "link";
-  /** The page to come back to. */
+  /** The page to return to. */
   readonly path: string;
-  /** The code of an invitation. */
+  /** An invitation code. */
   readonly invite?: string | undefined;
 }
 
 const PREFIX = "kodama.way.";
 
 /**
- * Goes to the company's page. The ticket stays in this browser under a name that the company sends
- * back: who follows a link that somebody else prepared has none, and gets nowhere.
+ * Redirects to the identity provider. The ticket is stored in this browser under the `state` value
+ * that the provider returns, so a callback link prepared by an attacker finds no ticket and fails.
  */
 export async function redirectToProvider(
   api: KodamaApi,
@@ -25,12 +25,15 @@ export async function redirectToProvider(
 ): Promise<void> {
   const { url, ticket } = await api.access.leaveFor(providerId);
   const state = new URL(url).searchParams.get("state") ?? "";
-  clearStorage(PREFIX); // Of one who never came back.
+  clearStorage(PREFIX); // Removes the state of abandoned attempts.
   writeStorage(PREFIX + state, JSON.stringify({ ticket, errand: intent }));
   go(url);
 }
 
-/** What the company sent along, with what was kept here; nothing when somebody else began it. */
+/**
+ * Combines the provider's callback parameters with the saved state. Returns undefined if this
+ * browser did not start the sign-in.
+ */
 export function readCallback(
   search: string,
 ): { readonly answer: ProviderCallback; readonly errand: SsoIntent } | undefined {

@@ -2,12 +2,12 @@ import { KodamaApi, type ServerInfo } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
 
-/** Who waits longer sees the ordinary sign-in, which needs none of it. */
+/** After this timeout the normal sign-in page is shown, which works without the response. */
 const TIMEOUT_MS = 300;
 
 /**
- * What the server says of itself to who is not signed in; `null` where it says nothing soon. `pass` forgets it: for who
- * went in.
+ * Fetches the server's public information for signed-out users. The result is `null` if it does not
+ * arrive in time. The returned callback clears it once the user has signed in.
  */
 export function useServerInfo(
   baseUrl: string,

@@ -15,8 +15,8 @@ interface Challenge {
 }
 
 /**
- * For pages on which people sign in: whoever is asked for a code after the password types it into
- * `form`, which stands in the place of all else, and the sign-in goes on as if nothing had been.
+ * Adds two-factor authentication to a sign-in page. If the server requires a code, `form` asks for
+ * it and should replace the page's content. The sign-in then continues normally.
  */
 export function useTwoFactor(session: Session): {
   readonly form: ReactNode;

@@ -4,7 +4,7 @@ import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
 import { Excerpt } from "../messages/Excerpt";
 
-/** Above a reply that its room shows too: the thread in which it stands. */
+/** A link to the thread, shown above a reply that also appears in the room. */
 export default function ThreadLabel({
   roomId,
   rootSeq,

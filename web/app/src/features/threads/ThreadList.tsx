@@ -6,7 +6,7 @@ import { Empty } from "../../ui/Notice";
 import { MessageListItem } from "../messages/MessageListItem";
 import { ServerListView } from "../messages/ServerListView";
 
-/** The threads that this person follows, with what is new in each. */
+/** Lists the threads that the user follows, with their unread counts. */
 export default function ThreadList() {
   const t = useT();
   const { threads } = useChat();

@@ -9,7 +9,7 @@ import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 
-/** A thread beside its room; on a phone a page of its own. */
+/** The thread panel next to its room. On phones it is a separate page. */
 export default function ThreadPanel({
   room,
   rootSeq,
@@ -19,7 +19,7 @@ export default function ThreadPanel({
   readonly room: Room;
   readonly rootSeq: number;
   readonly onClose: () => void;
-  /** What was said in it, and where one writes. */
+  /** The thread's messages and composer. */
   readonly children: ReactNode;
 }) {
   const t = useT();

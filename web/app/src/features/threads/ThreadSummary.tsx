@@ -9,7 +9,7 @@ import { useToday } from "../../i18n/today";
 import { AvatarStack } from "../../ui/AvatarStack";
 import { Link } from "../../ui/Link";
 
-/** Below a message that others have answered in a thread: who, how often and when last. */
+/** The thread summary below a message: participants, reply count and time of the last reply. */
 export default function ThreadSummary({ message }: { readonly message: Message }) {
   const { replies } = message;
   return replies === undefined || replies.count === 0 ? null : (

@@ -15,8 +15,8 @@ const FAILED: ThreadView = { ...LOADING, status: "failed" };
 const noop = { subscribe: () => () => undefined, get: () => LOADING };
 
 /**
- * Keeps a thread open while the component is mounted. It opens once the read markers are loaded: opening
- * at the end before that would mark the unread replies as read.
+ * Keeps a thread open while the component is mounted. It opens once the read markers are loaded:
+ * opening at the end before that would mark the unread replies as read.
  */
 export function useThread(
   roomId: string,

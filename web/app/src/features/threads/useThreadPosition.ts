@@ -10,12 +10,13 @@ import {
 } from "../timeline/scroll/useScrollToMessage";
 import { ThreadScroll } from "./threadScroll";
 
-/** Stands for the end of the thread where a `seq` is wanted. */
+/** A sentinel `seq` for the end of the thread. */
 const END = Number.POSITIVE_INFINITY;
 
 /**
- * Positions a thread's list. It opens at the reply `seq`, else at the first unread reply, else at the
- * end. It goes to wanted replies, loads newer ones near the bottom, and reports the newest on screen.
+ * Positions a thread's list. It opens at the reply `seq`, else at the first unread reply, else at
+ * the end. It jumps to requested replies, loads newer ones near the bottom, and reports the newest
+ * visible one.
  */
 export function useThreadPosition({
   thread,
@@ -35,7 +36,7 @@ export function useThreadPosition({
   const scroll = useRef<ThreadScroll>(null);
   const [atEnd, setAtEnd] = useState(true);
   const [scrollTarget, setScrollTarget] = useScrollTarget(seq);
-  /** The last wanted position whose window was requested, has arrived, and was gone to. */
+  /** The last jump target whose window was requested, loaded and scrolled to, respectively. */
   const requested = useRef<ScrollTarget>(null);
   const [loaded, setLoaded] = useState<ScrollTarget | null>(null);
   const reached = useRef<ScrollTarget>(null);

@@ -28,20 +28,20 @@ function announcing() {
   };
 }
 
-it("shouldTellEachMessageOfOthersThatComesIn", () => {
+it("announces each incoming message from other users", () => {
   const show = announcing();
   expect(show([1, 2])).toEqual([]);
   expect(show([1, 2, 3, 4])).toEqual(["Ann: message 3", "Ann: message 4"]);
   expect(show([1, 2, 3, 4, 5])).toEqual(["Ann: message 3", "Ann: message 4", "Ann: message 5"]);
 });
 
-it("shouldTellTheFirstOfAnEmptyRoom", () => {
+it("announces the first message of an empty room", () => {
   const show = announcing();
   expect(show([])).toEqual([]);
   expect(show([1])).toEqual(["Ann: message 1"]);
 });
 
-it("shouldBeSilentAboutOwnOnesAndWhatIsLoadedWhileReading", () => {
+it("does not announce own messages or loaded history", () => {
   const show = announcing();
   show([8, 9]);
   expect(show([8, 9, 10])).toEqual([]);

@@ -3,18 +3,18 @@ import { useEffect, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { plainText } from "../../markdown/parse";
 
-/** Who comes back to a screen reader after a burst wants to hear its end. */
+/** After a burst, only this many of the latest messages are announced. */
 const MAX_ANNOUNCEMENTS = 5;
 
 /**
- * Tells a screen reader of messages of others as they come in, each by itself. (The list itself is silent:
- * rows come and go there as it is scrolled.)
+ * Announces each incoming message from other users to screen readers. The message list itself is
+ * not a live region, because scrolling adds and removes its rows.
  */
 export function Announcer({
   roomId,
   view,
 }: {
-  /** Where programs may answer this person alone. */
+  /** The room whose ephemeral bot responses are also announced. */
   readonly roomId?: string;
   readonly view: TimelineView;
 }) {
@@ -22,7 +22,7 @@ export function Announcer({
   const users = useChatState((state) => state.users);
   const announcements = useChatState((state) => state.commandResponses.get(roomId ?? ""));
   const [spoken, setSpoken] = useState<readonly Message[]>([]);
-  /** The newest that was there or has been told; null until the room is loaded. */
+  /** The latest `seq` that was initially loaded or announced. Null until the room has loaded. */
   const received = useRef<number | null>(null);
   const { status, messages, hasAfter } = view;
   useEffect(() => {

@@ -9,7 +9,7 @@ import { EphemeralMessage } from "../integrations/bots/EphemeralMessage";
 import { AccountBadge } from "../users/UserBadges";
 import type { RowLayout } from "./rowLayout";
 
-/** What a program answered to a command of this person, whom alone it told. */
+/** An ephemeral bot response to the user's slash command. */
 export default function CommandResponseRow({
   roomId,
   response,

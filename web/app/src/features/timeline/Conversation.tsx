@@ -27,23 +27,23 @@ import { useTimeline } from "./useTimeline";
 const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"));
 const JoinChannelPrompt = lazyComponent(() => import("./JoinChannelPrompt"));
 
-/** What other features bring along. */
+/** Components and callbacks supplied by other features. */
 interface Slots {
-  /** Something of the room was read. */
+  /** Called when the user has read messages in the room. */
   readonly onSeen: (roomId: string) => void;
   readonly messageSlots: MessageSlots;
   readonly Header: ComponentType<HeaderSlotProps>;
   readonly Tools: ComponentType<RoomSlotProps>;
 }
 
-/** The room at an address: its conversation, the way in, or that it is not there. */
+/** Shows the room for a route: its conversation, a prompt to join, or a not-found message. */
 export function RoomPage({
   roomId,
   seq,
   ...slots
 }: {
   readonly roomId: string;
-  /** A message that is to be seen. */
+  /** The message to scroll to. */
   readonly seq: number | undefined;
 } & Slots) {
   const t = useT();
@@ -52,7 +52,7 @@ export function RoomPage({
   const isMissing = useChatState((state) => state.missingRooms.has(roomId));
   const online = useChatState((state) => state.connection.status === "online");
   const known = room !== undefined;
-  // Not in the part of the list that is loaded, or not a member yet: ask, and again when back online.
+  // Fetch a room that is not loaded or not joined yet, and retry after a reconnect.
   // biome-ignore lint/correctness/useExhaustiveDependencies: being online again is a reason to ask
   useEffect(() => {
     if (!known && !isMissing) {

@@ -15,17 +15,17 @@ import { Link } from "../../ui/Link";
 import { searchOf } from "../search/plugin";
 import { formatFilter } from "../search/query";
 
-/** Which room this is; on a phone with the way back to the list. */
+/** The room's header. On phones it includes a back button. */
 export function ConversationHeader({ room }: { readonly room: Room }) {
   const t = useT();
   const route = useRoute();
   const detailed = route.page === "room" && route.panel === "about";
   const label = useRoomName(room);
-  // Who came from what they found goes back to that.
+  // A user who came from search results goes back to them.
   const isFound = previousRoute().page === "search";
   const backLabel = t(isFound ? "search.back" : "app.toList");
   const isOnline = useOnline(room.peer?.userId);
-  // Where there is little room, how many hear it matters more than what it is.
+  // On narrow screens, the member count takes priority over the room type.
   const isNarrow = useWidth() === "narrow";
   const kind = t(room.roomType === "channel" ? "room.channel" : "room.group");
   const members = t("room.members", { count: room.membersCount });
@@ -83,7 +83,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
   );
 }
 
-/** The way to what was said in this room. */
+/** A button that searches within this room. */
 function SearchInRoomButton({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();
@@ -101,7 +101,7 @@ function SearchInRoomButton({ room }: { readonly room: Room }) {
   );
 }
 
-/** Some of the others in the room, those first who are there now. */
+/** The avatars of a few other members, online users first. */
 function MemberAvatars({ room }: { readonly room: Room }) {
   const selfId = useChatState((state) => state.self.userId);
   const members = useChatState((state) => state.members.get(room.roomId));
@@ -114,7 +114,7 @@ function MemberAvatars({ room }: { readonly room: Room }) {
   return <AvatarStack users={others} size="small" className="hidden md:inline-flex" />;
 }
 
-/** What the other one of a talk is doing now. */
+/** The custom status of the peer in a direct room. */
 function PeerStatus({ status }: { readonly status: UserStatus | undefined }) {
   return (
     status && (

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { useT } from "../../i18n/i18n";
 import type { Delivery } from "./bubble";
 
-/** Whether the server's answer came while the message was on the page. */
+/** Whether the ack arrived while the message was rendered. */
 export function useAckedWhileMounted(delivery: Delivery | null): boolean {
   const [waited, setWaited] = useState(delivery === "queued");
   if (delivery === "queued" && !waited) {
@@ -12,15 +12,15 @@ export function useAckedWhileMounted(delivery: Delivery | null): boolean {
 }
 
 /**
- * The receipt of one's own message: a dot that breathes until the server has kept it, and then answers
- * once, in rings. After two seconds without an answer it says that the message waits.
+ * The delivery indicator of the user's own message: a dot that pulses until the server has stored
+ * the message, then ripples once. After two seconds without an ack it shows a waiting label.
  */
 export function DeliveryIndicator({
   delivery,
   animates,
 }: {
   readonly delivery: Delivery;
-  /** Whether the answer has just come; else a bubble sends them out, or nothing does. */
+  /** Whether the dot ripples. False if the ack is not new or the bubble ripples instead. */
   readonly animates: boolean;
 }) {
   const t = useT();

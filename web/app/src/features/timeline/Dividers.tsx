@@ -17,7 +17,9 @@ export function DayDivider({ at }: { readonly at: Date }) {
   );
 }
 
-/** The day of what is at the top of the screen: mostly the same as that of the row before. */
+/**
+ * A floating label with the date of the topmost visible row. Re-renders only when the day changes.
+ */
 export const FloatingDay = memo(
   function FloatingDay({ row }: { readonly row: Row }) {
     const dates = useDates();
@@ -65,7 +67,7 @@ export const RoomStartDivider = memo(function BeginningLine({ room }: { readonly
   return <p className="pt-4 text-center text-balance wrap-anywhere">{useRoomStartText(room)}</p>;
 });
 
-/** In place of messages, where none have been written. */
+/** The empty state of a room without messages. */
 export function EmptyRoom({ room }: { readonly room: Room }) {
   const t = useT();
   const title = useRoomStartText(room);

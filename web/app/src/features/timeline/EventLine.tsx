@@ -5,7 +5,7 @@ import { useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
 import { Avatar } from "../../ui/Avatar";
 
-/** Who came or went, or what the room is called from here on. */
+/** A system line for a join, leave or rename event. */
 export function EventLine({ events }: { readonly events: readonly RoomEvent[] }) {
   const [event, next] = events;
   const dates = useDates();
@@ -53,7 +53,7 @@ function SingleEvent({ event }: { readonly event: RoomEvent }) {
   }
 }
 
-/** Of people who did the same, the first and how many more. */
+/** Summarizes a run of identical events as the first user and a count. */
 function GroupedEvents({ event, count }: { readonly event: RoomEvent; readonly count: number }) {
   const t = useT();
   const name = isolateName(useName(event.userId));

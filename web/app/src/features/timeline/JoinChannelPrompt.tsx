@@ -7,7 +7,7 @@ import { Button } from "../../ui/Button";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { ConversationHeader } from "./ConversationHeader";
 
-/** A channel that may be joined. */
+/** A prompt to join a channel. */
 export default function JoinChannelPrompt({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();

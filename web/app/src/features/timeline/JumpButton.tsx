@@ -8,7 +8,7 @@ import type { InView } from "./scroll/useInView";
 
 const MAX_COUNT = 999;
 
-/** Goes to the newest message, and says how many there are till then. */
+/** A button that jumps to the latest message and shows how many messages are below. */
 export const JumpButton = memo(function JumpButton({
   room,
   inView,

@@ -5,7 +5,7 @@ import { cx } from "../../ui/classes";
 import { useMentionedUsers } from "../messages/preview";
 import { useBubbleSizer } from "./bubbleSizer";
 
-/** What somebody wrote. */
+/** The rendered text of a message. */
 export function MessageBody({
   id,
   content,

@@ -34,18 +34,18 @@ export interface MessageListProps {
   readonly onLoadNewest: () => void;
   readonly onLoadAround: (seq: number) => Promise<void>;
   readonly onRetry: () => void;
-  /** The newest message in view, whether or not anybody looks at the page. */
+  /** Called with the newest visible message, even if the page is not in the foreground. */
   readonly onView: (seq: number) => void;
-  /** The reader has a message in view, and looks at the page. */
+  /** Called when a message is visible and the page is in the foreground. */
   readonly onRead: (seq: number) => void;
 }
 
 const EMPTY: TimelineView["pending"] = [];
 
 /**
- * The messages of a room. Only what is near the screen is on the page. The list opens at the first unread
- * message, stays at its end while it is there, and elsewhere keeps what is being read in its place,
- * whatever comes in above or below. A new room is a new list: give it the room's id as `key`.
+ * The virtualized message list of a room. It opens at the first unread message and follows new
+ * messages while scrolled to the end. Otherwise it keeps the reading position, whatever is inserted
+ * above or below. Use the room's ID as `key`, so that each room gets a new list.
  */
 export function MessageList(props: MessageListProps) {
   const t = useT();
@@ -128,7 +128,7 @@ function List(props: MessageListProps) {
         onKeyDown={handleArrowKeys}
         className={cx(
           "quiet-scroll absolute inset-0 flex flex-col contain-strict overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]",
-          // Until it stands where it opens, there is nothing to see.
+          // Hidden until it has scrolled to its initial position.
           !opened && "opacity-0",
         )}
       >
@@ -188,7 +188,7 @@ function useRows(
   selfId: string,
 ): readonly Row[] {
   const [builder] = useState(() => new RowBuilder());
-  // What is being sent follows the newest message; where that is not here, it is not either.
+  // Pending messages follow the latest message, so they are hidden while that is not loaded.
   const pending = view.hasAfter ? EMPTY : view.pending;
   const { messages, hasBefore } = view;
   const newSince = line?.since ?? null;
@@ -198,7 +198,7 @@ function useRows(
   );
 }
 
-/** That more is being loaded, or that it could not be. */
+/** A spinner while more history loads, or a retry button after a failure. */
 const LoadingIndicator = memo(function More({
   view,
   onLoad,

@@ -49,18 +49,18 @@ beforeEach(() => {
 });
 
 describe("MessageRow", () => {
-  it("shouldShowAClockWhileAMessageWaits", () => {
+  it("shows the queued state while a message is pending", () => {
     show([], [entry({ state: "queued" })]);
     expect(delivery()).toBe("queued");
     expect(screen.getByText("Waiting to be sent")).toBeInTheDocument();
   });
 
-  it("shouldShowACheckOnceItIsSafe", () => {
+  it("shows the acked state once the server has the message", () => {
     show([], [entry({ state: "acked" })]);
     expect(delivery()).toBe("acked");
   });
 
-  it("shouldNameWhoHasReadUpToIt", () => {
+  it("lists the members who have read up to the message", () => {
     const readers = ["Ann", "Ben", "Cem"].map((displayName) =>
       member(displayName, { displayName }),
     );
@@ -74,7 +74,7 @@ describe("MessageRow", () => {
     ]);
   });
 
-  it("shouldLetARefusedMessageBeSentAgainOrDiscarded", () => {
+  it("offers to retry or discard a rejected message", () => {
     const rejection = { code: "rate_limited", message: "too fast" };
     const { client } = show([], [entry({ clientId: "x", state: "refused", refusal: rejection })]);
     expect(delivery()).toBe("refused");
@@ -85,7 +85,7 @@ describe("MessageRow", () => {
     expect(client.discard).toHaveBeenCalledExactlyOnceWith("x");
   });
 
-  it("shouldAskForTheNameOfWhoIsNotKnown", () => {
+  it("fetches the name of an unknown author", () => {
     const { users } = show([message(1)]);
     expect(users.request).toHaveBeenCalledWith(OTHER);
     expect(screen.queryByTestId("delivery")).toBeNull();

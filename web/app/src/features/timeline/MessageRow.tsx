@@ -26,17 +26,17 @@ const Attachments = lazyComponent(() => import("../attachments/Attachments"));
 export interface MessageRowProps {
   readonly row: BubbleRow;
   readonly layout: RowLayout;
-  /** Whether anybody else has read it. */
+  /** Whether another user has read the message. */
   readonly isRead: boolean;
-  /** Who has read up to here, and no further. */
+  /** The members whose read marker is at this message. */
   readonly readers: readonly Member[];
-  /** Of all that the reader wrote. */
+  /** Whether this is the user's latest message. */
   readonly isNewest: boolean;
-  /** Whether it waits for a word of the reader. */
+  /** Whether the message awaits the user's reply. */
   readonly awaitsReply?: boolean | undefined;
 }
 
-/** One message, as part of those that somebody wrote one after another. */
+/** One message within a group of consecutive messages by the same author. */
 export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const { row, layout, isRead, isNewest } = props;
   const t = useT();
@@ -53,7 +53,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
       aria-label={name}
       aria-describedby={textId}
       data-seq={row.bubble.seq}
-      // For the arrows; see `steps.ts`.
+      // Focusable for arrow key navigation.
       tabIndex={-1}
       className="group relative rounded-lg pointer-coarse:select-none"
     >
@@ -90,14 +90,14 @@ interface LayoutProps extends MessageRowProps {
   readonly name: string;
   readonly textId: string;
   readonly isMention: boolean;
-  /** Whether the server has just taken it. */
+  /** Whether the server has just acknowledged the message. */
   readonly answered: boolean;
   readonly deliverySlot: ReactNode;
 }
 
 /**
- * In one reading column: a face and a name above all that somebody wrote together. What calls the reader has
- * the colour of who calls.
+ * The column layout: the avatar and name head each group of messages. A message that mentions the
+ * user is tinted in its author's colour.
  */
 function ColumnLayout({
   row,
@@ -148,7 +148,7 @@ function ColumnLayout({
   );
 }
 
-/** In a talk: what the reader wrote on the right, what others did on the left. */
+/** The bubble layout: the user's messages on the right, and all others on the left. */
 function BubbleLayout(props: LayoutProps) {
   const { row, layout, name, textId, isRead, readers, answered, deliverySlot, awaitsReply } = props;
   const t = useT();
@@ -210,7 +210,7 @@ function BubbleLayout(props: LayoutProps) {
   );
 }
 
-/** Above what was written: the thread in which it stands, and what it answers. */
+/** The context above a message: its thread and the message it quotes. */
 function MessageContext({
   row,
   className,
@@ -229,7 +229,7 @@ function MessageContext({
   );
 }
 
-/** The text, if there is one, and the files below it, which stay while the text is written anew. */
+/** The message text, if any, and the attachments below it, which stay visible during an edit. */
 function MessageContent({
   row,
   id,
@@ -265,7 +265,7 @@ function MessageContent({
   );
 }
 
-/** What was written, with what other features put around it. */
+/** Wraps the text in the slot that other features provide. */
 function Text({ row, children }: { readonly row: BubbleRow; readonly children: ReactNode }) {
   const slots = use(MessageSlotsContext);
   const { message } = row.bubble;

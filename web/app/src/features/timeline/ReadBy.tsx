@@ -6,10 +6,10 @@ import { Avatar } from "../../ui/Avatar";
 import { AvatarStack } from "../../ui/AvatarStack";
 import { Popover } from "../../ui/Popover";
 
-/** Up to how many people are named; of more the number is told. */
+/** The maximum number of readers listed by name. More are shown as a count. */
 const MAX_NAMES = 2;
 
-/** The faces of those who have read up to a message; behind them, all of their names. */
+/** The avatars of the members who have read up to a message. Clicking them lists all names. */
 export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
   const t = useT();
   // One string, so that the selector's result is stable.

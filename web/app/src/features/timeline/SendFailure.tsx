@@ -6,7 +6,7 @@ import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { loadRecovery } from "../composer/editor/Recoverable";
 
-/** Why the server did not take a message, and what can be done. */
+/** Shows why the server rejected a message, with actions to retry, edit or discard it. */
 export function SendFailure({
   entry,
   className,

@@ -5,7 +5,7 @@ import { isolateName, Sentence } from "../../i18n/Sentence";
 
 const NO_USERS: readonly string[] = [];
 
-/** Who is writing; the line keeps its height when nobody is, so that nothing moves. */
+/** The typing indicator. It keeps its height when empty to avoid a layout shift. */
 export function TypingIndicator({ roomId }: { readonly roomId: string }) {
   const typing = useChatState((state) => state.typing.get(roomId)) ?? NO_USERS;
   const [first, second] = typing;

@@ -15,11 +15,11 @@ import type { VirtualRows } from "./scroll/useVirtualRows";
 
 const CommandResponseRow = lazyComponent(() => import("./CommandResponseRow"));
 
-/** Up to how many members everybody is told who has read what. */
+/** The maximum number of members for which per-user read receipts are shown. */
 const SMALL_GROUP = 50;
 const NO_USERS: readonly Member[] = [];
 
-/** The rows that are near the screen. */
+/** Renders the rows in and near the viewport. */
 export function VisibleRows({
   room,
   view,
@@ -37,7 +37,7 @@ export function VisibleRows({
   readonly events: readonly TimelineEvent[];
   readonly virtualizer: VirtualRows;
   readonly scroller: RefObject<HTMLElement | null>;
-  /** How many messages the line of new ones announces. */
+  /** The count shown on the unread divider. */
   readonly newCount: number;
 }) {
   const sizer = useBubbleSizing(layout, scroller);
@@ -94,7 +94,7 @@ export function VisibleRows({
   );
 }
 
-/** The message that waits for a word of the reader, where what came after it is here too. */
+/** Returns the message that awaits the user's reply, if all later messages are loaded. */
 function useAwaitingReply(
   { roomType }: Room,
   { messages, pending, hasAfter }: TimelineView,
@@ -106,7 +106,7 @@ function useAwaitingReply(
   );
 }
 
-/** Bubbles that fit their text, also when a panel or the window takes width away. */
+/** Shrinks bubbles to fit their text, and refits them when the list is resized. */
 function useBubbleSizing(
   layout: RowLayout,
   scroller: RefObject<HTMLElement | null>,

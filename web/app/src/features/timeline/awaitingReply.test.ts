@@ -13,7 +13,7 @@ test.each([
   "明日は来られますか。",
   "どれでしたっけ？",
   "Please have a look",
-])("%s asks", (text) => {
+])("%s is a question or request", (text) => {
   expect(isQuestion(text)).toBe(true);
 });
 
@@ -24,7 +24,7 @@ test.each(["ありがとう！", "https://example.com/a?b=c", "I was pleased", "
   },
 );
 
-test("a message that names somebody waits for them, until they write or react", () => {
+test("a mention awaits a reply until the user writes or reacts", () => {
   const named = message(2, {
     content: "@aiko the window is ready",
     mentions: [{ from: 0, to: 5, userId: SELF }],
@@ -42,7 +42,7 @@ test("a message that names somebody waits for them, until they write or react", 
   expect(findAwaitingReply([named], [entry()], channel, self)).toBeUndefined();
 });
 
-test("a question waits in a talk, and elsewhere where it answers what somebody wrote", () => {
+test("a question awaits a reply in a direct room, or if it quotes the user's message", () => {
   const question = message(2, { content: "When?", quoteSeq: 1 });
   expect(findAwaitingReply([message(1), question], [], direct, self)).toBe(question);
   expect(findAwaitingReply([message(1), question], [], channel, self)).toBeUndefined();

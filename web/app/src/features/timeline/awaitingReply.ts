@@ -1,7 +1,7 @@
 import type { Message, OutboxEntry, Room, User } from "@kodama/client";
 import { mentionsUser } from "../../chat/store/mentions";
 
-/** Questions and requests, in either language. A `?` within an address is none. */
+/** Matches questions and requests in English and Japanese. A `?` inside a URL does not count. */
 const QUESTION =
   /[?？](?![\w=&%#])|お願い(?:し|いた|致)|ください|下さい|(?:ます|です|でしょう|ません)か(?![\p{L}])|\b(?:please|(?:could|can|would|will) you)\b/iu;
 
@@ -10,8 +10,9 @@ export function isQuestion(content: string): boolean {
 }
 
 /**
- * The newest message that waits for a word of this person: it names them, or asks them in a talk or about what
- * they wrote. Undefined once they have written or reacted since. `messages` are the newest at that place.
+ * Returns the latest message that awaits the user's reply: a mention, or a question in a direct
+ * room or in reply to the user's message. Returns undefined once the user has written or reacted.
+ * `messages` must be the latest of the room or thread.
  */
 export function findAwaitingReply(
   messages: readonly Message[],

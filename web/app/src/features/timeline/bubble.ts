@@ -1,26 +1,26 @@
 import type { Message, OutboxEntry } from "@kodama/client";
 import { textWidth } from "./textWidth";
 
-/** What a bubble shows, be it a message of the room or one on its way there. */
+/** The view model of a message, either stored or still pending. */
 export interface Bubble {
   /** `(user, client id)` identifies a message in its room, before it has a `seq` and after. */
   readonly key: string;
   readonly userId: string;
   readonly content: string;
-  /** How wide each line of it is, in pixels. */
+  /** The width of each line, in pixels. */
   readonly lines: readonly number[];
   readonly at: Date;
   /** Local days since the epoch. */
   readonly day: number;
-  /** Absent until the message has its place in the room. */
+  /** Absent until the server has assigned a sequence number. */
   readonly seq?: number;
-  /** Once it has one. */
+  /** Set once the message is stored. */
   readonly message?: Message;
-  /** While it has none. */
+  /** Set while the message is pending. */
   readonly pending?: OutboxEntry;
 }
 
-/** A message that changes is another object, so what is made of one is made once. */
+/** Caches by object identity, because a changed message is a new object. */
 const cache = new WeakMap<Message | OutboxEntry, Bubble>();
 
 export function bubbleOfMessage(message: Message): Bubble {
@@ -69,7 +69,7 @@ export function localDay(at: Date): number {
   return Math.floor(Date.UTC(at.getFullYear(), at.getMonth(), at.getDate()) / 86_400_000);
 }
 
-/** What the sender is told of a message of theirs. */
+/** The delivery state shown to the sender. */
 export type Delivery = "queued" | "acked" | "read" | "refused";
 
 export function deliveryOf(bubble: Bubble, isRead: boolean): Delivery {

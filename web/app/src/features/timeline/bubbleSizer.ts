@@ -1,28 +1,29 @@
 import { createContext, useContext, useLayoutEffect, useRef } from "react";
 
-/** What scrolls or is a frame of its own, and is as wide as it is. */
+/** Elements that scroll or have a frame. Bubbles that contain them are not resized. */
 const FIXED_WIDTH = "pre, table, figure, img";
 
 /**
- * Makes bubbles as wide as their longest line: a text that breaks is else as wide as a bubble may be at
- * most. All that come together are measured first and changed then, so that the page is laid out once.
+ * Shrinks bubbles to the width of their longest line, because wrapped text otherwise fills the
+ * maximum width. Each batch is measured first and then resized, so the browser lays out the page
+ * only once.
  */
 export class BubbleSizer {
   readonly #bubbles = new Set<HTMLElement>();
   #fresh: HTMLElement[] = [];
 
-  /** Returns how to end it. */
+  /** Returns a function that unregisters the bubble. */
   add(bubble: HTMLElement): () => void {
     this.#bubbles.add(bubble);
     this.#fresh.push(bubble);
     if (this.#fresh.length === 1) {
-      // After all that React puts on the page at once, and before it is seen.
+      // Runs after React's commit and before paint.
       queueMicrotask(() => this.#fit(this.#fresh.splice(0)));
     }
     return () => this.#bubbles.delete(bubble);
   }
 
-  /** There is another width to fit in. */
+  /** Resizes all bubbles after the available width has changed. */
   refit(): void {
     this.#fit([...this.#bubbles]);
   }
@@ -41,13 +42,13 @@ export class BubbleSizer {
   }
 }
 
-/** Null where it is as wide as its text already. */
+/** Returns the fitted width, or null if the bubble needs no resizing. */
 function fittedWidth(bubble: HTMLElement): number | null {
   if (!bubble.isConnected || bubble.querySelector(FIXED_WIDTH)) {
     return null;
   }
   const lines = linesOf(bubble);
-  // The text has a direction of its own.
+  // The text's direction may differ from the page's.
   const { direction } = getComputedStyle(bubble.querySelector("[dir]") ?? bubble);
   const style = getComputedStyle(bubble);
   const box = bubble.getBoundingClientRect();
@@ -59,11 +60,11 @@ function fittedWidth(bubble: HTMLElement): number | null {
       : Math.max(...lines.map((line) => line.right)) -
         box.left +
         Number.parseFloat(style.paddingRight);
-  // A line that ends exactly at the edge may break.
+  // Adds a pixel, because a line that ends exactly at the edge may wrap.
   return width + 1 < box.width - 1 ? width + 1 : null;
 }
 
-/** Where each piece of a line of text is. */
+/** Returns the rectangles of all text fragments. */
 function linesOf(element: HTMLElement): readonly DOMRect[] {
   const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   const range = document.createRange();
@@ -75,10 +76,10 @@ function linesOf(element: HTMLElement): readonly DOMRect[] {
   return lines;
 }
 
-/** Of the list that bubbles are in; null where there are none. */
+/** Provides the list's bubble sizer. Null in the column layout. */
 export const BubbleSizerContext = createContext<BubbleSizer | null>(null);
 
-/** For a bubble. Its text is drawn anew when it is another one, or read by another reader. */
+/** Registers a bubble for sizing, and again when its content or the Markdown parser changes. */
 export function useBubbleSizer(content: string, reader: unknown) {
   const sizer = useContext(BubbleSizerContext);
   const bubble = useRef<HTMLDivElement>(null);

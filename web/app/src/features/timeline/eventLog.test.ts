@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { joined } from "../../../test/values";
 import { EventLog } from "./eventLog";
 
-/** A server with these events, which remembers what it was asked for. */
+/** A fake server with these events that records its requests. */
 function serverWith(events: RoomEvent[]) {
   const requests: EventRange[] = [];
   const log = new EventLog(async (range) => {
@@ -18,7 +18,7 @@ function serverWith(events: RoomEvent[]) {
 const numbers = (log: EventLog) => log.get().map((event) => event.number);
 
 describe("EventLog", () => {
-  it("shouldAddWhatHappenedSince", async () => {
+  it("appends new events on refresh", async () => {
     const events = [joined(1, 0), joined(2, 7)];
     const { log, requests } = serverWith(events);
     await log.refresh();
@@ -28,7 +28,7 @@ describe("EventLog", () => {
     expect(requests.at(-1)?.fromSeq).toBe(7);
   });
 
-  it("shouldAskForTheOlderOnesOnceAndOnlyWhoReadsThere", async () => {
+  it("loads older events once, and only when the user scrolls to them", async () => {
     const { log, requests } = serverWith(Array.from({ length: 300 }, (_, i) => joined(i + 1, i)));
     await log.refresh();
     expect(log.get()).toHaveLength(100);
@@ -40,7 +40,7 @@ describe("EventLog", () => {
     expect(requests).toHaveLength(2);
   });
 
-  it("shouldShowWhatItHasWhenTheServerFails", async () => {
+  it("does not throw when the server fails", async () => {
     const log = new EventLog(() => Promise.reject(new Error("away")));
     await log.refresh();
     await log.loadBackTo(1);

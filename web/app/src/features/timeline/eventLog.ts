@@ -1,11 +1,14 @@
 import type { EventPage, EventRange, RoomEvent } from "@kodama/client";
 
-/** What is asked for first; few rooms have more. */
+/** The size of the first request. Few rooms have more events. */
 const INITIAL_LIMIT = 100;
-/** More than this the server does not keep. */
+/** The maximum number of events that the server keeps. */
 const MAX_EVENTS = 500;
 
-/** Who came and went in a room, as far back as somebody reads. It never fails: what is missing is not shown. */
+/**
+ * A room's membership events, loaded as far back as the user scrolls. Never throws; events that
+ * fail to load are not shown.
+ */
 export class EventLog {
   readonly #load: (range: EventRange) => Promise<EventPage>;
   readonly #listeners = new Set<() => void>();
@@ -21,10 +24,10 @@ export class EventLog {
     return () => this.#listeners.delete(listener);
   };
 
-  /** Ascending. */
+  /** Returns the events in ascending order. */
   readonly get = (): readonly RoomEvent[] => this.#events;
 
-  /** Something may have happened. */
+  /** Fetches new events. */
   async refresh(): Promise<void> {
     const newest = this.#events.at(-1);
     if (newest) {
@@ -34,7 +37,7 @@ export class EventLog {
     }
   }
 
-  /** Messages from this one on are shown. */
+  /** Loads older events if they are needed to show messages from `seq` on. */
   async loadBackTo(seq: number): Promise<void> {
     const oldest = this.#events[0];
     if (this.#hasOlder && oldest && seq <= oldest.afterSeq) {

@@ -16,7 +16,7 @@ const readerList = (...[members, ...rest]: Parameters<typeof readersAt>) =>
   ]);
 
 describe("readersAt", () => {
-  it("shouldPutEverybodyOnceAtTheLastThatTheyRead", () => {
+  it("places each member once, at the last message they read", () => {
     const members = list([SELF, 6], ["ann", 4], ["ben", 6], ["cem", 9]);
     expect(readerList(members, SELF, messages, true)).toEqual([
       [4, ["ann"]],
@@ -24,16 +24,16 @@ describe("readersAt", () => {
     ]);
   });
 
-  it("shouldLeaveOutWhoIsElsewhere", () => {
+  it("omits members whose marker is outside the loaded messages", () => {
     expect(readerList(list(["ann", 3], ["ben", 9]), SELF, messages, false)).toEqual([]);
     expect(readerList(list(["ann", 3]), SELF, [], true)).toEqual([]);
   });
 
-  it("shouldNotTellThatPeopleReadWhatTheyWrote", () => {
+  it("omits a member at their own message", () => {
     expect(readerList(list([OTHER, 6]), SELF, messages, true)).toEqual([]);
   });
 
-  it("shouldKeepWhoStaysWhereTheyWere", () => {
+  it("keeps the same array for unchanged positions", () => {
     const before = readersAt(list(["ann", 4], ["ben", 5]), SELF, messages, true);
     const after = readersAt(list(["ann", 4], ["ben", 6]), SELF, messages, true, before);
     expect(after.get(4)).toBe(before.get(4));
@@ -42,14 +42,14 @@ describe("readersAt", () => {
 });
 
 describe("withoutNewcomers", () => {
-  it("shouldLeaveOutWhoHasReadNothingSinceTheyCame", () => {
+  it("omits members who have read nothing since joining", () => {
     const members = list(["ann", 6], ["ben", 6], ["cem", 6]);
     const events = [joined(1, 2, { userId: "ben" }), joined(2, 6, { userId: "cem" })];
     expect([...withoutNewcomers(members, events).byId.keys()]).toEqual(["ann", "ben"]);
     expect(withoutNewcomers(members, [])).toBe(members);
   });
 
-  it("shouldCountFromTheLastTimeSomebodyCame", () => {
+  it("uses the most recent join", () => {
     const events = [joined(1, 2, { userId: "ann" }), joined(2, 6, { userId: "ann" })];
     expect(withoutNewcomers(list(["ann", 6]), events).byId.size).toBe(0);
   });

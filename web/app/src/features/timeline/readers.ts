@@ -2,15 +2,14 @@ import type { Member, Message } from "@kodama/client";
 import type { MemberList } from "../../chat/store/members";
 import type { TimelineEvent } from "./rows";
 
-/** By the `seq` of a message: who has read up to it, and no further. */
+/** The members whose read marker is at each message, by `seq`. */
 export type ReadersAt = ReadonlyMap<number, readonly Member[]>;
 
 const NO_READERS: ReadersAt = new Map();
 
 /**
- * Where everybody else has got to, among the messages that are here. Who is at a message that they wrote
- * themselves is not told: that goes without saying. People who are where they were before stay the same
- * values, so that only the messages change which somebody came to or left.
+ * Maps the other members' read markers to the loaded messages. A member is omitted at their own
+ * message. Unchanged entries keep their identity, so only rows whose readers changed re-render.
  */
 export function readersAt(
   members: MemberList,
@@ -41,7 +40,10 @@ export function readersAt(
   return found;
 }
 
-/** The index of the last one that is not greater; they ascend, with gaps where only a thread shows something. */
+/**
+ * Returns the index of the last value that does not exceed the limit. The values ascend, with gaps
+ * for thread-only replies.
+ */
 function lastUpTo(seqs: readonly number[], max: number): number {
   let low = 0;
   let high = seqs.length;
@@ -67,8 +69,8 @@ function sameUsers(some: readonly Member[], others: readonly Member[]): boolean 
 }
 
 /**
- * Without those who have read nothing since they came in: to the server, nothing that was said before is
- * unread, but they need not have seen it.
+ * Removes members who have read nothing since joining. The server marks earlier messages as read
+ * for them, but they may not have seen those.
  */
 export function withoutNewcomers(list: MemberList, events: readonly TimelineEvent[]): MemberList {
   const cameAfter = new Map(

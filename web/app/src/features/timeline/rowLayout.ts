@@ -2,7 +2,10 @@ import type { Room } from "@kodama/client";
 import { useMediaQuery } from "../../browser/page";
 import type { Row } from "./rows";
 
-/** Channels and groups are one reading column where there is room for it; a talk has bubbles. */
+/**
+ * The message layout. Channels and groups use a single column on wide screens. Direct rooms and
+ * narrow screens use bubbles.
+ */
 export type RowLayout = "column" | "group" | "direct";
 
 export function useRowLayout(room: Room): RowLayout {
@@ -10,16 +13,16 @@ export function useRowLayout(room: Room): RowLayout {
   return room.roomType === "direct" ? "direct" : isNarrow ? "group" : "column";
 }
 
-/** How high a line of text in a row is, in pixels. */
+/** The line height of each layout, in pixels. */
 const LINE_HEIGHT = { column: 24, group: 23, direct: 23 };
-/** Of what a message answers, above it. */
+/** The height of the quote above a message. */
 const QUOTE_HEIGHT = 26;
-/** What a line that breaks leaves free at its end: half a word. */
+/** The average space left at the end of a wrapped line: half a word. */
 const WRAP_SLACK = 18;
 
 /**
- * How high a row will be, until it is on the page. Where that is right, which it is for most, nothing has to
- * be put right while somebody scrolls. `width` is that of the list.
+ * Estimates a row's height before it is rendered. Most estimates are exact, which avoids
+ * corrections while scrolling. `width` is the width of the list.
  */
 export function estimateRowHeight(row: Row | undefined, layout: RowLayout, width: number): number {
   switch (row?.kind) {

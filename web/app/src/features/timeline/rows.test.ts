@@ -4,7 +4,7 @@ import { entry, joined, message, OTHER, SELF } from "../../../test/values";
 import { deliveryOf } from "./bubble";
 import { type Row, RowBuilder } from "./rows";
 
-/** Whole numbers below a bound, the same ones for the same seed. */
+/** Returns a seeded generator of integers below a bound. */
 function numbers(seed: number): (bound: number) => number {
   let state = seed;
   return (bound) => {
@@ -28,7 +28,7 @@ function bubbles(rows: readonly Row[]) {
 }
 
 describe("RowBuilder", () => {
-  it("shouldPutADayBeforeItsFirstMessage", () => {
+  it("puts a date separator before the first message of each day", () => {
     const rows = buildRows(
       [
         message(1, { timestamp: new Date(2026, 0, 1, 23, 59).toISOString() }),
@@ -40,7 +40,7 @@ describe("RowBuilder", () => {
     expect(kinds(rows)).toEqual(["day", "1", "day", "2"]);
   });
 
-  it("shouldNotBeginADayTwiceWhenClocksDiffer", () => {
+  it("does not repeat a date separator when clocks differ", () => {
     const rows = buildRows(
       [
         message(1, { timestamp: new Date(2026, 0, 2, 0, 1).toISOString() }),
@@ -54,11 +54,11 @@ describe("RowBuilder", () => {
     expect(new Set(rows.map((row) => row.key)).size).toBe(rows.length);
   });
 
-  it("shouldBeginWithAMessageWhileOlderOnesMayCome", () => {
+  it("starts with a message while older ones may still load", () => {
     expect(kinds(buildRows([message(5)], [], { ...settings, hasBefore: true }))).toEqual(["5"]);
   });
 
-  it("shouldGroupByAuthorAndTime", () => {
+  it("groups messages by author and time", () => {
     const at = (minutes: number) => new Date(2026, 0, 1, 10, minutes).toISOString();
     const rows = bubbles(
       buildRows(
@@ -78,7 +78,7 @@ describe("RowBuilder", () => {
     expect(rows.map((row) => row.mine)).toEqual([false, false, true, true, true]);
   });
 
-  it("shouldTellTheTimeOncePerMinuteOfARun", () => {
+  it("shows the time once per minute within a group", () => {
     const at = (second: number) => new Date(2026, 0, 1, 10, 0, second).toISOString();
     const rows = bubbles(
       buildRows(
@@ -90,14 +90,14 @@ describe("RowBuilder", () => {
     expect(rows.map((row) => row.showTime)).toEqual([false, false, true]);
   });
 
-  it("shouldDrawTheNewLineBeforeTheFirstUnreadOfAnother", () => {
+  it("puts the unread divider before the first unread message from another user", () => {
     const messages = [message(1), message(2, { userId: SELF }), message(3), message(4)];
     const rows = buildRows(messages, [], { ...settings, newSince: 2 });
     expect(kinds(rows)).toEqual(["day", "1", "2", "new", "3", "4"]);
     expect(bubbles(rows)[2]?.first).toBe(true);
   });
 
-  it("shouldDrawNoLineWhenAllThatIsUnreadIsOwn", () => {
+  it("shows no divider when only own messages are unread", () => {
     const rows = buildRows([message(1), message(2, { userId: SELF })], [], {
       ...settings,
       newSince: 2,
@@ -105,7 +105,7 @@ describe("RowBuilder", () => {
     expect(kinds(rows)).not.toContain("new");
   });
 
-  it("shouldKeepTheKeyWhenAPendingMessageGetsItsPlace", () => {
+  it("keeps the key when a pending message is stored", () => {
     const before = buildRows([message(1)], [entry({ clientId: "x" })], settings);
     const after = buildRows(
       [message(1), message(2, { userId: SELF, clientId: "x" })],
@@ -116,7 +116,7 @@ describe("RowBuilder", () => {
     expect(after.at(-1)?.key).toBe(before.at(-1)?.key);
   });
 
-  it("shouldNotMixUpTwoPeopleWithTheSameClientId", () => {
+  it("distinguishes two users with the same client ID", () => {
     const rows = buildRows(
       [message(1, { clientId: "x" }), message(2, { clientId: "x", userId: SELF })],
       [],
@@ -125,7 +125,7 @@ describe("RowBuilder", () => {
     expect(new Set(rows.map((row) => row.key)).size).toBe(rows.length);
   });
 
-  it("shouldMakeTheSameOfAGrowingRoomAsOfTheWholeOne", () => {
+  it("builds the same rows incrementally as from scratch", () => {
     const builder = new RowBuilder();
     const messages = Array.from({ length: 40 }, (_, i) =>
       message(i + 1, {
@@ -144,7 +144,7 @@ describe("RowBuilder", () => {
     expect(builder.build(older, [], settings)).toEqual(buildRows(older, [], settings));
   });
 
-  it("shouldMakeTheSameAsANewOneWhateverChanges", () => {
+  it("matches a fresh builder after random changes", () => {
     for (let seed = 1; seed <= 40; seed++) {
       const random = numbers(seed);
       const builder = new RowBuilder();
@@ -153,7 +153,7 @@ describe("RowBuilder", () => {
       let events: readonly RoomEvent[] = [];
       const some = (from: number, count: number) =>
         Array.from({ length: count }, (_, i) => {
-          // Clocks differ, and a run may go over midnight.
+          // Clocks differ, and a group may span midnight.
           const minutes = (from + i) * 4 + random(9) - 4;
           const timestamp = new Date(2026, 0, 1, 20, minutes).toISOString();
           return message(from + i, { userId: random(3) === 0 ? SELF : OTHER, timestamp });
@@ -197,19 +197,19 @@ describe("RowBuilder", () => {
     }
   });
 
-  it("shouldTellWhoCameAndWentWhereItHappened", () => {
+  it("places membership events between the right messages", () => {
     const messages = [4, 5, 6].map((seq) => message(seq));
     const events = [joined(1, 2), joined(2, 4), joined(3, 4), joined(4, 5, { kind: "left" })];
     const around = { ...settings, events, hasBefore: true };
     const rows = buildRows(messages, [entry()], { ...around, newSince: 5 });
     expect(kinds(rows)).toEqual(["4", "event", "new", "5", "event", "6", "pending"]);
     expect(rows[1]?.kind === "event" && rows[1].events).toHaveLength(2);
-    // After an interruption a person is named again.
+    // The author's name is repeated after an interruption.
     expect(bubbles(rows).map((row) => row.first)).toEqual([true, true, true, true]);
     expect(kinds(buildRows(messages.slice(0, 1), [], around))).toEqual(["4", "event"]);
   });
 
-  it("shouldHaveEachAnswerOfAProgramWhereItWasAskedFor", () => {
+  it("places each ephemeral response where its command was run", () => {
     const messages = [4, 5].map((seq) => message(seq));
     const answer = {
       ...joined(-1, 4),
@@ -223,7 +223,7 @@ describe("RowBuilder", () => {
     expect(new Set(rows.map(({ key }) => key)).size).toBe(5);
   });
 
-  it("shouldKeepTheRowsThatLookAsBefore", () => {
+  it("reuses the objects of unchanged rows", () => {
     const builder = new RowBuilder();
     const messages = [message(4), message(5), message(6)];
     const before = builder.build(messages, [], { ...settings, hasBefore: true });
@@ -232,7 +232,7 @@ describe("RowBuilder", () => {
     expect(after.at(-2)).toBe(before.at(-2));
   });
 
-  it("shouldAddToALongRoomInAMoment", { tags: "long" }, () => {
+  it("appends to a long room quickly", { tags: "long" }, () => {
     const builder = new RowBuilder();
     const messages = Array.from({ length: 100_000 }, (_, i) => message(i + 1));
     builder.build(messages, [], settings);
@@ -248,7 +248,7 @@ describe("RowBuilder", () => {
 describe("deliveryOf", () => {
   const [row] = bubbles(buildRows([message(1, { userId: SELF })], [], settings));
 
-  it("shouldGoFromClockToDoubleCheck", () => {
+  it("maps outbox states to delivery states", () => {
     const pending = (state: "queued" | "sent" | "acked" | "refused") => {
       const [row] = bubbles(buildRows([], [entry({ state })], settings));
       return row && deliveryOf(row.bubble, false);
@@ -262,8 +262,8 @@ describe("deliveryOf", () => {
   });
 });
 
-describe("other people", () => {
-  it("shouldBeOnTheLeft", () => {
+describe("messages from other users", () => {
+  it("are not marked as own", () => {
     const [row] = bubbles(buildRows([message(1, { userId: OTHER })], [], settings));
     expect(row?.mine).toBe(false);
   });

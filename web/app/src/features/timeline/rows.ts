@@ -7,15 +7,15 @@ export interface BubbleRow {
   readonly key: string;
   readonly bubble: Bubble;
   readonly mine: boolean;
-  /** First of a run of one author: it carries the name and the avatar. */
+  /** The first message of a group by one author. It shows the name and avatar. */
   readonly first: boolean;
-  /** Last of a run: a little space follows. */
+  /** The last message of a group. It has extra space below. */
   readonly last: boolean;
-  /** Whether the time is shown: not where the next of the run has the same minute. */
+  /** Whether to show the time. False if the next message of the group has the same minute. */
   readonly showTime: boolean;
 }
 
-/** One line of the message list. */
+/** One row of the message list. */
 export type Row =
   | BubbleRow
   | { readonly kind: "day"; readonly key: string; readonly at: Date }
@@ -23,43 +23,41 @@ export type Row =
   | { readonly kind: "commandResponse"; readonly key: string; readonly response: CommandResponse }
   | EventRow;
 
-/** What has its place among the messages and is none. */
+/** A timeline entry that is not a message. */
 export type TimelineEvent = RoomEvent | CommandResponse;
 
-/** Who came or went, or what the room was named; people who did the same one after another are told of at once. */
+/** A join, leave or rename event. Consecutive events of the same kind share one row. */
 export interface EventRow {
   readonly kind: "event";
   readonly key: string;
   readonly events: readonly RoomEvent[];
 }
 
-/** The key of the line of new messages. */
+/** The key of the unread divider. */
 export const UNREAD_KEY = "new";
 
 export interface RowSettings {
   readonly selfId: string;
-  /** The first `seq` that was unread; null for no line. */
+  /** The first unread `seq`, or null for no divider. */
   readonly newSince: number | null;
   /**
-   * Whether older messages may come before these. Then the first row is a message and not its day:
-   * the list keeps the first row on the screen in its place while older ones come in above it, and
-   * the line of a day would move away with them. (The day floats above the list meanwhile.)
+   * Whether older messages may still load. If so, the first row is a message rather than a date
+   * separator: the list anchors to its first visible row while older messages load, and a separator
+   * would move up with them. The floating date label covers for it.
    */
   readonly hasBefore: boolean;
-  /** What happened besides the messages, ascending: each stands after the message that it followed. */
+  /** The non-message entries, ascending. Each is placed after the message that it followed. */
   readonly events: readonly TimelineEvent[];
 }
 
-/** A pause after which an author is named again. */
+/** A longer pause starts a new group, which repeats the author's name. */
 const RUN_MS = 5 * 60_000;
 
 /**
- * Makes the lines of a room: messages in their order, then what is being sent, with a line before
- * each day's first message and one before the first unread message of somebody else. A day never
- * begins twice, though clocks of senders differ.
- *
- * It remembers what it made of the messages and begins again at the first one that is another now.
- * A row that looks as before is the same object as before, whatever has changed around it.
+ * Builds a room's rows: the messages in order, then the pending ones. Adds a date separator before
+ * each day's first message, and the unread divider before the first unread message from another
+ * user. A day is never repeated, even if sender clocks differ. Rebuilds incrementally from the
+ * first changed message, and an unchanged row keeps its object identity.
  */
 export class RowBuilder {
   readonly #buffer = new RowBuffer();
@@ -87,7 +85,7 @@ export class RowBuilder {
     return rows;
   }
 
-  /** How many messages make the same rows as the last time, from the first on. */
+  /** Returns the number of leading messages whose rows are unchanged since the last build. */
   #unchanged(messages: readonly Message[], settings: RowSettings): number {
     if (this.#settings === null || !sameSettings(this.#settings, settings)) {
       return 0;
@@ -106,7 +104,7 @@ export class RowBuilder {
   }
 }
 
-/** How many are the same in both, from the first on. */
+/** Returns the length of the common prefix. */
 function sameUpTo<T>(some: readonly T[], others: readonly T[]): number {
   const max = Math.min(some.length, others.length);
   let count = 0;
@@ -124,14 +122,14 @@ function sameSettings(before: RowSettings, now: RowSettings): boolean {
   );
 }
 
-/** Where the lines stand between two bubbles. */
+/** A checkpoint of the builder's state between two messages. */
 interface Checkpoint {
   readonly rows: number;
-  /** The bubble right before, as it looks while nothing follows it. */
+  /** The preceding message's row, as it looks with nothing after it. */
   readonly last: BubbleRow | null;
   readonly day: number;
   readonly newLineDrawn: boolean;
-  /** How many events have their place, or none among these messages. */
+  /** The number of events that were placed or skipped. */
   readonly events: number;
 }
 
@@ -143,20 +141,20 @@ const INITIAL_CHECKPOINT: Checkpoint = {
   events: 0,
 };
 
-/** The lines so far; each bubble that is added may change how the one before it looks. */
+/** The rows built so far. Adding a message may change the row before it. */
 class RowBuffer {
   readonly rows: Row[] = [];
   settings: RowSettings = { selfId: "", newSince: null, hasBefore: false, events: [] };
-  /** Before each bubble and what happened right before it. */
+  /** One checkpoint before each message and the events that precede it. */
   readonly #checkpoints: Checkpoint[] = [];
   #now = INITIAL_CHECKPOINT;
 
-  /** How many bubbles there are. */
+  /** The number of messages. */
   get length(): number {
     return this.#checkpoints.length;
   }
 
-  /** Goes back to the first so many bubbles. */
+  /** Truncates to the first `count` messages. */
   cut(count: number): void {
     const mark = this.#checkpoints[count];
     if (mark === undefined) {
@@ -199,17 +197,17 @@ class RowBuffer {
     };
   }
 
-  /** The messages end here, with what happened after the last of them; what is being sent may follow. */
+  /** Adds the events after the last stored message. Pending messages may follow. */
   end(lastSeq: number): void {
     this.#checkpoints.push(this.#now);
     this.#addEventsBefore(lastSeq);
   }
 
-  /** Adds what happened up to after a message. */
+  /** Adds the events up to and including those that follow message `seq`. */
   #addEventsBefore(seq: number): void {
     const { events, hasBefore } = this.settings;
     for (let event = events[this.#now.events]; event && event.afterSeq <= seq; ) {
-      // What came before the first message that is here is told with those before it.
+      // Events before the first loaded message appear once the older messages load.
       if (this.#now.rows > 0 || !hasBefore) {
         this.#addEvent(event);
       }
@@ -236,7 +234,7 @@ class RowBuffer {
     this.#now = { ...this.#now, last: null };
   }
 
-  /** Adds the line of a day, unless it has begun; says whether it did. */
+  /** Adds a date separator if the day is new, and returns whether it did. */
   #begin(day: number, at: Date): boolean {
     const isNew = day > this.#now.day;
     const isShown = isNew && !(this.rows.length === 0 && this.settings.hasBefore);
@@ -254,7 +252,7 @@ function sameAction(event: RoomEvent, other: RoomEvent): boolean {
 
 type RowVariant = Pick<BubbleRow, "bubble" | "mine" | "first" | "last" | "showTime">;
 
-/** The rows that were made of a bubble, one for each way it has looked. */
+/** Caches each message's rows, one per variant of its appearance. */
 const rowCache = new WeakMap<Bubble, BubbleRow[]>();
 
 function rowOf({ bubble, mine, first, last, showTime }: RowVariant): BubbleRow {

@@ -1,33 +1,33 @@
 import type { Message, Room } from "@kodama/client";
 import { type ComponentType, createContext, Fragment, type ReactNode } from "react";
 
-/** What other features bring into each message that has its place in the room. */
+/** Components that other features add to each stored message. */
 export interface MessageSlots {
-  /** Around what somebody wrote; it may show something else instead. */
+  /** Wraps the message text, and may replace it. */
   readonly Text: ComponentType<{ readonly message: Message; readonly children: ReactNode }>;
   readonly Footer: ComponentType<{
     readonly message: Message;
-    /** Whether it waits for a word of the reader. */
+    /** Whether the message awaits the user's reply. */
     readonly awaitsReply: boolean;
   }>;
-  /** What it answers, also while it is on its way. */
+  /** The quoted message. Also shown for pending messages. */
   readonly Quote: ComponentType<{ readonly roomId: string; readonly seq: number }>;
-  /** Above a reply that the room shows too. */
+  /** Shown above a thread reply that also appears in the room. */
   readonly Thread: ComponentType<{ readonly roomId: string; readonly rootSeq: number }>;
 }
 
-/** What they bring into the conversation itself, which has these messages on the page. */
+/** The props of components that other features add to a conversation, with its loaded messages. */
 export interface RoomSlotProps {
   readonly room: Room;
   readonly messages: readonly Message[];
-  /** Where they are those of a thread: the message that begins it. */
+  /** The root message, if the messages belong to a thread. */
   readonly rootSeq?: number;
 }
 
-/** Below the title. */
+/** The props of the slot below the room's title. */
 export interface HeaderSlotProps {
   readonly room: Room;
-  /** Shows a message in its place. */
+  /** Jumps to a message. */
   readonly onGo: (seq: number) => void;
 }
 

@@ -1,13 +1,13 @@
-/** Longer lines are measured by their beginning. */
+/** Longer lines are extrapolated from this many characters. */
 const MAX_MEASURED_LENGTH = 200;
-/** Of a letter, where nothing can be measured; a Chinese sign takes two. */
+/** The fallback character width if no canvas is available. CJK characters count twice. */
 const FALLBACK_CHAR_WIDTH = 7.5;
 
 type TextContext = Pick<CanvasRenderingContext2D, "measureText">;
 
 let textContext: TextContext | null | undefined;
 
-/** How wide a line of a message's text is, in pixels, while it is not on the page. */
+/** Returns the width of a line of message text in pixels, without rendering it. */
 export function textWidth(line: string): number {
   textContext ??= createTextContext();
   const measured = line.slice(0, MAX_MEASURED_LENGTH);
@@ -16,7 +16,7 @@ export function textWidth(line: string): number {
   return line.length > MAX_MEASURED_LENGTH ? (width * line.length) / MAX_MEASURED_LENGTH : width;
 }
 
-/** Something to write on in the letters that messages have. */
+/** Returns a canvas context with the message font. */
 function createTextContext(): TextContext | null {
   const context = globalThis.OffscreenCanvas && new OffscreenCanvas(1, 1).getContext("2d");
   if (!context) {
@@ -30,7 +30,7 @@ function createTextContext(): TextContext | null {
 function halfWidthsOf(line: string): number {
   let width = line.length;
   for (let i = 0; i < line.length; i++) {
-    // From here on come Korean, kana, Chinese signs and full-width letters.
+    // Hangul, kana, CJK ideographs and full-width forms are at or above this code point.
     width += line.charCodeAt(i) >= 0x1100 ? 1 : 0;
   }
   return width;

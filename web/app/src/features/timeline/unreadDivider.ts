@@ -1,10 +1,10 @@
 /**
- * The messages that the "new messages" line announces, while a room is open: those that were unread when
- * the room was opened, or that arrived while nobody was looking. The line stays until the room is left;
- * once all of it has been read, it moves to what comes in while nobody looks.
+ * The messages behind the unread divider of an open room: those that were unread when it opened, or
+ * that arrived while the user was not watching. The divider stays until the user leaves the room.
+ * Once all its messages are read, it moves to the next message that arrives unwatched.
  */
 export interface NewMessages {
-  /** The line stands before this `seq`. */
+  /** The divider precedes this `seq`. */
   readonly since: number;
   readonly count: number;
 }
@@ -14,7 +14,7 @@ export type UnreadDividerState = NewMessages | null;
 export type UnreadDividerEvent =
   | { readonly kind: "opened"; readonly readSeq: number; readonly unread: number }
   | {
-      /** Somebody else's message came in. */
+      /** A message from another user arrived. */
       readonly kind: "message";
       readonly seq: number;
       /** Whether the window had the focus and showed the end of the room. */

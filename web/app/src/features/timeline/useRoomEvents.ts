@@ -5,14 +5,15 @@ import { EventLog } from "./eventLog";
 import type { TimelineEvent } from "./rows";
 
 /**
- * Who came and went among the messages that are here, and what programs told this person alone. Asked for with the first page, again when the
- * room's members or name are others than before, and once more by who reads far back.
+ * Returns the membership events and ephemeral bot responses for the loaded messages. Events are
+ * fetched with the first page, again when the member count or name changes, and once more if the
+ * user scrolls far back.
  */
 export function useRoomEvents(room: Room, view: TimelineView): readonly TimelineEvent[] {
   const { client } = useChat();
   const [log] = useState(() => new EventLog((range) => client.api.events(room.roomId, range)));
   const first = view.messages[0]?.seq;
-  // Two people who talk with each other neither come nor go.
+  // Direct rooms have no membership events.
   const requested = first !== undefined && room.roomType !== "direct";
   // biome-ignore lint/correctness/useExhaustiveDependencies: these tell that something has happened
   useEffect(() => {
@@ -27,7 +28,7 @@ export function useRoomEvents(room: Room, view: TimelineView): readonly Timeline
   }, [log, requested, first]);
   const events = useSyncExternalStore(log.subscribe, log.get);
   const responses = useChatState((state) => state.commandResponses.get(room.roomId));
-  // The newest message of the room may stand in a thread alone.
+  // The room's latest message may be a thread-only reply.
   const last = view.hasAfter ? room.lastSeq : (view.messages.at(-1)?.seq ?? 0);
   return useMemo(
     () =>

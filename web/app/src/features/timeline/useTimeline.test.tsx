@@ -10,7 +10,10 @@ import { useTimeline } from "./useTimeline";
 
 const known = room({ lastSeq: 1, readSeq: 1 });
 
-/** A conversation that was open in the last visit; each opening gets the next of the `answers`. */
+/**
+ * Renders a conversation that is cached from the last visit. Each opening uses the next of the
+ * given views.
+ */
 function open(...answers: readonly Partial<TimelineView>[]) {
   const self = { userId: SELF, username: "self", displayName: "Self" };
   const conversation = { roomId: "r1", messages: [message(1, { content: "kept" })] };
@@ -45,14 +48,14 @@ function open(...answers: readonly Partial<TimelineView>[]) {
 
 const fresh = { status: "ready", messages: [message(1, { content: "fresh" })] } as const;
 
-it("shouldShowTheLastVisitUntilTheServerHasToldOfTheRooms", () => {
+it("shows the cached messages until the room list has loaded", () => {
   const { store, shown } = open(fresh);
   expect(shown()).toEqual(["kept"]);
   act(() => store.setState({ snapshot: null, roomsStatus: "ready" }));
   expect(shown()).toEqual(["fresh"]);
 });
 
-it("shouldNeverShowTheEndOfARoomThatOpensAnewAtWhatIsUnread", () => {
+it("never flashes the end of a room that reopens at its first unread message", () => {
   const end = { status: "ready", messages: [message(99, { content: "the end" })] } as const;
   const unread = { status: "ready", messages: [message(2, { content: "unread" })] } as const;
   const { store, everShown } = open(end, unread);
@@ -61,13 +64,13 @@ it("shouldNeverShowTheEndOfARoomThatOpensAnewAtWhatIsUnread", () => {
   expect([...everShown]).toEqual(["kept", "unread"]);
 });
 
-it("shouldShowWhatIsThereWhenTheRoomsCouldNotBeRead", () => {
+it("shows the loaded messages when the room list fails to load", () => {
   const { store, shown } = open(fresh);
   act(() => store.setState({ roomsStatus: "failed" }));
   expect(shown()).toEqual(["fresh"]);
 });
 
-it("shouldGoOnShowingTheLastVisitWithoutANetwork", () => {
+it("keeps showing the cached messages while offline", () => {
   const { store, shown } = open({ status: "failed" });
   act(() => store.setState({ roomsStatus: "failed" }));
   expect(shown()).toEqual(["kept"]);

@@ -23,10 +23,13 @@ const noop = {
   get: () => LOADING,
 };
 
-/** Fewer deleted messages at the beginning of a room are told of: people deleted them. */
+/**
+ * At least this many leading deleted messages are treated as expired and hidden. Fewer are shown as
+ * deleted by users.
+ */
 const EXPIRED = 3;
 
-/** Without what only threads show, and what has expired while the room was open. */
+/** Removes thread-only replies, and messages that expired while the room was open. */
 function inRoom(view: TimelineView): TimelineView {
   const { messages, pending, hasBefore } = view;
   const expired = hasBefore ? 0 : countLeadingDeleted(messages);
@@ -48,19 +51,19 @@ function countLeadingDeleted(messages: readonly Message[]): number {
   return first < 0 ? messages.length : first;
 }
 
-/** Where a room opens: another place is another list. */
+/** Returns a key for the position at which a room opens. A new key creates a new list. */
 function openingKeyOf({ readSeq, lastSeq }: Pick<Room, "readSeq" | "lastSeq">): string {
   return `${readSeq}/${lastSeq}`;
 }
 
 /**
- * One room's messages, open as long as the component is on the page. Until the server has answered they
- * are those of the last visit, if there are any. Where more has come in since, the room opens anew, at
- * what is unread: `opening` is another then.
+ * Opens a room's timeline while the component is mounted. Until the server responds, it shows the
+ * messages cached from the last visit, if any. If newer messages exist, the room reopens at the
+ * first unread one and `opening` changes.
  */
 export function useTimeline(
   room: Room,
-  /** The message at which it opens. */
+  /** The message to open at. */
   targetSeq?: number,
 ): {
   readonly timeline: Timeline | null;
@@ -89,13 +92,14 @@ export function useTimeline(
       timeline.close();
     };
   }, [chat, roomId, opening]);
-  // A list takes its place by the first messages that it gets: never those of the opening before.
+  // A list positions itself by the first messages it receives, so it must never get those of the
+  // previous opening.
   const timeline = started?.opening === opening ? started.timeline : null;
   const source = timeline ?? noop;
   const live = useSyncExternalStore(source.subscribe, source.get);
 
   const asksForRooms = useChatState((state) => state.roomsStatus === "loading");
-  // Where the rooms could not be read, messages that could be are still shown.
+  // If the room list fails to load, messages that did load are still shown.
   const waits = snapshot !== null && (asksForRooms || (stored !== null && live.status !== "ready"));
   const isAnswered = !waits && live.status !== "loading";
   const view = useMemo((): TimelineView => {

@@ -2,7 +2,7 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useLayoutEffect, useRef, useState } from "react";
 import { nextUnreadDivider, type UnreadDividerState } from "./unreadDivider";
 
-/** Where the line of new messages stands, if there is one. */
+/** Returns the position of the unread divider, if there is one. */
 export function useUnreadDivider(
   room: Room,
   view: TimelineView,
@@ -16,11 +16,11 @@ export function useUnreadDivider(
   if (readBefore !== readSeq) {
     setReadBefore(readSeq);
     if (readSeq < readBefore) {
-      // The reader has marked something as unread.
+      // The user marked a message as unread.
       setLine(opened);
     }
   }
-  // What there was when the room was opened is no news when it is loaded.
+  // Messages that existed when the room opened are not new when they load.
   const seen = useRef(room.lastSeq);
   const last = view.messages.at(-1);
   useLayoutEffect(() => {
@@ -28,7 +28,7 @@ export function useUnreadDivider(
       return;
     }
     const since = seen.current;
-    // Less than before when the newest were let go while older ones were read.
+    // `last.seq` decreases when the newest messages are evicted while the user reads older ones.
     seen.current = Math.max(since, last.seq);
     if (last.seq <= since) {
       return;

@@ -8,7 +8,7 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { cropToSquare } from "./cropAvatar";
 
-/** The person's picture, which changes as soon as another is chosen. */
+/** The user's avatar. A newly selected image is saved immediately. */
 export function AvatarField() {
   const t = useT();
   const chat = useChat();
@@ -18,7 +18,7 @@ export function AvatarField() {
   const [unreadable, setUnreadable] = useState(false);
   const choose = async ({ target }: ChangeEvent<HTMLInputElement>) => {
     const [chosen] = target.files ?? [];
-    target.value = ""; // The same one can be chosen again.
+    target.value = ""; // Allows selecting the same file again.
     if (chosen) {
       setUnreadable(false);
       await changing.run(async () => {

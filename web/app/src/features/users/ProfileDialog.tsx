@@ -10,7 +10,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { AvatarField } from "./AvatarField";
 import { WorkingHoursField } from "./WorkingHoursField";
 
-/** How others see the person. */
+/** Edits the user's profile. */
 export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const chat = useChat();

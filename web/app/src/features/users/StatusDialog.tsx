@@ -9,7 +9,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { Popover } from "../../ui/Popover";
 import { EXPIRY_OPTIONS, type ExpiryOption, expiryTime } from "./statusExpiry";
 
-/** What people tell most, with when that is usually over. */
+/** The status presets, with their default durations. */
 const PRESETS = [
   ["📅", "meeting", "1h"],
   ["🍱", "lunch", "1h"],
@@ -19,7 +19,7 @@ const PRESETS = [
   ["🌴", "holiday", "week"],
 ] as const;
 
-/** What the person is doing now, for everybody to see, until a time. */
+/** Sets the user's custom status, which all users can see, and when it expires. */
 export function StatusDialog({
   emojiSlot,
   onClose,

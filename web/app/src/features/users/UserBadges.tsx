@@ -1,7 +1,10 @@
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 
-/** The emoji of what somebody is doing, with its words for who rests on it or listens; or that it is a program. */
+/**
+ * Shows a user's status emoji, with the status text as tooltip and accessible label, or else the
+ * bot or deactivated badge.
+ */
 export function StatusBadge({ userId }: { readonly userId: string }) {
   const { status, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
   if (deactivated || status?.emoji === undefined) {

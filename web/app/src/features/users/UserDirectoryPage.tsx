@@ -19,7 +19,7 @@ import { AccountBadge } from "./UserBadges";
 
 const MAX_RESULTS = 100;
 
-/** Everybody on this server; whoever is chosen is talked to. */
+/** The user directory. Selecting a user opens a direct room. */
 export default function UserDirectoryPage({ actionsSlot }: { readonly actionsSlot?: ReactNode }) {
   const t = useT();
   const chat = useChat();
@@ -33,7 +33,7 @@ export default function UserDirectoryPage({ actionsSlot }: { readonly actionsSlo
   const opening = useAction();
   const choices = useListNavigation<HTMLDivElement>();
   const language = useLanguage((state) => state.language);
-  // What is looked for comes with the best first; everybody, by name; programs after people.
+  // Search results are ordered by relevance and the full list by name. Bots come last.
   const users = useMemo(() => {
     const all = found.query === "" ? byName(found.items, language) : found.items;
     return all.toSorted((a, b) => Number(a.bot ?? false) - Number(b.bot ?? false));

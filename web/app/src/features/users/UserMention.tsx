@@ -4,15 +4,15 @@ import { cx } from "../../ui/classes";
 import { userColor } from "../../ui/userColor";
 
 /**
- * A name in a text that means somebody, in their colour; one's own stands out. It is the name by which they
- * are known, and what was typed for it is told on pointing at it and copied.
+ * Renders a mention as the user's display name in their colour, and highlights mentions of the
+ * current user. The typed text appears as a tooltip and is used when copying.
  */
 export function UserMention({
   text,
   userId,
 }: {
   readonly text: string;
-  /** Null for everybody. */
+  /** Null for `@all`. */
   readonly userId: string | null;
 }) {
   const isSelf = useChatState((state) => userId === null || state.self.userId === userId);

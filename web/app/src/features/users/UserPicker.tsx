@@ -14,7 +14,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { AccountBadge } from "./UserBadges";
 
-/** Finds people by name and chooses some; with `single`, choosing one is all there is to do. */
+/** Searches users by name and selects several, or just one with `single`. */
 export function UserPicker({
   chosen,
   onChange,
@@ -24,7 +24,7 @@ export function UserPicker({
   readonly chosen: readonly User[];
   readonly onChange: (users: readonly User[]) => void;
   readonly single?: boolean;
-  /** Who cannot be chosen, because they are in already. */
+  /** Users who cannot be selected because they are already members. */
   readonly excluded?: ReadonlySet<string>;
 }) {
   const t = useT();
@@ -38,7 +38,7 @@ export function UserPicker({
     [chat],
   );
   const found = useSearch<User>(query.trim(), find);
-  // One who is chosen alone is talked to, which most programs do not understand.
+  // A single selection opens a direct room, which most bots do not support.
   const shown = found.items.filter(
     (user) => user.userId !== selfId && !user.deactivated && !(single && user.bot),
   );
@@ -53,7 +53,8 @@ export function UserPicker({
   const field = useRef<HTMLInputElement>(null);
   const toggle = (user: User) => {
     if (query !== "") {
-      // On to the next one; whoever was chosen may not be in the list then, and cannot keep the focus.
+      // Clear the query for the next search. The selected user may then leave the list, and cannot
+      // keep focus.
       setQuery("");
       if (hasKeyboard()) {
         field.current?.focus();
@@ -105,7 +106,7 @@ export function UserPicker({
         placeholder={t("create.people.search")}
         onChange={(event) => setQuery(event.target.value)}
         onKeyDown={(event) => {
-          // Enter in here looks for people; it must not submit what is around it.
+          // Enter in the search field must not submit the surrounding form.
           if (event.key === "Enter") {
             event.preventDefault();
           }

@@ -6,7 +6,7 @@ import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { isAtWork, localTimeAt } from "./workingHours";
 
-/** What somebody tells of themselves, beside the talk with them. */
+/** A user's profile, shown in the details of a direct room. */
 export function UserProfile({ user }: { readonly user: User }) {
   const t = useT();
   const dates = useDates();

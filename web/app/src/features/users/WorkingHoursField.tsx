@@ -4,7 +4,7 @@ import { useT } from "../../i18n/i18n";
 import { Switch } from "../../ui/Setting";
 import { WeekdayPicker } from "../../ui/WeekdayPicker";
 
-/** When the person works, by the clock of where they are now. */
+/** Edits the user's working hours, in the browser's current time zone. */
 export function WorkingHoursField({
   hours,
   onChange,

@@ -1,9 +1,9 @@
-/** Larger than the server keeps it, and small enough for a slow line. */
+/** Larger than the size the server stores, but small enough for a slow connection. */
 const SIDE = 768;
 
 /**
- * The middle of a picture as a square that is quickly sent. What this browser cannot read goes as it is:
- * the server may.
+ * Crops an image to its centre square and scales it down for upload. An image that the browser
+ * cannot decode is sent unchanged, because the server may support it.
  */
 export async function cropToSquare(file: Blob): Promise<Blob> {
   try {

@@ -3,7 +3,7 @@ import { expiryTime } from "./statusExpiry";
 
 const at = (day: number, hour: number) => new Date(2026, 4, day, hour);
 
-it("shouldEndDaysAtMidnightAndWeeksBeforeMonday", () => {
+it("ends a day at midnight and a week before Monday", () => {
   const monday = at(4, 10);
   expect(expiryTime("30m", monday)).toBe(new Date(2026, 4, 4, 10, 30).toISOString());
   expect(expiryTime("today", monday)).toBe(at(5, 0).toISOString());

@@ -1,4 +1,4 @@
-/** When a status ends that somebody sets now. */
+/** The expiry options of a status. */
 export const EXPIRY_OPTIONS = ["30m", "1h", "4h", "today", "week", "never"] as const;
 
 export type ExpiryOption = (typeof EXPIRY_OPTIONS)[number];
@@ -6,7 +6,9 @@ export type ExpiryOption = (typeof EXPIRY_OPTIONS)[number];
 const MINUTE = 60_000;
 const MINUTES = { "30m": 30, "1h": 60, "4h": 240 } as const;
 
-/** Days end at midnight, weeks before Monday, here. */
+/**
+ * Returns the expiry time. In local time, a day ends at midnight and a week ends before Monday.
+ */
 export function expiryTime(until: ExpiryOption, now: Date): string | undefined {
   switch (until) {
     case "never":

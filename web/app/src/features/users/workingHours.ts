@@ -1,6 +1,6 @@
 import type { WorkingHours } from "@kodama/client";
 
-/** Day of the week, 1 for Monday, and time of day where somebody works. */
+/** The local day of the week (1 is Monday) and time of day in a time zone. */
 export interface LocalTime {
   readonly day: number;
   /** Such as `09:05`. */
@@ -9,7 +9,7 @@ export interface LocalTime {
 
 const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 
-/** Nothing for a time zone that this browser does not know. */
+/** Returns undefined if the browser does not know the time zone. */
 export function localTimeAt(timeZone: string, now: Date): LocalTime | undefined {
   try {
     const parts = new Intl.DateTimeFormat("en-GB", {
@@ -28,7 +28,10 @@ export function localTimeAt(timeZone: string, now: Date): LocalTime | undefined 
   }
 }
 
-/** Whether somebody works now; hours beyond midnight belong to the day on which they begin. */
+/**
+ * Whether a time is within the working hours. Hours past midnight belong to the day on which the
+ * shift starts.
+ */
 export function isAtWork({ days, from, to, timeZone }: WorkingHours, now: Date): boolean {
   const clock = localTimeAt(timeZone, now);
   if (clock === undefined) {

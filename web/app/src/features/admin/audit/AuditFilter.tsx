@@ -3,12 +3,12 @@ import { type ReactNode, useId } from "react";
 import { useT } from "../../../i18n/i18n";
 import { ACTIONS } from "./actions";
 
-/** What an administrator looks for in the log. */
+/** The filter of the audit log. */
 export interface AuditQuery {
-  /** A user name or an address, as it is typed. */
+  /** A username or email address, as typed. */
   readonly user: string;
   readonly action: string;
-  /** Days as the browser has them, `2026-12-24`; empty for none. */
+  /** Dates in the format of a date input, such as `2026-12-24`. Empty if unset. */
   readonly from: string;
   readonly to: string;
 }
@@ -17,7 +17,7 @@ export const EMPTY_QUERY: AuditQuery = { user: "", action: "", from: "", to: "" 
 
 const BOX = "h-11 w-full rounded-lg border border-edge bg-raise px-2.5 text-base md:h-9 md:text-sm";
 
-/** The first moment of a day here, or of the one after. */
+/** Returns the start of a local day, or of a day `after` days later. */
 function startOfDay(day: string, after = 0): string | undefined {
   if (day === "") {
     return undefined;
@@ -26,7 +26,7 @@ function startOfDay(day: string, after = 0): string | undefined {
   return new Date(year, month - 1, date + after).toISOString();
 }
 
-/** The same for the server; both days are wanted whole. */
+/** Converts the filter to a server query. Both dates are inclusive. */
 export function rangeOf({ action, from, to }: AuditQuery, userId?: string): AuditRange {
   return { userId, action: action || undefined, since: startOfDay(from), until: startOfDay(to, 1) };
 }

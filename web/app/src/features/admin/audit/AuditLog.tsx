@@ -16,20 +16,20 @@ import { AuditFilter, EMPTY_QUERY, rangeOf } from "./AuditFilter";
 import { ACTIONS } from "./actions";
 import { describeSettingChanges } from "./settingChanges";
 
-/** What is done to somebody has their id as its target. */
+/** Actions whose target is a user ID. */
 const USER_ACTIONS = /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed)_/;
-/** Letters go to somebody, or to an address of nobody who is here yet. */
+/** The target of an email is a user ID, or an address without an account. */
 const ID = /^\d+$/;
-/** What is done with an invitation or a room has its number, which says nothing to people. */
+/** Actions whose target is an invitation or room ID, which is meaningless to readers. */
 const ACTIONS_WITH_IDS = /^(invite|room)_/;
-/** How somebody came in; which invitation it was says the saved log. */
+/** A registration by invitation. The invitation's ID appears only in the exported log. */
 const INVITED = /^invitation \d+$/;
 
-/** The most that the server tells at once, and that one file takes. */
+/** The server's maximum page size, and the maximum number of entries per export. */
 const PAGE_SIZE = 200;
 const MAX_EXPORTED = 20_000;
 
-/** What administrators did, who came and who was refused, the newest first. */
+/** The audit log of administrator actions, registrations and rejected sign-ins, newest first. */
 export function AuditLog() {
   const t = useT();
   const { api } = useChat().client;
@@ -102,7 +102,7 @@ export function AuditLog() {
       )}
       <ol aria-busy={pages.loading} className="divide-y divide-line">
         {pages.items.map((entry, i) => (
-          // Entries have no id; the list only grows at its end.
+          // Entries have no ID, and the list only grows at its end.
           // biome-ignore lint/suspicious/noArrayIndexKey: see above
           <li key={i} className="py-2.5">
             <Entry entry={entry} />
@@ -152,7 +152,7 @@ function Entry({ entry }: { readonly entry: AuditEntry }) {
   );
 }
 
-/** A later server may know more than this page. */
+/** A newer server may report actions that this page does not know. */
 function actionLabel(action: string, t: Translate): string {
   const known = ACTIONS.find((item) => item === action);
   return known === undefined ? action : t(`audit.${known}`);
@@ -162,7 +162,7 @@ function UserName({ userId }: { readonly userId: string }) {
   return <UserText text={useName(userId)} />;
 }
 
-/** What people or programs wrote. */
+/** Renders text supplied by a user or an integration. */
 function UserText({ text }: { readonly text: string }) {
   return (
     <bdi translate="no" className="min-w-0 wrap-anywhere">

@@ -1,4 +1,4 @@
-/** What the log tells of; a later server may know more. */
+/** The known audit log actions. A newer server may report others. */
 export const ACTIONS = [
   "settings_changed",
   "invite_made",

@@ -8,7 +8,7 @@ const ENGLISH: Formatters = {
   size: (bytes) => `${bytes / 1e6} MB`,
 };
 
-test("the log says in words what was chosen for the team", () => {
+test("the audit log describes setting changes in words", () => {
   expect(describeSettingChanges("name: Bread, butter, registration: invite", ENGLISH)).toBe(
     "Name of the team: Bread, butter · Who can register: Invited people",
   );
@@ -22,6 +22,6 @@ test("the log says in words what was chosen for the team", () => {
   );
 });
 
-test("what this page does not know stays as it is written", () => {
+test("unknown settings are shown verbatim", () => {
   expect(describeSettingChanges("colour: red", ENGLISH)).toBe("colour: red");
 });

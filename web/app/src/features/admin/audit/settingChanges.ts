@@ -8,7 +8,7 @@ export interface Formatters {
   readonly size: (bytes: number) => string;
 }
 
-/** What each choice for the team is called, and its value, which the log has as the wire spells them. */
+/** Formats the label and value of each setting, keyed by the wire name that the audit log uses. */
 const SETTINGS: Readonly<
   Record<string, (value: string, formatters: Formatters) => readonly string[]>
 > = {
@@ -45,7 +45,7 @@ const SETTINGS: Readonly<
 
 const NEXT = new RegExp(`, (?=(?:${Object.keys(SETTINGS).join("|")}): )`);
 
-/** Says in words which choices were made for the team; what a later server writes stays as it is. */
+/** Describes a settings change in words. Settings from a newer server are shown verbatim. */
 export function describeSettingChanges(detail: string, formatters: Formatters): string {
   return detail
     .split(NEXT)

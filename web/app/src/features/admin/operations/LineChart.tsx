@@ -6,19 +6,22 @@ import { niceCeiling } from "./scale";
 
 export interface Series {
   readonly label: string;
-  /** Null where there is nothing to show. */
+  /** Returns null if the sample has no value. */
   readonly value: (sample: Sample) => number | null;
 }
 
-/** The stroke of each series, by its place; fixed, so that a colour means the same everywhere. */
+/**
+ * The stroke colours by series index. They are fixed so that a colour means the same in every
+ * chart.
+ */
 const COLORS = ["var(--series-1)", "var(--series-2)", "var(--series-3)", "var(--series-4)"];
 const WIDTH = 600;
 const HEIGHT = 150;
 const GRID_LINES = [0, 0.5, 1];
-/** A longer silence is a gap in the line. */
+/** Samples further apart than this leave a gap in the line. */
 const GAP_MS = 15_000;
 
-/** Up to four lines over the last minutes; the right edge is now, and everything moves left. */
+/** A time series chart with up to four lines. The right edge is the current time. */
 export function LineChart({
   title,
   samples,
@@ -31,9 +34,9 @@ export function LineChart({
   readonly samples: readonly Sample[];
   readonly series: readonly Series[];
   readonly format: (value: number) => string;
-  /** By the server's clock. */
+  /** The current time on the server's clock. */
   readonly nowMs: number;
-  /** From the left edge to the right; a multiple of three has round times between them. */
+  /** The time span. A multiple of three gives round tick labels. */
   readonly minutes: number;
 }) {
   const t = useT();
@@ -148,7 +151,7 @@ export function LineChart({
   );
 }
 
-/** The places of samples that follow each other, one run after the other: it ends where nothing is. */
+/** Splits the samples into contiguous runs of SVG points. A missing value or a gap ends a run. */
 export function runs(
   samples: readonly Sample[],
   values: readonly (number | null)[],
@@ -176,17 +179,17 @@ export function runs(
 
 type Runs = ReturnType<typeof runs>;
 
-/** A line through each run. */
+/** Returns the path of a line through each run. */
 function linePath(drawn: Runs): string {
   return drawn.map((indexes) => (indexes.length > 1 ? `M${indexes.join("L")}` : "")).join("");
 }
 
-/** A dot (a line of no length) for each that stands alone: on a quiet server that is all there is. */
+/** Returns a dot (a zero-length line) for each isolated point. An idle server has only those. */
 function dotPath(drawn: Runs): string {
   return drawn.map((indexes) => (indexes.length > 1 ? "" : `M${indexes[0]}h0`)).join("");
 }
 
-/** The area under each run. */
+/** Returns the path of the area under each run. */
 function areaPath(drawn: Runs): string {
   return drawn
     .map((indexes) => `M${indexes[0]?.split(" ")[0]} ${HEIGHT}L${indexes.join("L")}V${HEIGHT}Z`)

@@ -8,14 +8,16 @@ import { filesLevel, type Level, maintenanceStatus } from "./maintenance";
 import type { Process } from "./metrics";
 import { formatBytes } from "./scale";
 
-/** Disk, version, certificate and backup, each with what to do when it is not well. */
+/**
+ * Status cards for disk, version, certificate and backup, each with advice if it needs attention.
+ */
 export function MaintenanceCards({
   processes,
   nowMs,
   files = null,
 }: {
   readonly processes: readonly Process[];
-  /** By the server's clock. */
+  /** The current time on the server's clock. */
   readonly nowMs: number;
   readonly files?: StoredFiles | null;
 }) {
@@ -104,7 +106,7 @@ function Card({
   readonly value: string;
   readonly detail?: string | undefined;
   readonly level: Level;
-  /** What to do; shown unless all is well. */
+  /** The recommended action. Hidden if the status is good. */
   readonly advice: string;
 }) {
   const well = level === "good";

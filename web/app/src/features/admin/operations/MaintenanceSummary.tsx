@@ -2,7 +2,7 @@ import { useChat } from "../../../chat/context";
 import { MaintenanceCards } from "./MaintenanceCards";
 import { useMetrics } from "./useMetrics";
 
-/** Disk, backup, certificate and version, for a page about something else. */
+/** A summary of disk, backup, certificate and version status, for embedding in other pages. */
 export default function MaintenanceSummary() {
   const { processes, skewMs, status, files } = useMetrics(useChat().client);
   return (

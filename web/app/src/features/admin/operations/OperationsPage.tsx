@@ -15,16 +15,16 @@ import { ProcessTable } from "./ProcessTable";
 import { formatMilliseconds, formatNumber } from "./scale";
 import { type MetricsState, useMetrics, useNow } from "./useMetrics";
 
-/** Without an answer for longer, the page says how old its numbers are. */
+/** After this long without a response, the page shows the age of its data. */
 const STALE_MS = 7_000;
 
-/** How far back the charts may go: to see what happens now, or how it came to that. */
+/** The time ranges of the charts, in minutes. */
 const MINUTES = { "3": 3, "15": 15 } as const;
 type Minutes = keyof typeof MINUTES;
-/** A line comes in from the left edge, and does not begin somewhere behind it. */
+/** Includes samples just outside the range, so that lines start at the left edge. */
 const LEFT_MARGIN_MS = 5_000;
 
-/** For administrators: the server's pipeline as it runs, and its last 15 minutes. */
+/** The administrators' operations dashboard: the live message pipeline and its last 15 minutes. */
 export default function OperationsPage({ session }: { readonly session: Session }) {
   const t = useT();
   const watched = useMetrics(session);
@@ -203,7 +203,7 @@ function Numbers({ watched, nowMs }: { readonly watched: MetricsState; readonly 
   );
 }
 
-/** Sums over the window of what should stay rare. */
+/** Totals over the time range for events that should be rare. */
 function Totals({ samples }: { readonly samples: readonly Sample[] }) {
   const t = useT();
   const sum = (value: (sample: Sample) => number) =>
@@ -249,7 +249,7 @@ function Section({
   );
 }
 
-/** The four most frequent reasons for refusals in the window. */
+/** Returns the four most frequent rejection reasons in the time range. */
 function topReasons(samples: readonly Sample[]): readonly string[] {
   const counts = new Map<string, number>();
   for (const sample of samples) {

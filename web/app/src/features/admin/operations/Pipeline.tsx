@@ -5,7 +5,7 @@ import { cx } from "../../../ui/classes";
 import type { Hop, Process, Sample } from "./metrics";
 import { formatBytes, formatMilliseconds, formatNumber } from "./scale";
 
-/** The way of a message, stage by stage, with what flows and how long each hop takes. */
+/** The stages of the message pipeline, with their throughput and the latency of each hop. */
 export function Pipeline({
   sample,
   processes,
@@ -88,7 +88,7 @@ function Stage({
 }: {
   readonly icon: ReactNode;
   readonly name: string;
-  /** Ready processes of all. */
+  /** The number of ready processes out of all. */
   readonly ready?: string | undefined;
   readonly children: ReactNode;
 }) {
@@ -132,7 +132,10 @@ function Statistic({
   );
 }
 
-/** What flows from one stage to the next: dashes that run while messages do, and the hop's times. */
+/**
+ * The connector between two stages: dashes that animate while messages flow, and the hop's
+ * latencies.
+ */
 function Flow({
   perSecond,
   hop,

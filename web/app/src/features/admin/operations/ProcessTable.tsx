@@ -5,16 +5,16 @@ import { cx } from "../../../ui/classes";
 import type { Process } from "./metrics";
 import { formatBytes, formatNumber } from "./scale";
 
-/** A process that has said nothing for longer is not heard of. */
+/** A process that has not reported for this long is shown as unresponsive. */
 const SILENT_MS = 10_000;
 
-/** Each process of the cluster: what it is there for and how it does. */
+/** A table of the cluster's processes with their roles and health. */
 export function ProcessTable({
   processes,
   nowMs,
 }: {
   readonly processes: readonly Process[];
-  /** By the server's clock. */
+  /** The current time on the server's clock. */
   readonly nowMs: number;
 }) {
   const t = useT();

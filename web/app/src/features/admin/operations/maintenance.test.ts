@@ -8,8 +8,8 @@ function looked(...processes: readonly Record<string, unknown>[]) {
   return maintenanceStatus(parseMetrics({ processes }).processes, NOW);
 }
 
-describe("upkeep", () => {
-  it("shouldFindNothingToDoWhereAllIsWell", () => {
+describe("maintenance status", () => {
+  it("reports no action when everything is healthy", () => {
     const all = looked({
       version: "1.0",
       diskFreeBytes: 50e9,
@@ -23,7 +23,7 @@ describe("upkeep", () => {
     expect(all.versions).toEqual(["1.0"]);
   });
 
-  it("shouldTellOfTheWorstOfAllProcesses", () => {
+  it("reports the worst status across processes", () => {
     const all = looked(
       {
         version: "1.1",
@@ -40,7 +40,7 @@ describe("upkeep", () => {
     expect(all.versions).toEqual(["1.0", "1.1"]);
   });
 
-  it("shouldWarnOfACertificateOnlyWhenItsRenewalIsOverdue", () => {
+  it("warns about a certificate only when its renewal is overdue", () => {
     const level = (certificateOverdueAt: string) =>
       looked({ certificateEndsAt: "2026-05-17T00:00:00Z", certificateOverdueAt }).certificate
         ?.level;
@@ -48,7 +48,7 @@ describe("upkeep", () => {
     expect(level("2026-05-01T00:00:00Z")).toBe("soon");
   });
 
-  it("shouldKnowWhatCannotWait", () => {
+  it("flags urgent problems", () => {
     const all = looked({
       diskFreeBytes: 1e6,
       diskTotalBytes: 100e9,
@@ -59,7 +59,7 @@ describe("upkeep", () => {
     expect(all.backup).toEqual({ atMs: null, level: "soon" });
   });
 
-  it("shouldTellOfNoDiskWhereProcessesKeepNoData", () => {
+  it("reports no disk when the processes store no data", () => {
     expect(looked({ diskFreeBytes: null, diskTotalBytes: null }).disk).toBeNull();
   });
 });

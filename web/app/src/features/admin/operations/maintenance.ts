@@ -1,26 +1,26 @@
 import type { StoredFiles } from "@kodama/client";
 import type { Process } from "./metrics";
 
-/** Whether somebody has to do something: no, soon, or now. */
+/** The urgency of an action: none needed, soon, or immediately. */
 export type Level = "good" | "soon" | "now";
 
-/** What fails one day unless somebody looks after it. */
+/** The status of the resources that need regular maintenance. */
 export interface MaintenanceStatus {
-  /** The fullest disk; null in a cluster, whose database has disks of its own. */
+  /** The fullest disk. Null in a cluster, where the database has separate disks. */
   readonly disk: { readonly free: number; readonly total: number; readonly level: Level } | null;
-  /** More than one while an upgrade is under way. */
+  /** More than one during an upgrade. */
   readonly versions: readonly string[];
-  /** The one that ends first; null where a proxy holds it, or nobody. */
+  /** The certificate that expires first. Null if TLS ends at a proxy or is not used. */
   readonly certificate: { readonly endsAtMs: number; readonly level: Level } | null;
-  /** `atMs` is null when none is known. */
+  /** `atMs` is null if no backup is known. */
   readonly backup: { readonly atMs: number | null; readonly level: Level };
 }
 
 const DAY_MS = 86_400_000;
-/** As the server's own warnings have it. */
+/** The same thresholds as the server's own warnings. */
 const LOW_DISK = 0.1;
 const FULL_DISK = 16 * 1024 * 1024;
-/** Of the quota of files; as the alert has it. */
+/** The fraction of the file quota that triggers a warning, as in the alert rule. */
 const QUOTA_WARNING_RATIO = 0.9;
 /** For servers of an earlier release, which do not report when renewal is overdue. */
 const CERTIFICATE_DAYS = 30;
@@ -44,7 +44,7 @@ function diskLevel(free: number, total: number): Level {
   return free < FULL_DISK ? "now" : free < total * LOW_DISK ? "soon" : "good";
 }
 
-/** Of all files together, held against their quota. */
+/** Returns the status of total file storage relative to its quota. */
 export function filesLevel({ filesBytes, quota }: StoredFiles): Level {
   const share = quota === undefined ? 0 : filesBytes / quota;
   return share >= 1 ? "now" : share > QUOTA_WARNING_RATIO ? "soon" : "good";

@@ -1,6 +1,6 @@
 import type { KodamaApi } from "@kodama/client";
 
-/** Percentiles of one step over one interval, in milliseconds. */
+/** The latency percentiles of one hop over one interval, in milliseconds. */
 export interface Percentiles {
   readonly count: number;
   readonly p50: number;
@@ -8,7 +8,7 @@ export interface Percentiles {
   readonly p99: number;
 }
 
-/** The steps of a message's way that are timed. */
+/** The timed hops of the message pipeline. */
 export const HOPS = ["ingest_to_ack", "ack_to_commit", "commit_to_delivery", "commit"] as const;
 export type Hop = (typeof HOPS)[number];
 
@@ -19,7 +19,7 @@ const FIELDS = {
   commit: "commit",
 } as const satisfies Record<Hop, string>;
 
-/** What happened in one interval, summed over all processes. */
+/** The metrics of one interval, summed over all processes. */
 export interface Sample {
   readonly atMs: number;
   readonly seconds: number;
@@ -32,13 +32,16 @@ export interface Sample {
   readonly refused: Readonly<Record<string, number>>;
   readonly connections: number;
   readonly outboxBytes: number;
-  /** Drafts that the gateways have sent to the queue and that it has not confirmed. */
+  /**
+   * The number of drafts that the gateways have published to the queue and that are not confirmed
+   * yet.
+   */
   readonly windowDepth: number;
   readonly queueDepth: number;
   readonly queueOldestMs: number;
   readonly batchMean: number | null;
   readonly frameMean: number | null;
-  /** Null where nothing was measured. */
+  /** Null for a hop without measurements. */
   readonly hops: Readonly<Record<Hop, Percentiles | null>>;
 }
 
@@ -72,15 +75,15 @@ export interface Metrics {
   readonly samples: readonly Sample[];
 }
 
-/** How far back the charts go. */
+/** The maximum time range of the charts. */
 export const WINDOW_MS = 15 * 60_000;
 
 const TIMEOUT_MS = 10_000;
 
 /**
- * The samples after a time, or all that the server keeps.
+ * Fetches the samples after a time, or all that the server keeps.
  *
- * @throws ProblemError when the server refuses, NetworkError when it is not reached
+ * @throws ProblemError if the server rejects the request, NetworkError if it is unreachable
  */
 export async function readMetrics(
   api: KodamaApi,
@@ -93,7 +96,7 @@ export async function readMetrics(
 
 type Json = { readonly [name: string]: unknown };
 
-/** What is missing in an answer counts as nothing, so that an older server can be watched too. */
+/** Missing fields get empty defaults, so that older servers can be monitored too. */
 export function parseMetrics(value: unknown): Metrics {
   const json = object(value);
   return {
@@ -167,7 +170,9 @@ function parseProcess(json: Json): Process {
   };
 }
 
-/** The samples of the window, ascending, each once, however answers overlap. */
+/**
+ * Merges possibly overlapping responses into the ascending, deduplicated samples of the time range.
+ */
 export function withSamples(
   known: readonly Sample[],
   fresh: readonly Sample[],
@@ -178,14 +183,14 @@ export function withSamples(
   return [...known, ...added].filter((sample) => sample.atMs > nowMs - WINDOW_MS);
 }
 
-/** Counts are added up over that many samples, so that a quiet server does not flicker. */
+/** Counters are summed over this many samples, so that low rates do not flicker. */
 const RECENT_SAMPLES = 5;
-/** A hop's times stay to be seen for that many samples after the last message. */
+/** A hop's latencies stay visible for this many samples after the last message. */
 const HOP_RETENTION_SAMPLES = 30;
 
 /**
- * What happens at the moment, as one sample: counts over the last ten seconds, levels as they are,
- * and the newest times there are of each hop.
+ * Summarizes current activity as one sample: counters over the last ten seconds, the latest gauges,
+ * and the latest latencies of each hop.
  */
 export function currentSample(samples: readonly Sample[]): Sample | undefined {
   const newest = samples.at(-1);

@@ -12,7 +12,7 @@ function sample(atMs: number): Sample {
 }
 
 describe("parseMetrics", () => {
-  it("shouldReadWhatIsThereAndCountTheRestAsNothing", () => {
+  it("parses present fields and defaults the rest", () => {
     const metrics = parseMetrics({
       timestamp: "2026-01-01T00:00:00.000Z",
       processes: [{ processId: "g1", roles: ["gateway"], ready: true, cpu: 0.5 }, null],
@@ -40,7 +40,7 @@ describe("parseMetrics", () => {
 });
 
 describe("withSamples", () => {
-  it("shouldHoldEachOnceAndOnlyTheWindow", () => {
+  it("deduplicates samples and drops those outside the window", () => {
     const now = 10 * WINDOW_MS;
     const known = [sample(now - WINDOW_MS - 1), sample(now - 4000)];
     const next = withSamples(known, [sample(now - 4000), sample(now - 2000)], now);
@@ -48,8 +48,8 @@ describe("withSamples", () => {
   });
 });
 
-describe("lately", () => {
-  it("shouldAverageRatesAndKeepTheNewestTimes", () => {
+describe("the current summary", () => {
+  it("averages rates and keeps the latest latencies", () => {
     const times = { count: 1, p50: 1, p95: 2, p99: 3 };
     const at = (second: number, change: Partial<Sample>) => ({
       ...sample(second * 1000),
@@ -73,22 +73,22 @@ describe("lately", () => {
   });
 });
 
-describe("the line of a chart", () => {
+describe("a chart line", () => {
   const x = (atMs: number) => atMs / 1000;
   const y = (value: number) => value;
 
-  it("shouldBreakWhereNothingIs", () => {
+  it("breaks at a missing value", () => {
     const samples = [0, 2000, 4000, 6000].map(sample);
     expect(runs(samples, [1, 2, null, 4], x, y)).toEqual([["0.0 1.0", "2.0 2.0"], ["6.0 4.0"]]);
   });
 
-  it("shouldBreakAtASilence", () => {
+  it("breaks at a gap between samples", () => {
     expect(runs([0, 60_000].map(sample), [1, 2], x, y)).toEqual([["0.0 1.0"], ["60.0 2.0"]]);
   });
 });
 
-describe("numbers", () => {
-  it("shouldBeShort", () => {
+describe("number formatting", () => {
+  it("abbreviates values", () => {
     expect([0, 0.256, 12.34, 999, 12_345, 1_234_567].map(formatNumber)).toEqual([
       "0",
       "0.26",
@@ -101,7 +101,7 @@ describe("numbers", () => {
     expect(formatBytes(1536)).toBe("1.5 KiB");
   });
 
-  it("shouldRoundAxesUp", () => {
+  it("rounds axis maximums up", () => {
     expect([0, 0.3, 1, 7, 180, 1001].map(niceCeiling)).toEqual([1, 0.5, 1, 10, 200, 2000]);
   });
 });

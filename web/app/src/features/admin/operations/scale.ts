@@ -1,4 +1,4 @@
-/** A round number at or above a value, so that an axis has round steps: 1, 2 or 5 times a power of ten. */
+/** Rounds up to 1, 2 or 5 times a power of ten, for round axis ticks. */
 export function niceCeiling(value: number): number {
   if (!(value > 0)) {
     return 1;
@@ -12,7 +12,7 @@ export function niceCeiling(value: number): number {
   return 10 * power;
 }
 
-/** A number as short as it can be told without misleading. */
+/** Abbreviates a number with a k, M or G suffix. */
 export function formatNumber(value: number): string {
   const size = Math.abs(value);
   if (size >= 1e9) {
@@ -42,7 +42,7 @@ export function formatBytes(value: number): string {
   return `${trim(rest)} ${units[unit]}`;
 }
 
-/** Three digits at most where there are fractions. */
+/** Rounds a fractional number to at most three digits. */
 function trim(value: number): string {
   const size = Math.abs(value);
   const digits = size >= 100 || Number.isInteger(value) ? 0 : size >= 10 ? 1 : 2;

@@ -8,9 +8,9 @@ export interface MetricsState {
   readonly processes: readonly Process[];
   /** The server's clock minus this machine's. */
   readonly skewMs: number;
-  /** When an answer last came, by this machine's clock. */
+  /** The time of the last response, on this machine's clock. */
   readonly receivedAtMs: number | null;
-  /** How much room files take; null as long as it is not known. */
+  /** File storage usage. Null until loaded. */
   readonly files: StoredFiles | null;
 }
 
@@ -25,7 +25,7 @@ const INITIAL_STATE: MetricsState = {
   files: null,
 };
 
-/** The server's numbers, asked for every two seconds while the page is visible. */
+/** Polls the server's metrics every two seconds while the page is visible. */
 export function useMetrics(session: Pick<Session, "api">): MetricsState {
   const [watched, setWatched] = useState(INITIAL_STATE);
   useEffect(() => {
@@ -54,7 +54,7 @@ export function useMetrics(session: Pick<Session, "api">): MetricsState {
             const status = error.status === 403 ? "forbidden" : "absent";
             setWatched((before) => ({ ...before, status }));
           }
-          // Anything else: the age of the last answer tells it, and the next try comes.
+          // Other errors show up as stale data, and the next poll retries.
         }
       }
       if (!abort.signal.aborted) {
@@ -72,7 +72,7 @@ export function useMetrics(session: Pick<Session, "api">): MetricsState {
       document.visibilityState === "visible" &&
       session.api.admin.files().then(
         (files) => setWatched((before) => ({ ...before, files })),
-        () => undefined, // The next try comes.
+        () => undefined, // The next poll retries.
       );
     void read();
     const timer = setInterval(read, FILES_POLL_INTERVAL_MS);
@@ -81,7 +81,7 @@ export function useMetrics(session: Pick<Session, "api">): MetricsState {
   return watched;
 }
 
-/** The time, again every second. */
+/** Returns the current time, updated every second. */
 export function useNow(): number {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {

@@ -13,7 +13,7 @@ const STATES = ["any", "live", "archived", "ownerless"] as const;
 type State = (typeof STATES)[number];
 type Sort = "newest" | "largest";
 
-/** All channels and groups, found by any part of their names; what is said there stays there. */
+/** Lists all channels and groups, searchable by name. It does not expose their messages. */
 export function AdminRoomList() {
   const t = useT();
   const { api } = useChat().client;

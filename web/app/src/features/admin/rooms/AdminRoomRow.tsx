@@ -16,7 +16,7 @@ import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
 import { ChangeOwnerDialog } from "./ChangeOwnerDialog";
 import { DeleteRoomDialog } from "./DeleteRoomDialog";
 
-/** A channel or group, and what an administrator may do with it. */
+/** A channel or group with its administrative actions. */
 export function AdminRoomRow({
   room,
   onChanged,

@@ -10,7 +10,9 @@ import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { ErrorNotice } from "../../../ui/Notice";
 import { Spinner } from "../../../ui/Spinner";
 
-/** Who can own a room, by name; to choose somebody is all there is to do. */
+/**
+ * Searches the eligible owners of a room by name. Selecting one transfers ownership immediately.
+ */
 export function ChangeOwnerDialog({
   roomId,
   name,

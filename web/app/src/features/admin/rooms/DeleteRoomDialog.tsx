@@ -6,7 +6,7 @@ import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 
-/** Asks twice: what goes is everybody's, so its name has to be typed too. */
+/** Confirms deleting a room. The user must type its name, because deletion affects all members. */
 export function DeleteRoomDialog({
   name,
   onClose,

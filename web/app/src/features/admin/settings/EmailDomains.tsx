@@ -5,7 +5,10 @@ import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 
-/** Whose e-mail addresses open an account, where anybody may register. They are proved by a letter. */
+/**
+ * The email domains allowed to register while registration is open. Addresses are verified by
+ * email.
+ */
 export function EmailDomains({
   settings,
   onChange,

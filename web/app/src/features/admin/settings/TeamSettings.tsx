@@ -20,7 +20,7 @@ import { EmailDomains } from "./EmailDomains";
 import { duration, isFixed, withValue } from "./settings";
 
 const MEGABYTE = 1024 * 1024;
-/** As sizes of files are told everywhere in the page. */
+/** Decimal, like all file sizes shown in the web app. */
 const GIGABYTE = 1e9;
 const WINDOWS_S = [0, 900, 3600, 86_400, 604_800];
 const SIZES = [10, 25, 100, 250, 1000].map((size) => size * MEGABYTE);
@@ -28,7 +28,10 @@ const SIZES = [10, 25, 100, 250, 1000].map((size) => size * MEGABYTE);
 const USER_QUOTAS = [0, 1, 5, 20, 100].map((size) => size * GIGABYTE);
 const QUOTAS = [0, 50, 100, 500, 1000, 5000].map((size) => size * GIGABYTE);
 
-/** What holds for everybody; each choice holds at once, unless the server's own files decide. */
+/**
+ * The server-wide settings. Each change applies immediately, unless the setting is fixed by the
+ * server's configuration.
+ */
 export function TeamSettings() {
   const t = useT();
   const language = useLanguage((state) => state.language);
@@ -224,7 +227,7 @@ function ChoiceSetting<K extends "registration" | "invites" | "emoji" | "roomRet
   );
 }
 
-/** A number out of the usual ones; one that was set elsewhere stands among them. */
+/** A select with preset values. A custom value set elsewhere is added to them. */
 function NumberSetting({
   name,
   label,
@@ -262,7 +265,7 @@ function NumberSetting({
   );
 }
 
-/** What was set where the server is run, and can only be changed there. */
+/** A read-only setting that is fixed by the server's configuration. */
 function FixedSetting({ label, value }: { readonly label: string; readonly value: string }) {
   const t = useT();
   return (

@@ -8,17 +8,20 @@ const UNITS = [
   ["second", 1],
 ] as const;
 
-/** Whether the server's files or environment decide; `fixed` has the names as the wire spells them. */
+/**
+ * Whether a setting is fixed by the server's configuration or environment. `fixed` contains the
+ * snake_case wire names.
+ */
 export function isFixed({ fixed = [] }: ServerSettings, name: keyof EditableSettings): boolean {
   return fixed.includes(name.replace(/[A-Z]/g, (char) => `_${char.toLowerCase()}`));
 }
 
-/** The usual values, and the present one in its place among them. */
+/** Returns the presets plus the current value, sorted. */
 export function withValue(presets: readonly number[], value: number): readonly number[] {
   return [...new Set([...presets, value])].sort((a, b) => a - b);
 }
 
-/** In the largest unit that leaves no rest. */
+/** Formats a duration in the largest unit that divides it evenly. */
 export function duration(seconds: number, language: Language): string {
   const [unit, length] = UNITS.find(([, length]) => seconds % length === 0) ?? ["second", 1];
   const format = new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" });

@@ -6,10 +6,10 @@ import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 
-/** The most that the server tells at once. */
+/** The server's maximum page size. */
 const PAGE_SIZE = 200;
 
-/** Everybody who is found, as a file for spreadsheets. */
+/** Exports all users that match the query as CSV. */
 export function ExportUsersButton({ query }: { readonly query: string }) {
   const t = useT();
   const { api } = useChat().client;

@@ -8,7 +8,7 @@ import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
 
-/** Which accounts of the company open somebody's account here: those that do, and those that will. */
+/** Manages a user's external identities for single sign-on: both linked and pending ones. */
 export function ExternalIdentitiesDialog({
   user,
   providers,

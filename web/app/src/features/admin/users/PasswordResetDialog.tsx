@@ -10,7 +10,7 @@ import { CopyField } from "../../../ui/CopyField";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { ErrorNotice } from "../../../ui/Notice";
 
-/** The link by which somebody chooses a new password; nobody sees it. */
+/** Shows a user's password reset link. The administrator never sees the new password. */
 export function PasswordResetDialog({
   user,
   link,

@@ -6,7 +6,7 @@ import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 
 type Messages = "keep" | "delete";
 
-/** What becomes of somebody's messages, and then whether that is really meant. */
+/** Asks what to do with a removed user's messages, then asks for confirmation. */
 export function RemoveUserDialog({
   name,
   onClose,

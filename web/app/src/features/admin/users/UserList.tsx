@@ -9,7 +9,7 @@ import { Empty } from "../../../ui/Notice";
 import { ExportUsersButton } from "./ExportUsersButton";
 import { UserRow } from "./UserRow";
 
-/** Everybody who has an account, found by any part of a name or address. */
+/** Lists all users, searchable by any part of a name or email address. */
 export function UserList() {
   const t = useT();
   const { api } = useChat().client;

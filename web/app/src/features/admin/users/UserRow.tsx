@@ -32,7 +32,7 @@ import { PasswordResetDialog } from "./PasswordResetDialog";
 import { RemoveUserDialog } from "./RemoveUserDialog";
 import { SessionsDialog } from "./SessionsDialog";
 
-/** Somebody, and what an administrator may do for them. */
+/** A user with the administrative actions for their account. */
 export function UserRow({
   user,
   providers,
@@ -40,7 +40,7 @@ export function UserRow({
   onRemoved,
 }: {
   readonly user: UserAccount;
-  /** Companies whose accounts can open one here. */
+  /** The identity providers available for single sign-on. */
   readonly providers: readonly IdentityProvider[];
   readonly onChanged: (user: UserAccount) => void;
   readonly onRemoved: () => void;

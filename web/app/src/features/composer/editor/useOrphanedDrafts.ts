@@ -50,13 +50,16 @@ export function useOrphanedDrafts() {
   });
 }
 
-/** The inverse of `placeOf` and `editPlaceOf`. */
+/** Parses the draft key of a room, thread or edit. */
 function parseDraftKey(draftKey: string) {
   const [roomId = "", seq, kind] = draftKey.split("/");
   return { roomId, seq: seq === undefined ? undefined : Number(seq), isEdit: kind === "edit" };
 }
 
-/** Returns why a draft cannot be sent, or undefined if it can. Rejects if the server does not answer. */
+/**
+ * Returns why a draft cannot be sent, or undefined if it can. Rejects if the server does not
+ * respond.
+ */
 async function reasonOf({ client, store }: Chat, draftKey: string): Promise<Reason | undefined> {
   const { roomId, seq, isEdit } = parseDraftKey(draftKey);
   const room = store.getState().rooms.get(roomId) ?? (await found(client.api.room(roomId)));

@@ -16,7 +16,7 @@ import {
 const RIGHTS: readonly BotPermission[] = ["read", "write"];
 const NO_COMMAND: BotCommand = { name: "", hint: "", description: "" };
 
-/** Adds a bot, or changes the one that is given. */
+/** Creates a bot, or edits the given one. */
 export function BotDialog({
   bot,
   onChanged,
@@ -97,7 +97,7 @@ export function BotDialog({
   );
 }
 
-/** What a bot is told once, as it is shown. */
+/** Returns a function that formats a bot's one-time token and secret for display. */
 export function useBotSecrets() {
   const t = useT();
   return ({ token, secret }: Partial<BotKeys>): readonly OneTimeSecret[] => [
@@ -114,7 +114,7 @@ function withoutBlanks({ name, hint, description }: BotCommand): BotCommand {
   return { name, hint: hint?.trim() || undefined, description: description?.trim() || undefined };
 }
 
-/** What people can have it do, each with its name and what they read of it. */
+/** Edits the bot's slash commands: name, usage hint and description. */
 function Commands({
   commands,
   onChange,

@@ -37,7 +37,7 @@ function show(bots: readonly Bot[]) {
 const dialog = () => within(screen.getByRole("dialog"));
 const press = (name: string) => userEvent.click(dialog().getByRole("button", { name }));
 
-/** All at once, which is faster than by letters. */
+/** Pastes the text, which is faster than typing it. */
 async function write(field: HTMLElement, text: string) {
   await userEvent.click(field);
   await userEvent.paste(text);
@@ -50,7 +50,7 @@ async function choose(item: string) {
 
 beforeEach(() => useLanguage.getState().choose("en"));
 
-test("a bot is added with its commands, and told its token and secret once", async () => {
+test("creates a bot with its commands and shows its token and secret once", async () => {
   const api = show([]);
   await userEvent.click(await screen.findByRole("button", { name: "Add a bot" }));
   await write(dialog().getByLabelText("Display name"), "Builds");
@@ -71,7 +71,7 @@ test("a bot is added with its commands, and told its token and secret once", asy
   expect(dialog().getByLabelText("Secret")).toHaveValue("whsec_1");
 });
 
-test("a bot is changed, and its address taken away", async () => {
+test("edits a bot and removes its URL", async () => {
   const api = show([BUILDS]);
   await choose("Change");
   await userEvent.clear(dialog().getByLabelText("Address of the program"));
@@ -86,7 +86,7 @@ test("a bot is changed, and its address taken away", async () => {
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
 });
 
-test("a bot gets a new token, and goes after a question", async () => {
+test("renews a bot's token and removes the bot after confirmation", async () => {
   const api = show([BUILDS]);
   await choose("Make a new token");
   expect(api.renew).not.toHaveBeenCalled();

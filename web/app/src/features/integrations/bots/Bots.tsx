@@ -12,14 +12,14 @@ import { IntegrationDialog } from "../IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../IntegrationList";
 import { BotDialog, useBotSecrets } from "./BotDialog";
 
-/** The accounts of programs. */
+/** The settings section for bot accounts. */
 export function Bots() {
   const t = useT();
   const { bots: api } = useChat().client.api.admin;
   const bots = useIntegrations<Bot>(useCallback(() => api.list(), [api]));
   const [dialog, setDialog] = useState<{ readonly bot?: Bot; readonly to: BotAction }>();
   const close = () => setDialog(undefined);
-  // A server of the version before has none.
+  // The previous server version does not support bots.
   return (
     bots.items && (
       <SettingGroup title={t("bots.title")}>

@@ -3,7 +3,7 @@ import { useT } from "../../../i18n/i18n";
 import { Markdown } from "../../../markdown/Markdown";
 import { IconButton } from "../../../ui/Button";
 
-/** What a program told this person alone, until they put it away or leave the page. */
+/** An ephemeral bot response that only this user sees, until they dismiss it or leave the page. */
 export function EphemeralMessage({
   text,
   onClose,

@@ -16,7 +16,7 @@ const question = message(1, {
 });
 const press = vi.fn<(roomId: string, seq: number, id: string) => Promise<BotResponse>>();
 
-/** The message as it is, and what shows it otherwise. */
+/** Renders the message and returns a function that re-renders it with a changed one. */
 function show() {
   const chat = { client: { api: { bots: { press } } } } as unknown as Chat;
   const page = (shown = question) => (
@@ -37,7 +37,7 @@ beforeEach(() => {
   useLanguage.getState().choose("en");
 });
 
-test("a button is pressed once, and its program's answer can be put away", async () => {
+test("a button is submitted once, and the bot's response can be dismissed", async () => {
   let answer: (answer: BotResponse) => void = () => undefined;
   press.mockReturnValueOnce(
     new Promise((resolve) => {
@@ -58,7 +58,7 @@ test("a button is pressed once, and its program's answer can be put away", async
   expect(screen.getByRole("status")).toBeEmptyDOMElement();
 });
 
-test("a program that does not answer is told of in plain words, and can be asked again", async () => {
+test("a bot failure shows a readable error and can be retried", async () => {
   press.mockRejectedValueOnce(new ProblemError(502, "bot_failed", "status 500", undefined));
   press.mockResolvedValueOnce({});
   show();
@@ -69,7 +69,7 @@ test("a program that does not answer is told of in plain words, and can be asked
   expect(screen.getByRole("status")).toBeEmptyDOMElement();
 });
 
-test("where the pressed button goes away, its message has the focus, and the answer stays", async () => {
+test("when the pressed button is removed, its message gets focus and the response stays", async () => {
   press.mockResolvedValueOnce({ text: "Thank you" });
   const change = show();
   await userEvent.click(button("Deploy"));

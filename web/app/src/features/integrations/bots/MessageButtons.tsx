@@ -10,7 +10,7 @@ import { EphemeralMessage } from "./EphemeralMessage";
 
 const EMPTY: Press = {};
 
-/** What people can have the program do that wrote a message, and what it answered to this person. */
+/** The interactive buttons of a bot's message, and the bot's ephemeral response. */
 export default function MessageButtons({ message }: { readonly message: Message }) {
   const t = useT();
   const chat = useChat();
@@ -23,7 +23,7 @@ export default function MessageButtons({ message }: { readonly message: Message 
   const focused = useRef<HTMLElement>(null);
   const focusMessage = () => part.current?.closest("article")?.focus();
   useEffect(() => {
-    // React tells of no blur where the button that had the focus went away.
+    // React fires no blur event when the focused button is removed.
     if (focused.current?.isConnected === false) {
       focused.current = null;
       focusMessage();
@@ -49,7 +49,7 @@ export default function MessageButtons({ message }: { readonly message: Message 
               key={id}
               size="small"
               kind={style === "danger" ? "quietDanger" : (style ?? "plain")}
-              // Disabled it would lose the focus.
+              // A disabled button would lose focus.
               aria-disabled={pending !== undefined}
               aria-busy={pending === id}
               onClick={() => void pressButton(chat, message, id)}

@@ -6,21 +6,21 @@ import { currentTranslator } from "../../../i18n/i18n";
 import { describeError } from "../../../requests/errors";
 import { pressedMessages } from "./pressedMessages";
 
-/** What becomes of pressing a button of a message. */
+/** The state of a button press on a message. */
 export interface Press {
-  /** The button that is being pressed. */
+  /** The ID of the button whose request is in flight. */
   readonly pending?: string;
-  /** What the program told this person alone. */
+  /** The bot's ephemeral response. */
   readonly text?: string | undefined;
   readonly failure?: string;
 }
 
 type Presses = ReadonlyMap<string, Press>;
 
-/** By message; whoever signs in next does not see them. */
+/** Presses by message, kept per chat so that the next user to sign in does not see them. */
 export const pressesOf = perChat(() => createStore<Presses>(() => new Map()));
 
-/** Presses a button, unless one of the same message is being pressed. */
+/** Submits a button press, unless one is in flight for the same message. */
 export async function pressButton(
   chat: Chat,
   { roomId, seq, messageId }: Message,
@@ -41,7 +41,7 @@ export async function pressButton(
   }
 }
 
-/** Puts the answer away. */
+/** Dismisses the response. */
 export function dismissResponse(chat: Chat, { messageId }: Message): void {
   put(chat, messageId, {});
 }

@@ -1,6 +1,6 @@
 import type { ChatStore, CommandResponse } from "../../../chat/store/store";
 
-/** Adds it to those of a room, or takes it away where it is there already. */
+/** Adds an ephemeral response to a room, or removes it if it is already there. */
 export function toggleCommandResponse(
   store: ChatStore,
   roomId: string,

@@ -1,2 +1,5 @@
-/** Messages of which this person has pressed a button: there is an answer to show, also where the buttons are gone by then. */
+/**
+ * The IDs of messages on which the user pressed a button. Their response is shown even after the
+ * buttons are removed.
+ */
 export const pressedMessages = new Set<string>();

@@ -4,12 +4,15 @@ import { currentTranslator } from "../../../i18n/i18n";
 import { describeError } from "../../../requests/errors";
 import { toggleCommandResponse } from "./commandResponses";
 
-/** What became of what somebody wrote: it was a command, or is none and can be sent. */
+/**
+ * The result of submitting text: a command ran or failed, or the text is an ordinary message to
+ * send.
+ */
 export type Outcome = "done" | "message" | { readonly failure: string };
 
 let count = 0;
 
-/** What the programs in a room can be told to do. */
+/** The slash commands that a room's bots offer. */
 export class SlashCommands {
   readonly #chat: Chat;
   readonly #roomId: string;
@@ -21,12 +24,12 @@ export class SlashCommands {
     this.#all = all;
   }
 
-  /** Those whose names begin so. */
+  /** Returns the commands whose names start with a prefix. */
   startingWith(requested: string): readonly RoomCommand[] {
     return this.#all.filter(({ name }) => name.toLowerCase().startsWith(requested.toLowerCase()));
   }
 
-  /** What becomes of what is written, where that is a command. */
+  /** Returns a status text if the content is a command. */
   response(content: string, isRunning: boolean): string | undefined {
     const t = currentTranslator();
     const { name, hint = "" } = this.#read(content).command ?? {};
@@ -36,7 +39,7 @@ export class SlashCommands {
     );
   }
 
-  /** Has the program do what is written. What it tells this person alone stands in the conversation. */
+  /** Runs a command and adds its ephemeral response to the conversation. */
   async run(content: string): Promise<Outcome> {
     const { command, text } = this.#read(content);
     if (!command) {
@@ -62,7 +65,7 @@ export class SlashCommands {
     }
   }
 
-  /** `/etc/hosts` is a text like any other. */
+  /** Parses a command. Text such as `/etc/hosts` matches none and is an ordinary message. */
   #read(content: string): { readonly command: RoomCommand | undefined; readonly text: string } {
     const [, requested = "", text = ""] = /^[/／](\S+)([\s\S]*)$/.exec(content) ?? [];
     const command = this.#all.find(({ name }) => name.toLowerCase() === requested.toLowerCase());
@@ -72,7 +75,7 @@ export class SlashCommands {
 
 export async function loadSlashCommands(chat: Chat, roomId: string): Promise<SlashCommands> {
   const commands = await chat.client.api.bots.commands(roomId);
-  // Of two programs that know the same one, the server asks the first.
+  // If two bots offer the same command, the server calls the first.
   const byName = new Map(commands.toReversed().map((command) => [command.name, command]));
   return new SlashCommands(chat, roomId, [...byName.values()].reverse());
 }

@@ -5,7 +5,7 @@ import type { Outcome, SlashCommands } from "./slashCommands";
 
 const load = withTexts(() => import("./slashCommands"));
 
-/** What programs can be told to do in a room, read when somebody begins a command there. */
+/** Loads a room's slash commands when the user starts typing one. */
 export function useSlashCommands(roomId: string, isEnabled: boolean) {
   const chat = useChat();
   const [known, setKnown] = useState<SlashCommands>();
@@ -13,7 +13,7 @@ export function useSlashCommands(roomId: string, isEnabled: boolean) {
   const requested = useRef<Promise<SlashCommands | undefined>>(undefined);
   useEffect(() => {
     if (isEnabled) {
-      // Where they cannot be read, they are those of before; without any, all that is written is a message.
+      // On failure, keep the previous commands. Without any, all input is sent as a message.
       const before = requested.current;
       requested.current = load()
         .then(({ loadSlashCommands }) => loadSlashCommands(chat, roomId))
@@ -27,7 +27,7 @@ export function useSlashCommands(roomId: string, isEnabled: boolean) {
     setRunning(false);
     return outcome ?? "message";
   };
-  /** What becomes of what is written, where that is no message. */
+  /** Returns a status text if the content is a command. */
   const statusOf = (content: string) =>
     isEnabled ? known?.response(content, isRunning) : undefined;
   return { known, isRunning, run, statusOf };

@@ -6,7 +6,7 @@ import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../In
 import { LastUsed } from "../IntegrationList";
 import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 
-/** The addresses at which programs write into the room, for who looks after it. */
+/** Lists the room's incoming webhooks, for room admins. */
 export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
@@ -36,7 +36,7 @@ export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) 
   );
 }
 
-/** Asks who will write, and shows the address once. */
+/** Asks for the webhook's name, then shows its URL once. */
 function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<IncomingWebhook>) {
   const t = useT();
   const { api } = useChat().client;

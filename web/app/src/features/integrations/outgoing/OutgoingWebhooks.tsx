@@ -7,7 +7,7 @@ import { IntegrationDialog, UrlField } from "../IntegrationDialog";
 import { useIntegrations } from "../IntegrationList";
 import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 
-/** The programs that hear what is said in the room, for who looks after it. */
+/** Lists the room's outgoing webhooks, for room admins. */
 export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
@@ -84,7 +84,7 @@ function Paused({
   );
 }
 
-/** What it did not take, if anything. */
+/** Shows a webhook's last error and its undelivered events, if any. */
 function DeliveryFailures({
   webhook: { error, untold },
   onRetry,
@@ -112,7 +112,7 @@ function DeliveryFailures({
   );
 }
 
-/** Asks for an address, and shows the secret once. */
+/** Asks for the webhook URL, then shows the signing secret once. */
 function AddWebhookDialog({ roomId, onAdded, onClose }: AddWebhookProps<OutgoingWebhook>) {
   const t = useT();
   const { api } = useChat().client;

@@ -8,7 +8,10 @@ import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 import { redirectToProvider } from "../singleSignOn";
 
-/** Accounts at companies that open this one; nothing where the server knows no company. */
+/**
+ * Lists the external identities linked to this account. Renders nothing if the server has no
+ * identity provider.
+ */
 export function ExternalIdentities() {
   const t = useT();
   const { api } = useChat().client;

@@ -5,7 +5,7 @@ import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 
-/** One question, below what it is about. */
+/** An inline form with a single field. */
 export function InlinePrompt({
   label,
   type = "text",

@@ -11,7 +11,7 @@ import { ErrorNotice } from "../../../ui/Notice";
 import { canUsePasskeys, createPasskey, proofWithoutPassword } from "../passkeys";
 import { InlinePrompt } from "./InlinePrompt";
 
-/** The person's passkeys; one more from this device. */
+/** Lists the user's passkeys and adds one for this device. */
 export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean }) {
   const t = useT();
   const { access } = useChat().client.api;

@@ -16,7 +16,10 @@ import { ExternalIdentities } from "./ExternalIdentities";
 import { PasskeySettings } from "./PasskeySettings";
 import { TwoFactorSettings } from "./TwoFactorSettings";
 
-/** Where the person is signed in, with a way to end that; and a new password. */
+/**
+ * The account security dialog: sessions, two-factor authentication, passkeys, external identities
+ * and password.
+ */
 export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { access } = useChat().client.api;
@@ -96,7 +99,7 @@ function PasswordForm({
   first,
   onDone,
 }: {
-  /** There is none yet, as for who came through a company. */
+  /** True if the user has no password yet, as after single sign-on. */
   readonly first: boolean;
   readonly onDone: () => void;
 }) {

@@ -12,7 +12,7 @@ type Stage =
   | { readonly at: "app"; readonly setup: TwoFactorSetup }
   | { readonly at: "codes"; readonly codes: readonly string[] };
 
-/** A code after the password: to set up an app for it, and to do without it again. */
+/** Enables and disables two-factor authentication with an authenticator app. */
 export function TwoFactorSettings({
   state,
   onChange,

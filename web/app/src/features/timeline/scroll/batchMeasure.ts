@@ -7,8 +7,8 @@ type Measure = (
 ) => number;
 
 /**
- * Measures rows that come onto the page together before any of them is put in its place: else the browser
- * would lay out the page anew for each.
+ * Measures all newly rendered rows before positioning any of them, to avoid one forced layout per
+ * row.
  */
 export function batchMeasurements(): Measure {
   const heights = new Map<Element, number>();

@@ -10,8 +10,8 @@ import {
 
 const position = { offset: 1000, viewport: 500, total: 3000 };
 
-describe("where the list stands", () => {
-  it("shouldBeAtTheEndWithinTheThreshold", () => {
+describe("the scroll position", () => {
+  it("counts as the end within the threshold", () => {
     expect(distanceFromEnd(position)).toBe(1500);
     expect(isAtEnd(position)).toBe(false);
     expect(isAtEnd({ ...position, offset: 2500 })).toBe(true);
@@ -19,24 +19,24 @@ describe("where the list stands", () => {
     expect(isAtEnd({ ...position, offset: 2499 - END_THRESHOLD })).toBe(false);
   });
 
-  it("shouldBeAtTheEndWhenEverythingFits", () => {
+  it("counts as the end when all content fits", () => {
     expect(isAtEnd({ offset: 0, viewport: 500, total: 200 })).toBe(true);
   });
 
-  it("shouldAskForOlderOnesBeforeTheTopIsReached", () => {
+  it("loads older messages before the top is reached", () => {
     expect(shouldLoadBefore({ ...position, offset: 999 })).toBe(true);
     expect(shouldLoadBefore({ ...position, offset: 1001 })).toBe(false);
   });
 });
 
-describe("where reading begins", () => {
-  it("shouldBeAThirdFromTheTopAndOnPhonesAtTheTop", () => {
+describe("the position of the first unread message", () => {
+  it("is a third from the top, or at the top on phones", () => {
     expect(leadOf(900, false)).toBe(300);
     expect(leadOf(700, true)).toBe(36);
   });
 });
 
-describe("what is in view", () => {
+describe("the newest visible message", () => {
   const row = (start: number, end: number, seq?: number) => {
     return { key: `${start}`, isFirst: false, start, end, seq };
   };
@@ -48,20 +48,20 @@ describe("what is in view", () => {
     row(1400, 1600, 4),
   ];
 
-  it("shouldBeTheNewestWhoseEndIsOnTheScreen", () => {
+  it("is the last one whose bottom is in the viewport", () => {
     expect(newestInView(rows, position)).toBe(3);
   });
 
-  it("shouldNotCountWhatIsCutOffOrAbove", () => {
+  it("excludes messages that are cut off or above the viewport", () => {
     expect(newestInView(rows.slice(4), position)).toBeNull();
     expect(newestInView(rows.slice(0, 1), position)).toBeNull();
   });
 
-  it("shouldCountAMessageThatFillsTheScreen", () => {
+  it("includes a message that fills the viewport", () => {
     expect(newestInView([row(900, 4000, 7)], position)).toBe(7);
   });
 
-  it("shouldIgnoreLinesAndWhatIsOnItsWay", () => {
+  it("ignores separators and pending messages", () => {
     expect(newestInView([row(1100, 1200)], position)).toBeNull();
   });
 });

@@ -1,14 +1,14 @@
-/** Where a scrolled list stands, in pixels. */
+/** The scroll position of a list, in pixels. */
 export interface ScrollPosition {
   readonly offset: number;
   readonly viewport: number;
   readonly total: number;
 }
 
-/** Nearer to the end than this counts as being there: new messages are followed. */
+/** Within this distance of the end, the list follows new messages. */
 export const END_THRESHOLD = 80;
 
-/** More messages are asked for this many screens before the reader comes to the last one there is. */
+/** The next page is requested this many screens before the last loaded message. */
 const SCREENS_AHEAD = 2;
 
 export function distanceFromEnd({ offset, viewport, total }: ScrollPosition): number {
@@ -19,12 +19,12 @@ export function isAtEnd(position: ScrollPosition): boolean {
   return distanceFromEnd(position) <= END_THRESHOLD;
 }
 
-/** How much is taken at the top of the list by the day that floats there. */
+/** The height that the floating date label covers at the top of the list. */
 export const TOP_INSET = 36;
 
 /**
- * How far below the top of the list the first unread message belongs: a third of the height, so that
- * one sees what it follows on; on a phone, where little fits, at the top, just below the day that floats there.
+ * Returns the offset from the top at which to show the first unread message: a third of the height,
+ * so that its context is visible. On phones it is at the top, just below the floating date label.
  */
 export function leadOf(viewport: number, isPhone: boolean): number {
   return isPhone ? TOP_INSET : Math.round(viewport / 3);
@@ -38,20 +38,23 @@ export function shouldLoadAfter(position: ScrollPosition): boolean {
   return distanceFromEnd(position) < position.viewport * SCREENS_AHEAD;
 }
 
-/** A row as it lies in the list. */
+/** A row and its position in the list. */
 export interface PositionedRow {
   readonly key: string;
-  /** Of all; it may lose its name or its day when older ones come in above it. */
+  /**
+   * Whether this is the very first row, which may lose its author name or date when older rows
+   * load.
+   */
   readonly isFirst: boolean;
   readonly start: number;
   readonly end: number;
-  /** Absent for what is no message of the room. */
+  /** Absent unless the row is a stored message. */
   readonly seq?: number | undefined;
 }
 
 /**
- * The newest message that the reader has in view: its end is on the screen, or it is taller than
- * the screen and fills it. Null when none is. Rows ascend.
+ * Returns the newest visible message: its bottom is in the viewport, or it fills the viewport.
+ * Returns null if there is none. Rows must be ascending.
  */
 export function newestInView(
   rows: readonly PositionedRow[],

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { UNREAD_KEY } from "../rows";
 import { ScrollAnchor, type ScrollView } from "./scrollAnchor";
 
-/** A list whose rows have these heights, under a bar of 60 pixels, in a window of 500. */
+/** A list with these row heights, below a 60-pixel bar, in a 500-pixel viewport. */
 class FakeList implements ScrollView {
   offset = 0;
   top = 60;
@@ -40,7 +40,7 @@ class FakeList implements ScrollView {
   scrollTo(offset: number) {
     this.offset = Math.max(0, Math.min(offset, this.total - this.viewport));
   }
-  /** From the upper edge of the window. */
+  /** Returns a row's distance from the top of the window. */
   seen(key: string) {
     return (this.startOf(key) ?? Number.NaN) - this.offset + this.top;
   }
@@ -49,8 +49,8 @@ class FakeList implements ScrollView {
 const many = (count: number, from = 0) =>
   Array.from({ length: count }, (_, i): [string, number] => [`r${from + i}`, 100]);
 
-describe("the place that is kept", () => {
-  it("shouldBeTheEndUntilTheReaderMovesUp", () => {
+describe("the scroll anchor", () => {
+  it("follows the end until the user scrolls up", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     anchor.toEnd(list);
@@ -82,7 +82,7 @@ describe("the place that is kept", () => {
     expect(list.offset).toBe(1_571);
   });
 
-  it("shouldNotGoUnderABarThatComesAboveTheListLater", () => {
+  it("keeps a row clear of a bar that appears above the list", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.lead = 36;
@@ -94,7 +94,7 @@ describe("the place that is kept", () => {
     expect(list.seen("r9")).toBe(list.top + 36);
   });
 
-  it("shouldStayALittleAboveTheEndTillSomethingComesIn", () => {
+  it("stays slightly above the end until a message arrives", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.offset = 1_460;
@@ -107,14 +107,14 @@ describe("the place that is kept", () => {
     expect(list.offset).toBe(1_800);
   });
 
-  it("shouldBeTheFirstRowThatBeginsOnTheScreen", () => {
+  it("anchors to the first row that starts in the viewport", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.offset = 450;
     anchor.scrolled(list);
     const before = list.seen("r5");
 
-    // Older ones, a higher row above, a bar above the list, a keyboard below it.
+    // Older rows, a taller row above, a bar above the list, and a keyboard below it.
     list.heights.unshift(...many(10, 100));
     list.heights[12] = ["r2", 700];
     list.top += 40;
@@ -123,14 +123,14 @@ describe("the place that is kept", () => {
     expect(list.seen("r5")).toBe(before);
   });
 
-  it("shouldNotTakeAnEdgeThatMovesForAReaderWhoDoes", () => {
+  it("does not mistake a moving edge for user scrolling", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     anchor.toEnd(list);
     const bar = (height: number) => {
       list.top += height;
       list.viewport -= height;
-      // The browser tells of the last time that the list was put right, before it tells of the bar.
+      // The scroll event of the last correction fires before the bar's resize is reported.
       anchor.scrolled(list);
       anchor.restore(list);
     };
@@ -144,7 +144,7 @@ describe("the place that is kept", () => {
     expect(list.seen("r5")).toBe(before);
   });
 
-  it("shouldNotBeTheVeryFirstWhichChangesWhenOlderOnesCome", () => {
+  it("does not anchor to the first row, which changes when older rows load", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     anchor.scrolled(list);
@@ -154,7 +154,7 @@ describe("the place that is kept", () => {
     expect(list.seen("r1")).toBe(160);
   });
 
-  it("shouldNotFollowTheEndOfWhatIsNotTheEndOfTheRoom", () => {
+  it("does not follow the end while newer messages are not loaded", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     list.isWhole = false;
@@ -166,8 +166,8 @@ describe("the place that is kept", () => {
   });
 });
 
-describe("the line of new messages", () => {
-  it("shouldStandInItsPlaceOrAllBelowItFit", () => {
+describe("the unread divider", () => {
+  it("is scrolled into position unless everything below it fits", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList([...many(20), [UNREAD_KEY, 40], ...many(20, 100)]);
     anchor.toUnread(list);
@@ -179,7 +179,7 @@ describe("the line of new messages", () => {
     expect(anchor.atEnd).toBe(true);
   });
 
-  it("shouldStayOnTheScreenWhileNobodyLooks", () => {
+  it("stays in the viewport while the page is in the background", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));
     anchor.toEnd(list);
@@ -192,7 +192,7 @@ describe("the line of new messages", () => {
     expect(list.seen(UNREAD_KEY)).toBe(60 + 150);
   });
 
-  it("shouldNotBeGoneBackToWhenItIsFarAbove", () => {
+  it("is not scrolled back to when it is far above", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList([[UNREAD_KEY, 40], ...many(20)]);
     anchor.toEnd(list);

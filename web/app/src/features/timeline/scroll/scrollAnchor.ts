@@ -1,49 +1,49 @@
 import { UNREAD_KEY } from "../rows";
 import { isAtEnd, type PositionedRow, type ScrollPosition, TOP_INSET } from "./scroll";
 
-/** A scrolled list as it is on the screen. */
+/** The on-screen geometry of a scrollable list. */
 export interface ScrollView extends ScrollPosition {
-  /** Of its upper edge, from that of the window. */
+  /** The distance from the top of the window to the top of the list. */
   readonly top: number;
-  /** Whether its end is the end of all there is. */
+  /** Whether the list ends with the room's latest message. */
   readonly isWhole: boolean;
-  /** Whether somebody looks at it. */
+  /** Whether the page is in the foreground. */
   readonly attended: boolean;
-  /** How far below the upper edge the first unread message belongs. */
+  /** The distance from the top of the list at which to show the first unread message. */
   readonly lead: number;
-  /** Of all rows, as they are laid out. */
+  /** The total height of all rows. */
   readonly height: number;
-  /** The rows near the screen. */
+  /** The rows in and near the viewport. */
   readonly rows: readonly PositionedRow[];
-  /** Of the very last row. */
+  /** The key of the last row. */
   readonly lastKey: string | undefined;
-  /** Where any row begins; null where there is none of that key. */
+  /** Returns a row's offset, or null if there is no row with this key. */
   startOf(key: string): number | null;
   scrollTo(offset: number): void;
 }
 
-/** Of the list, on the screen. */
+/** The position and height of the list's viewport. */
 type Edges = Pick<ScrollView, "top" | "viewport">;
 
 type Anchor =
-  /** So far above the end, as long as nothing comes in; from then on at it. */
+  /** Anchored `below` pixels above the end until a row is appended, then at the end. */
   | { readonly kind: "end"; readonly below: number; readonly lastKey: string | undefined }
   /**
-   * The beginning of a row, from the upper edge of the window; where the list went there by itself, also
-   * `free` of the list's own edge, which a bar that comes above it moves down.
+   * Anchored to a row's top, measured from the top of the window. After a programmatic scroll,
+   * `free` is the minimum gap to the list's top edge, which moves down when a bar appears above it.
    */
   | { readonly kind: "row"; readonly key: string; readonly top: number; readonly free?: number };
 
-/** What is nearer than this to where it belongs has not been moved by anybody; in pixels. */
+/** A deviation below this many pixels does not count as user scrolling. */
 const TOLERANCE = 2;
 
 /**
- * Keeps what somebody reads where it is on the screen, whatever comes in, gets another height or takes
- * room away around it: the end of the list, or else the first row that begins on the screen.
+ * Keeps the reading position fixed on screen when rows are inserted or resized, or the viewport
+ * changes. The anchor is the end of the list, or else the first row that starts in the viewport.
  */
 export class ScrollAnchor {
   #anchor: Anchor = { kind: "end", below: 0, lastKey: undefined };
-  /** Where the place was among the rows when the list last stood right, and between which edges. */
+  /** The anchor's offset and the viewport edges when the position was last correct. */
   #position: number | null = null;
   #edges: Edges = { top: 0, viewport: 0 };
 
@@ -52,37 +52,46 @@ export class ScrollAnchor {
     return this.#anchor.kind === "end";
   }
 
-  /** Goes to the end, and stays there. */
+  /** Scrolls to the end and follows it. */
   toEnd(list: ScrollView): void {
     this.#anchor = endFor(list);
     this.restore(list);
   }
 
   /**
-   * Goes to the line of new messages, or to the end where there is none or all of it fits on the screen.
-   * Says, as `keep` does, whether the list stood there already.
+   * Scrolls to the unread divider, or to the end if there is none or all unread messages fit.
+   * Returns whether the list was already there.
    */
   toUnread(list: ScrollView): boolean {
     this.#anchor = list.startOf(UNREAD_KEY) === null ? endFor(list) : unreadDividerOf(list);
     return this.restore(list);
   }
 
-  /** Goes to a row, and puts it where the first unread message would be; says what `keep` does. */
+  /**
+   * Scrolls a row to the position used for the first unread message. Returns whether the list was
+   * already there.
+   */
   toRow(key: string, list: ScrollView): boolean {
     this.#anchor = leading(key, list);
     return this.restore(list);
   }
 
-  /** The list stands where it opens. From now on it follows its end, if that is where it is. */
+  /**
+   * Call once the list has reached its initial position. If that is the end, the list follows it
+   * from then on.
+   */
   arrived(list: ScrollView): void {
     if (list.isWhole && isAtEnd(list)) {
       this.#anchor = anchorIn(list);
     }
   }
 
-  /** To be called first whenever the list was scrolled: by the reader, where it stands elsewhere than it was put. */
+  /**
+   * Call first on every scroll event. An offset other than the expected one means that the user
+   * scrolled.
+   */
   scrolled(list: ScrollView): void {
-    // The edges may have moved since: that is still to be put right, and is nobody's scrolling.
+    // Uses the previous edges: a viewport change still needs correcting and is not user scrolling.
     const requested = this.#targetOffset(list, this.#edges);
     if (requested === null || Math.abs(requested - list.offset) >= TOLERANCE) {
       this.#anchor = anchorIn(list);
@@ -98,14 +107,16 @@ export class ScrollAnchor {
     }
   }
 
-  /** To be called whenever rows have changed. Where the place has not moved among them, this costs next to nothing. */
+  /** Call whenever the rows change. Cheap if the anchor's offset is unchanged. */
   rowsChanged(list: ScrollView): void {
     if (this.#apply(list) !== this.#position) {
       this.restore(list);
     }
   }
 
-  /** To be called when anything else has changed, before it is seen; says whether the list stood right. */
+  /**
+   * Call before paint after any other change. Returns whether the position was already correct.
+   */
   restore(list: ScrollView): boolean {
     if (this.atEnd && !list.attended && this.#leaves(list)) {
       this.#anchor = unreadDividerOf(list);
@@ -124,8 +135,8 @@ export class ScrollAnchor {
   }
 
   /**
-   * Whether the line of new messages would be moved up past its place. While nobody looks, the end is
-   * followed only till then: what came in is there to be read from its beginning.
+   * Whether following the end would move the unread divider above its target position. In the
+   * background the list stops there, so that the user can read the new messages from the start.
    */
   #leaves(list: ScrollView): boolean {
     const start = list.startOf(UNREAD_KEY);
@@ -137,7 +148,7 @@ export class ScrollAnchor {
     return this.#anchor.kind === "end" ? list.height : list.startOf(this.#anchor.key);
   }
 
-  /** Null where what was kept is gone. */
+  /** Returns the scroll offset that restores the anchor, or null if the anchor is gone. */
   #targetOffset(list: ScrollView, { top, viewport }: Edges): number | null {
     const place = this.#anchor;
     const end = Math.max(0, list.total - viewport);
@@ -150,7 +161,7 @@ export class ScrollAnchor {
   }
 }
 
-/** Whether there are rows wherever there should be on the screen. */
+/** Whether the rendered rows cover the whole viewport. */
 export function isFilled({ rows, offset, viewport, lastKey }: ScrollView): boolean {
   const first = rows[0];
   const last = rows.at(-1);
@@ -185,7 +196,8 @@ function endOf({ total, viewport }: ScrollPosition): number {
 function anchorIn(list: ScrollView): Anchor {
   const { offset, viewport, top, rows } = list;
   const row =
-    // The first of all may lose its name or its day when older ones come in above it.
+    // Skips the very first row, which may lose its author name or date when older rows load above
+    // it.
     rows.find(({ start, isFirst }) => !isFirst && start >= offset && start < offset + viewport) ??
     rows.find(({ end }) => end > offset);
   return row === undefined || (list.isWhole && isAtEnd(list))

@@ -2,7 +2,9 @@ import type { TimelineView } from "@kodama/client";
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef } from "react";
 import type { ScrollState } from "./useVirtualRows";
 
-/** Puts the list right when a keyboard that opens or a composer that grows takes height away. */
+/**
+ * Restores the scroll position when the on-screen keyboard or a growing composer shrinks the list.
+ */
 export function useAnchorOnResize(
   scroller: RefObject<HTMLDivElement | null>,
   scrollState: ScrollState,
@@ -23,7 +25,7 @@ export function useAnchorOnResize(
   }, [scroller, scrollState]);
 }
 
-/** Goes to the end of the room, even if that has to be loaded first. */
+/** Scrolls to the end of the room, loading it first if necessary. */
 export function useScrollToLatest(
   { hasAfter }: TimelineView,
   scrollState: ScrollState,
@@ -52,7 +54,7 @@ export function useScrollToLatest(
   }, [hasAfter, go, onLoadNewest]);
 }
 
-/** Who sends something, or has a program answer, wants to see that, wherever they were reading. */
+/** Scrolls to the end when the user sends a message or receives a command response. */
 export function useScrollOnSend(newest: string | number | undefined, toLatest: () => void): void {
   const followed = useRef(newest);
   useLayoutEffect(() => {

@@ -4,13 +4,16 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { newestInView, shouldLoadAfter, shouldLoadBefore } from "./scroll";
 import type { ScrollState } from "./useVirtualRows";
 
-/** Nobody reads in a frame what passes by. */
+/** The delay before checking the viewport. Messages that scroll past faster are not read. */
 const CHECK_DELAY_MS = 80;
 
-/** What is on the screen. It changes as somebody scrolls, so only who shows it hears of it. */
+/**
+ * The visible part of the list. It changes during scrolling, so it is a store that re-renders only
+ * its subscribers.
+ */
 export interface InView {
   readonly atEnd: boolean;
-  /** The newest message; 0 while there is none. */
+  /** The newest visible message, or 0 if there is none. */
   readonly newest: number;
 }
 
@@ -18,9 +21,9 @@ interface InViewOptions {
   readonly room: Room;
   readonly view: TimelineView;
   readonly scrollState: ScrollState;
-  /** Whether the list stands where it opens. */
+  /** Whether the list has reached its initial position. */
   readonly opened: boolean;
-  /** Whether the window is the one in use. */
+  /** Whether the page is in the foreground. */
   readonly attended: boolean;
   readonly onLoadBefore: () => void;
   readonly onLoadAfter: () => void;
@@ -29,12 +32,12 @@ interface InViewOptions {
 }
 
 /**
- * Looks at what is on the screen, whenever that may have changed: loads the next page in time, tells which
- * message is the newest in view, and that it is read when it stands in a focused window.
+ * Checks the viewport whenever it may have changed. Prefetches the next page, reports the newest
+ * visible message, and marks it as read if the window has focus.
  */
 export function useInView(options: InViewOptions): {
   readonly inView: StoreApi<InView>;
-  /** To be called when the list was scrolled. */
+  /** Call on every scroll event. */
   readonly scheduleCheck: () => void;
 } {
   const { room, view, scrollState, opened, attended } = options;

@@ -7,12 +7,13 @@ import { isFilled } from "./scrollAnchor";
 import { keyOf, type ScrollTarget } from "./useScrollToMessage";
 import type { ScrollState } from "./useVirtualRows";
 
-/** Frames after which the list is shown wherever it stands. */
+/** After this many frames the list is shown, even if its position has not settled. */
 const MAX_WAIT_FRAMES = 20;
 
 /**
- * Opens the list at a message that is wanted, else at the first unread one, or at its end where all that
- * is unread fits on the screen or nothing is. False until it stands there: rows get their heights only when they are on the page.
+ * Scrolls the list to its initial position: the requested message, the first unread one, or the end
+ * if all unread messages fit or there are none. Returns false until it is there, because rows are
+ * measured only after rendering.
  */
 export function useInitialScroll(
   rows: readonly Row[] | null,
@@ -34,7 +35,7 @@ export function useInitialScroll(
     const open = (here: typeof now) => {
       anchor.arrived(here);
       setOpened(true);
-      // The next frame is the first to show it.
+      // The list first becomes visible in the next frame.
       frame.current = requestAnimationFrame(() => {
         frame.current = requestAnimationFrame(seen);
       });
@@ -52,7 +53,7 @@ export function useInitialScroll(
         frame.current = requestAnimationFrame(settle);
         return;
       }
-      // In this frame: React would have it wait for the next.
+      // Flush in this frame, because React would defer to the next.
       flushSync(() => (here ? open(here) : setOpened(true)));
     };
     frame.current = requestAnimationFrame(settle);
@@ -74,7 +75,7 @@ export function useSkipReplies(
   }, [view, onLoadBefore, onLoadAfter]);
 }
 
-/** Goes to the first unread message, which may have to be loaded first. */
+/** Jumps to the first unread message, loading it first if necessary. */
 export function useScrollToUnread(
   line: UnreadDividerState,
   { anchor, list }: ScrollState,

@@ -1,12 +1,12 @@
 import { type RefObject, useEffect } from "react";
 
-/** How long the wheel has to rest until the mouse points at something again. */
+/** How long the wheel must be idle before hover effects resume. */
 const SCROLL_IDLE_MS = 100;
 
 /**
- * Hears of each scroll of an element, before anybody else does. (React's own events take several times as
- * long.) While the wheel turns a `pane` before what is in it takes the mouse's events, so that nothing lights up under the
- * mouse that is gone with the next frame.
+ * Listens to an element's scroll events in the capture phase, which is several times faster than
+ * React's events. During wheel scrolling, the `pane` overlay intercepts pointer events so that
+ * passing rows do not flash their hover state.
  */
 export function useScrollListener(
   scroller: RefObject<HTMLElement | null>,
@@ -27,7 +27,7 @@ export function useScrollListener(
       }
     };
     const turned = ({ deltaX, deltaY }: WheelEvent) => {
-      // A wide table may be moved to the side.
+      // Horizontal scrolling must still reach wide tables.
       if (Math.abs(deltaY) > Math.abs(deltaX)) {
         take("auto");
         clearTimeout(timer);

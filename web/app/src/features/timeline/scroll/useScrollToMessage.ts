@@ -3,17 +3,17 @@ import { REVISIT_EVENT } from "../../../browser/router";
 import type { Row } from "../rows";
 import type { ScrollState } from "./useVirtualRows";
 
-/** A message that somebody wants to see; another object each time. */
+/** A request to jump to a message. Each request is a new object. */
 export interface ScrollTarget {
   readonly seq: number;
 }
 
-/** Frames until a row that the list went to is on the page. */
+/** The maximum number of frames to wait for the target row to render. */
 const MAX_WAIT_FRAMES = 30;
 const HIGHLIGHT_MS = 2_500;
 const HIGHLIGHT_COLOR = "color-mix(in oklab, var(--moss) 18%, transparent)";
 
-/** The message to go to: the one in the address whenever that is opened, or one that is set. */
+/** Returns the jump target and its setter. Each navigation to a message's URL also sets it. */
 export function useScrollTarget(seq: number | undefined) {
   const [target, setTarget] = useState<ScrollTarget | null>(seq === undefined ? null : { seq });
   const [requested, setRequested] = useState(seq);
@@ -35,10 +35,10 @@ export function keyOf(target: ScrollTarget | null, rows: readonly Row[]): string
     : rows.find((row) => row.kind === "bubble" && row.bubble.seq === target.seq)?.key;
 }
 
-/** Goes to a message that is wanted, which may have to be loaded first. */
+/** Jumps to the target message, loading it first if necessary. */
 export function useScrollToMessage(
   target: ScrollTarget | null,
-  /** Null until they are loaded. */
+  /** Null until the rows are loaded. */
   rows: readonly Row[] | null,
   { anchor, list }: ScrollState,
   onLoadAround: (seq: number) => Promise<void>,
@@ -65,7 +65,7 @@ export function useScrollToMessage(
   useEffect(() => () => cancelAnimationFrame(frame.current), []);
 }
 
-/** Gives a message the focus, so that its keys work and it is read out, and for a moment a colour. */
+/** Focuses a message, for its shortcuts and for screen readers, and highlights it briefly. */
 export function highlight(message: HTMLElement): void {
   message.focus({ preventScroll: true });
   const [from, to] = [{ backgroundColor: HIGHLIGHT_COLOR }, { backgroundColor: "transparent" }];

@@ -15,33 +15,33 @@ import { batchMeasurements } from "./batchMeasure";
 import { END_THRESHOLD, leadOf, type PositionedRow, type ScrollPosition } from "./scroll";
 import { ScrollAnchor, type ScrollView } from "./scrollAnchor";
 
-/** Room above the first row for the sign that older ones are coming. */
+/** Padding above the first row for the loading indicator. */
 const TOP_PADDING = 72;
 const BOTTOM_PADDING = 12;
-/** Further down than any list goes, and counts as its end. */
+/** An offset beyond any list, which means its end. */
 const END_OFFSET = 1e9;
-/** How many rows beyond the screen are on the page, at either end. */
+/** The overscan: the number of rows rendered outside the viewport at each end. */
 const OVERSCAN = 8;
-/** The same until the list is seen, which need not wait for more. */
+/** A smaller overscan until the list is visible, for a faster first paint. */
 const INITIAL_OVERSCAN = 1;
 
 export type VirtualRows = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
-/** Where the list stands on the screen: read it, and have the keeper move it. */
+/** Access to the list's scroll position, and the anchor that moves it. */
 export interface ScrollState {
   readonly anchor: ScrollAnchor;
-  /** To be called once the list can be seen. */
+  /** Call once the list is visible. */
   readonly seen: () => void;
-  /** The list as it is now; null while it is not on the page. */
+  /** Returns the list's current geometry, or null while it is not mounted. */
   readonly list: () => ScrollView | null;
-  /** Where it stood when it was last scrolled, which costs nothing to ask. */
+  /** Returns the position at the last scroll event, without forcing a layout. */
   readonly lastSeen: () => ScrollPosition & Pick<ScrollView, "rows">;
 }
 
 /**
- * The rows that are near the screen, and where each lies. Whatever changes, what is being read stays in
- * its place. `isWhole` says whether the last row is the end of the room, `attended` whether anybody looks,
- * `opensAtEnd` whether that is where the list will first be seen.
+ * Virtualizes the rows and keeps the reading position stable across changes. The flags state
+ * whether the last row is the end of the room, whether the page is in the foreground, and whether
+ * the list opens at its end.
  */
 export function useVirtualRows(
   rows: readonly Row[],
@@ -73,7 +73,7 @@ export function useVirtualRows(
       [rows, layout, scroller],
     ),
     measureElement: measuring,
-    // Paper has all that is loaded.
+    // Print all loaded rows.
     overscan: isPrinting ? rows.length : overscan,
     paddingStart: TOP_PADDING,
     paddingEnd: BOTTOM_PADDING,
@@ -81,7 +81,7 @@ export function useVirtualRows(
     initialOffset: opensAtEnd ? END_OFFSET : 0,
     scrollEndThreshold: END_THRESHOLD,
     directDomUpdates: true,
-    // A transformed row would be a layer of its own, which costs more than it saves.
+    // A transform would give each row a compositor layer, which costs more than it saves.
     directDomUpdatesMode: "position",
     scrollToFn: (offset, options, instance) => {
       elementScroll(offset, options, instance);
@@ -99,7 +99,7 @@ export function useVirtualRows(
   if (wasEmpty !== isEmpty) {
     setWasEmpty(isEmpty);
     if (opensAtEnd && wasEmpty) {
-      virtualizer.scrollOffset = END_OFFSET; // The list was there before its rows, and stands at its beginning.
+      virtualizer.scrollOffset = END_OFFSET; // The list mounted before its rows arrived and is still at the top.
     }
   }
   useLayoutEffect(() => {
@@ -130,7 +130,7 @@ export function useVirtualRows(
   return { virtualizer, scrollState };
 }
 
-/** What the list shows, as of its last change. */
+/** The list's content as of the last render. */
 interface ListContent {
   readonly rows: readonly Row[];
   readonly isWhole: boolean;
@@ -140,7 +140,7 @@ interface ListContent {
 
 type Layout = Pick<VirtualRows, "getVirtualItems" | "getTotalSize" | "measurementsCache">;
 
-/** The rows that are on the page, where they lie. */
+/** Returns the rendered rows with their positions. */
 function positionedRows(layout: Layout, rows: readonly Row[]): readonly PositionedRow[] {
   return layout.getVirtualItems().map(({ index, start, end }) => {
     const row = rows[index];
@@ -165,7 +165,7 @@ class List implements ScrollView {
     this.#shown = shown;
   }
 
-  // Each of these may have the browser lay out the page, so it is asked for what is needed only.
+  // Each of these getters may force a layout, so read only what is needed.
 
   get offset(): number {
     return this.#element.scrollTop;
@@ -208,7 +208,7 @@ class List implements ScrollView {
   }
 
   startOf(key: string): number | null {
-    // Those on the page may be held elsewhere than they lie, while a finger scrolls.
+    // During touch scrolling, rendered rows may be offset from their cached positions.
     const onPage = this.#layout.getVirtualItems().find((item) => item.key === key);
     const index = onPage ? -1 : this.#shown.rows.findIndex((row) => row.key === key);
     return (onPage ?? this.#layout.measurementsCache[index])?.start ?? null;
