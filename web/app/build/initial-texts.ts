@@ -6,7 +6,7 @@ import type { Plugin } from "vite";
 const INITIAL_CHUNKS = ["index", "early", "shared", "chat", "signin"];
 
 /**
- * Fails the build if a startup chunk uses a lazily loaded translation from `enMore.ts`, or if the
+ * Fails the build if a startup chunk uses a lazily loaded translation from `enLazy.ts`, or if the
  * chat chunk imports the sign-in chunk.
  */
 export function checkInitialTexts(): Plugin {

@@ -115,7 +115,7 @@ describe("the sources", () => {
   const files = readdirSync(root, { recursive: true, encoding: "utf8" });
 
   it.each(files.filter((file) => file.endsWith(".tsx")))(
-    "shouldGiveEachTextAnElementOfItsOwnIn %s",
+    "wraps each text in an element in %s",
     (file) => {
       const source = readFileSync(join(root, file), "utf8");
       const bare = bareTexts(parseAst(source, { lang: "tsx" })).map((part) => {

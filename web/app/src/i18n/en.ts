@@ -16,7 +16,7 @@ import { texts as users } from "../features/users/texts/en";
 import { texts as common } from "./texts/en";
 
 /**
- * The English texts needed at startup. Lazily loaded ones are in `enMore.ts`. A text with a count
+ * The English texts needed at startup. Lazily loaded ones are in `enLazy.ts`. A text with a count
  * has plural forms, and `{name}` is a placeholder. `ja.ts` has the same keys, which the type
  * checker and a test enforce.
  */

@@ -36,7 +36,7 @@ function Name({ text }: { readonly text: string }) {
 }
 
 describe("copying", () => {
-  it.each(TYPED)("shouldGiveBack %j", (source) => {
+  it.each(TYPED)("copies %j as typed", (source) => {
     const { container } = render(<Markdown source={source} />);
     expect(copied(container, container)).toBe(source);
   });

@@ -39,7 +39,7 @@ describe("Enter in the composer", () => {
     expect(shouldSend(press, NEVER, false)).toBe(false);
   });
 
-  it.each([true, false])("shouldAlwaysSendWithCtrlOrCommand (%s)", (enterSends) => {
+  it.each([true, false])("always sends with Ctrl or Command (%s)", (enterSends) => {
     expect(shouldSend({ ...press, ctrlKey: true }, NEVER, enterSends)).toBe(true);
     expect(shouldSend({ ...press, metaKey: true }, NEVER, enterSends)).toBe(true);
     expect(shouldSend({ ...press, ctrlKey: true, isComposing: true }, NEVER, enterSends)).toBe(

@@ -10,7 +10,7 @@ const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"
 const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
 
 /**
- * The empty state when no conversation is open, with next steps. `aloneSlot` is shown to the first
+ * The empty state when no conversation is open, with next steps. `onlyUserSlot` is for the first
  * user on a new server.
  */
 export function Welcome({ onlyUserSlot }: { readonly onlyUserSlot: ReactNode }) {

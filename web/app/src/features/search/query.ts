@@ -1,4 +1,4 @@
-/** The filters of a search query. `features/search/parts.ts` parses queries. */
+/** The filters of a search query. `queryParser.ts` parses queries. */
 export type Filter = "from" | "in" | "after" | "before" | "has";
 
 export const QUOTE = '"“”„＂';
