@@ -64,7 +64,9 @@ public final class RetainedValues {
     return bytes;
   }
 
-  /** Returns the unexpired values, oldest first. */
+  /**
+   * Evicts the expired values, which reduces {@link #bytes}, and returns the rest, oldest first.
+   */
   public List<LiveEvent> list(long now) {
     values
         .values()

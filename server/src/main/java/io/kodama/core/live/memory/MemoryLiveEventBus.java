@@ -54,14 +54,26 @@ public final class MemoryLiveEventBus implements LiveEventBus {
     lock.lock();
     try {
       Receiver currentReceiver = receiver;
-      RetainedValues retained = rooms.get(room);
       if (currentReceiver != null) {
-        currentReceiver.onState(
-            room, retained == null ? List.of() : retained.list(nanoTime.getAsLong()), 0);
+        currentReceiver.onState(room, listRetained(room), 0);
       }
     } finally {
       lock.unlock();
     }
+  }
+
+  private List<LiveEvent> listRetained(RoomId room) {
+    RetainedValues retained = rooms.get(room);
+    if (retained == null) {
+      return List.of();
+    }
+    bytes -= retained.bytes();
+    List<LiveEvent> values = retained.list(nanoTime.getAsLong());
+    bytes += retained.bytes();
+    if (retained.isEmpty()) {
+      rooms.remove(room);
+    }
+    return values;
   }
 
   @Override
