@@ -9,6 +9,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.LogThrottle;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.telemetry.Metrics.ReconciliationReason;
 import java.time.Duration;
@@ -51,6 +52,7 @@ public final class RoomFeeds {
 
   private final Map<RoomId, RoomFeed> feeds = new ConcurrentHashMap<>();
   private final ReentrantLock orderingLock = new ReentrantLock();
+  private final LogThrottle stackTraces = new LogThrottle();
   private final DeliveryInbox inbox;
   private final MessageStore store;
   private final MessageChangeStore changes;
@@ -271,9 +273,14 @@ public final class RoomFeeds {
           return;
         }
         backoff.reset();
-      } catch (StoreUnavailableException e) {
-        LOG.warn(
-            "room {} has a gap that the store cannot fill now: {}", feed.roomId(), e.toString());
+      } catch (RuntimeException e) {
+        // Retry after any failure: while this gap fill is marked as running, no other one starts.
+        LOG.atWarn()
+            .setCause(e instanceof StoreUnavailableException || !stackTraces.isDue() ? null : e)
+            .log(
+                "room {} has a gap that the store cannot fill now: {}",
+                feed.roomId(),
+                e.toString());
         if (!pause(backoff.next())) {
           return;
         }

@@ -15,6 +15,8 @@ import io.kodama.core.live.memory.MemoryLiveEventBus;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.TokenHash;
@@ -96,7 +98,8 @@ final class GatewayFixture implements AutoCloseable {
   final AtomicLong ids;
   final UserStore users;
   final PostgresRoomStore rooms;
-  final FaultyRoomStore gatewayRooms;
+  final FaultyStore<RoomStore> gatewayRooms;
+  final FaultyStore<MessageStore> gatewayMessages;
   final PostgresMessageStore messages;
   final MemoryDelivery bus = new MemoryDelivery(ID);
   final LossyDelivery delivery = new LossyDelivery(bus);
@@ -135,8 +138,9 @@ final class GatewayFixture implements AutoCloseable {
     ids = parent == null ? new AtomicLong(1_000) : parent.ids;
     users = new UserStore(database);
     rooms = new PostgresRoomStore(database);
-    gatewayRooms = new FaultyRoomStore(rooms);
+    gatewayRooms = new FaultyStore<>(RoomStore.class, rooms);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
+    gatewayMessages = new FaultyStore<>(MessageStore.class, messages);
     sessions = new TokenStore(database);
     bots = new BotService(new BotStore(database), ids::incrementAndGet, InstantSource.system());
     tokens = tokens();
@@ -168,7 +172,7 @@ final class GatewayFixture implements AutoCloseable {
                 live,
                 receipts,
                 gatewayRooms.store(),
-                messages,
+                gatewayMessages.store(),
                 new PostgresMessageChangeStore(database),
                 new ProfileStore(database)),
             tokens,

@@ -207,6 +207,24 @@ class GatewayIT {
   }
 
   @Test
+  void shouldRetryGapFillAfterUnexpectedException() throws IOException {
+    UserId user = fixture.user();
+    RoomId room = fixture.group(List.of(user));
+    try (RawConnection alice = fixture.connect(user)) {
+      // A message that is stored without a hint leaves a gap before the next one.
+      fixture.messages.append(
+          List.of(
+              new Draft(room, user, UUID.randomUUID(), "text", "no hint", Instant.now(), null)));
+      fixture.gatewayMessages.failOnce("readRange");
+      alice.send(send(room, "after the gap"));
+
+      for (long seq = 1; seq <= 2; seq++) {
+        assertThat(alice.await(ServerFrame.Live.class, TIMEOUT).message().seq()).isEqualTo(seq);
+      }
+    }
+  }
+
+  @Test
   void shouldRecoverLastMessageWhenItsHintIsLost() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);

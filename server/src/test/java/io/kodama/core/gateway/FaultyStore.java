@@ -1,6 +1,5 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.store.RoomStore;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -12,20 +11,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Wraps a room store so that a test can make it unavailable or block its calls. */
-final class FaultyRoomStore {
+/** Wraps a store so that a test can make it unavailable, or block or fail its calls. */
+final class FaultyStore<T> {
 
-  private final RoomStore delegate;
+  private final Class<T> type;
+  private final T delegate;
   private volatile boolean unavailable;
   private final Map<String, CountDownLatch> latches = new ConcurrentHashMap<>();
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+  private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-  FaultyRoomStore(RoomStore delegate) {
+  FaultyStore(Class<T> type, T delegate) {
+    this.type = type;
     this.delegate = delegate;
   }
 
   void setUnavailable(boolean nowUnavailable) {
     unavailable = nowUnavailable;
+  }
+
+  /** Makes the next call of the named method throw an exception that callers do not expect. */
+  void failOnce(String method) {
+    failing.add(method);
   }
 
   /** Blocks calls of the named method until they are released. */
@@ -46,17 +53,20 @@ final class FaultyRoomStore {
     return waiting.contains(method);
   }
 
-  RoomStore store() {
-    return (RoomStore)
+  T store() {
+    return type.cast(
         Proxy.newProxyInstance(
-            RoomStore.class.getClassLoader(),
-            new Class<?>[] {RoomStore.class},
-            (proxy, method, arguments) -> call(method, arguments));
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) -> call(method, arguments)));
   }
 
   private Object call(Method method, Object[] arguments) throws Throwable {
     if (unavailable) {
       throw new StoreUnavailableException("away for a test", new IOException("no connection"));
+    }
+    if (failing.remove(method.getName())) {
+      throw new IllegalStateException("injected failure");
     }
     CountDownLatch until = latches.get(method.getName());
     if (until != null) {
