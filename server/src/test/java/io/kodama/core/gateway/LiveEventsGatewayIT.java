@@ -248,6 +248,25 @@ class LiveEventsGatewayIT {
     }
   }
 
+  @Test
+  void shouldKeepPublishingAfterPermissionCheckThrows() throws IOException {
+    UserId user = fixture.user();
+    RoomId room = fixture.group(List.of(user));
+    try (RawConnection ann = fixture.connect(user)) {
+      watch(ann, room);
+      awaitReceived(ann, "watchers=1");
+      fixture.gatewayRooms.failOnce("findLiveEventAccess");
+      publish(ann, room, "\"name\":\"first\",\"data\":1");
+      publish(ann, room, "\"name\":\"second\",\"data\":2");
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(received(ann))
+                      .containsExactlyInAnyOrder("watchers=1", "busy first", "second=2"));
+    }
+  }
+
   private static boolean hasPrice(RawConnection connection, int price) {
     return received(connection).stream().anyMatch(text -> text.startsWith("price=[" + price + ","));
   }

@@ -7,6 +7,7 @@ import io.kodama.core.store.RoomStore;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.LiveConfig;
 import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.LogThrottle;
 import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.TokenBucket;
 import io.netty.channel.EventLoop;
@@ -38,6 +39,7 @@ public final class LiveEventService implements AutoCloseable {
   private final LivePermissions permissions;
   private final Map<EventLoop, LiveEventScheduler> loops = new ConcurrentHashMap<>();
   private final Map<RoomId, TokenBucket> rates = new ConcurrentHashMap<>();
+  private final LogThrottle failureLog = new LogThrottle();
   private final PeriodicTask sweepTask =
       new PeriodicTask("live rights", SWEEP_INTERVAL, this::sweep);
 
@@ -116,10 +118,10 @@ public final class LiveEventService implements AutoCloseable {
   }
 
   /**
-   * Runs a permission query and passes the result to the loop. The result is null if the store is
-   * unavailable.
+   * Runs a permission query and passes the result to the loop. The result is null if the query
+   * fails.
    *
-   * @param callback called on the loop
+   * @param callback always called, on the loop
    */
   void checkPermission(
       PermissionQuery query,
@@ -131,6 +133,11 @@ public final class LiveEventService implements AutoCloseable {
           try {
             answer = query.run(permissions);
           } catch (StoreUnavailableException e) {
+            answer = null;
+          } catch (RuntimeException e) {
+            if (failureLog.isDue()) {
+              LOG.warn("a live event permission check failed", e);
+            }
             answer = null;
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the gateway is closing
