@@ -58,9 +58,9 @@ final class ReadmeExample {
   static Watch follow(KodamaClient client, String room) {
     Watch watch =
         client.watch(room, event -> System.out.println(event.name() + " " + event.data()));
-    client.sendEvent(room, "heart", "{\"x\": 0.25}"); // passes by
-    client.sendEvent(room, "price", "101.5", Keep.LAST); // who comes within a day hears it too
-    client.sendEvent(room, "cursor", "7", Keep.HERE); // there until this client goes
+    client.sendEvent(room, "heart", "{\"x\": 0.25}"); // not retained
+    client.sendEvent(room, "price", "101.5", Keep.LAST); // retained for a day
+    client.sendEvent(room, "cursor", "7", Keep.HERE); // retained until this client disconnects
     return watch;
   }
 }

@@ -7,9 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message with its current state: edits, reactions, replies, pin and deletion. Of two states of a
- * message, the one with the higher {@link #rev} wins; see {@link #updated}. Later versions may add
- * properties.
+ * A chat message with its current state: a {@link Message} plus its edits, reactions, replies, pin
+ * and deletion. The HTTP API and the WebSocket protocol call it a <em>message</em>. Of two states
+ * of a message, the one with the higher {@link #rev} wins; see {@link #updated}. Later versions may
+ * add properties.
  *
  * <p>Jackson serializes it in the wire format.
  */

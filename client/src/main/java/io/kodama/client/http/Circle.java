@@ -2,10 +2,15 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The group of users that has a server-wide permission. */
+/**
+ * A permission level: the minimum server role that an action requires, such as inviting users or
+ * adding custom emoji. See {@link ServerSettings}.
+ */
 public enum Circle {
+  /** Only administrators. */
   @JsonProperty("admins")
   ADMINS,
+  /** Members and administrators. */
   @JsonProperty("members")
   MEMBERS
 }
