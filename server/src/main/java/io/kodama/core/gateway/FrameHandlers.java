@@ -1,8 +1,13 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.gateway.live.LiveEventService;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.ServerFrames;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
 import java.time.InstantSource;
 
 /** The frame handlers and services that all connections of a gateway share. */
@@ -17,4 +22,30 @@ record FrameHandlers(
     SignalHandler signals,
     HistoryReader history,
     PresenceSubscriptions watches,
-    LiveEventService live) {}
+    LiveEventService live) {
+
+  /** Routes a frame of an open connection to its handler. Call on the connection's event loop. */
+  void dispatch(GatewayConnection connection, Identity identity, ClientFrame frame) {
+    switch (frame) {
+      case ClientFrame.Send _ when connection.isFinishing() ->
+          connection.refuse(
+              frame, ErrorCode.BUSY, "the server is restarting", Duration.ofMillis(1));
+      case ClientFrame.Send _ when !handshake.mayWrite(identity) ->
+          connection.refuse(frame, ErrorCode.BAD_REQUEST, "this bot may only read", null);
+      case ClientFrame.Send send -> sender.send(connection, identity, send);
+      case ClientFrame.Question request -> connection.historyQueue().add(request);
+      case ClientFrame.Read read -> signals.read(connection, identity, read);
+      case ClientFrame.Delivered delivered -> signals.delivered(connection, identity, delivered);
+      case ClientFrame.Typing typing -> signals.typing(connection, identity, typing);
+      case ClientFrame.WatchPresence watched -> connection.watchPresence(watched);
+      case ClientFrame.Watch watched -> connection.live().watch(watched);
+      case ClientFrame.Event _ when !handshake.mayWrite(identity) ->
+          connection.refuse(frame, ErrorCode.NOT_ALLOWED, "this bot may only read", null);
+      case ClientFrame.Event event -> connection.live().publish(event);
+      case ClientFrame.Ping _ -> connection.send(ServerFrames.pong(clock.instant()));
+      case ClientFrame.Hello hello -> handshake.renewToken(connection, identity, hello);
+      case ClientFrame.Malformed malformed ->
+          connection.refuse(frame, ErrorCode.BAD_REQUEST, malformed.reason(), null);
+    }
+  }
+}

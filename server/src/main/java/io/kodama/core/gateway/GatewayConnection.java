@@ -8,8 +8,8 @@ import io.kodama.core.gateway.ConnectionState.Joining;
 import io.kodama.core.gateway.ConnectionState.Open;
 import io.kodama.core.gateway.live.LiveConnection;
 import io.kodama.core.gateway.live.LiveSession;
-import io.kodama.core.gateway.socket.SocketWriter;
-import io.kodama.core.gateway.socket.WebSocketFrames;
+import io.kodama.core.gateway.socket.IdleTimer;
+import io.kodama.core.gateway.socket.WebSocketConnection;
 import io.kodama.core.gateway.socket.WriteQueue;
 import io.kodama.core.intake.SubmissionQueue;
 import io.kodama.core.protocol.ClientFrame;
@@ -21,20 +21,8 @@ import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.DuplexChannel;
-import io.netty.handler.codec.PrematureChannelClosureException;
-import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,12 +31,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One WebSocket connection: its state machine ({@link ConnectionState}), room subscriptions and
- * write queue. Only this class closes the socket. All methods run on its event loop, and other
- * threads submit work with {@link LoopShard#execute}.
+ * One client connection: its state machine ({@link ConnectionState}), subscriptions and draining.
+ * {@link WebSocketConnection} implements the transport, and {@link FrameHandlers} routes the frames
+ * of an open connection. All methods run on its event loop, and other threads submit work with
+ * {@link LoopShard#execute}.
  */
-public final class GatewayConnection extends SimpleChannelInboundHandler<WebSocketFrame>
-    implements LiveConnection {
+public final class GatewayConnection extends WebSocketConnection implements LiveConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayConnection.class);
 
@@ -68,28 +56,17 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
      * The connection closes as soon as all its messages are acknowledged, and may not send new
      * ones.
      */
-    WHEN_ANSWERED
+    FINISHING
   }
 
-  private final long id;
-  private final Channel channel;
-  private final SocketWriter writer;
   private final LoopShard shard;
   private final FrameHandlers handlers;
-  private final WriteQueue writeQueue;
   private final ConnectionRateLimits rateLimits;
   private final RoomSubscriptions subscriptions;
-  private final IdleTimer idleTimer;
-  private final Backpressure backpressure;
   private final SubmissionQueue sendQueue;
 
   private ConnectionState state;
   private int index;
-  private boolean unflushed;
-
-  /** Whether the socket has unflushed data that bypassed the queue. */
-  private boolean wroteDirectly;
-
   private boolean wantsChanges;
   private boolean wantsProfileChanges;
 
@@ -106,22 +83,17 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
   private @Nullable LiveSession live;
 
   GatewayConnection(long id, Channel channel, LoopShard shard, FrameHandlers handlers) {
-    this.id = id;
-    this.channel = channel;
-    this.writer = new SocketWriter(channel);
+    super(
+        id,
+        channel,
+        new WriteQueue(handlers.config().outboxBytes()),
+        new IdleTimer(handlers.config().heartbeat(), shard.tickPeriod(), id));
     this.shard = shard;
     this.handlers = handlers;
-    this.writeQueue = new WriteQueue(handlers.config().outboxBytes());
     this.rateLimits = new ConnectionRateLimits(handlers.config());
     this.subscriptions = new RoomSubscriptions(this, shard, handlers.feeds());
-    this.idleTimer = new IdleTimer(handlers.config().heartbeat(), shard.tickPeriod(), id);
-    this.backpressure = new Backpressure(channel);
     this.sendQueue = new SubmissionQueue(shard::execute);
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
-  }
-
-  long id() {
-    return id;
   }
 
   LoopShard shard() {
@@ -136,13 +108,19 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     index = newIndex;
   }
 
-  int outboxBytes() {
-    return writeQueue.bytes();
-  }
-
   /** Returns the client's identity, or null before the welcome and after closing. */
   @Nullable Identity identity() {
     return state instanceof Open open ? open.identity() : null;
+  }
+
+  @Override
+  protected boolean isOpen() {
+    return state instanceof Open;
+  }
+
+  @Override
+  protected boolean isClosing() {
+    return state instanceof Closing;
   }
 
   boolean isUser(@Nullable UserId user) {
@@ -152,26 +130,8 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
   // --- inbound frames
 
   @Override
-  protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
-    idleTimer.reset();
-    if (state instanceof Closing) {
-      return;
-    }
-    switch (frame) {
-      case TextWebSocketFrame text ->
-          handle(ClientFrameParser.parse(ByteBufUtil.getBytes(text.content())));
-      case BinaryWebSocketFrame _ -> close(CloseCode.NOT_TEXT);
-      case PingWebSocketFrame ping -> pong(ping.content());
-      case CloseWebSocketFrame _ -> close(CloseCode.NORMAL);
-      default -> {} // a pong, which only resets the idle timer
-    }
-  }
-
-  /** A pong may be skipped while an earlier one is still pending (RFC 6455, 5.5.3). */
-  private void pong(ByteBuf payload) {
-    if (writer.isWritable()) {
-      writer.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload));
-    }
+  protected void onText(byte[] text) {
+    handle(ClientFrameParser.parse(text));
   }
 
   private void handle(ClientFrame frame) {
@@ -191,44 +151,22 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
       case Joining joining -> {
         joining.earlyFrames().add(() -> handle(frame));
         if (joining.earlyFrames().size() == Joining.MAX_EARLY_FRAMES) {
-          channel.config().setAutoRead(false);
+          channel().config().setAutoRead(false);
         }
       }
-      case Open(Identity identity) -> handle(frame, identity);
+      case Open(Identity identity) -> {
+        Duration wait = rateLimits.tryAcquire(frame, System.nanoTime());
+        if (wait == null) {
+          handlers.dispatch(this, identity, frame);
+        } else {
+          refuse(frame, ErrorCode.RATE_LIMITED, "too many frames", wait);
+        }
+      }
       case Closing _ -> {}
     }
   }
 
-  private void handle(ClientFrame frame, Identity identity) {
-    Duration wait = rateLimits.tryAcquire(frame, System.nanoTime());
-    if (wait != null) {
-      refuse(frame, ErrorCode.RATE_LIMITED, "too many frames", wait);
-      return;
-    }
-    switch (frame) {
-      case ClientFrame.Send _ when drainState == DrainState.WHEN_ANSWERED ->
-          refuse(frame, ErrorCode.BUSY, "the server is restarting", Duration.ofMillis(1));
-      case ClientFrame.Send _ when !handlers.handshake().mayWrite(identity) ->
-          refuse(frame, ErrorCode.BAD_REQUEST, "this bot may only read", null);
-      case ClientFrame.Send send -> handlers.sender().send(this, identity, send);
-      case ClientFrame.Question request -> historyQueue().add(request);
-      case ClientFrame.Read read -> handlers.signals().read(this, identity, read);
-      case ClientFrame.Delivered delivered ->
-          handlers.signals().delivered(this, identity, delivered);
-      case ClientFrame.Typing typing -> handlers.signals().typing(this, identity, typing);
-      case ClientFrame.WatchPresence watched -> watch(watched);
-      case ClientFrame.Watch watched -> live().watch(watched);
-      case ClientFrame.Event _ when !handlers.handshake().mayWrite(identity) ->
-          refuse(frame, ErrorCode.NOT_ALLOWED, "this bot may only read", null);
-      case ClientFrame.Event event -> live().publish(event);
-      case ClientFrame.Ping _ -> send(ServerFrames.pong(handlers.clock().instant()));
-      case ClientFrame.Hello hello -> handlers.handshake().renewToken(this, identity, hello);
-      case ClientFrame.Malformed malformed ->
-          refuse(frame, ErrorCode.BAD_REQUEST, malformed.reason(), null);
-    }
-  }
-
-  private HistoryQueue historyQueue() {
+  HistoryQueue historyQueue() {
     HistoryQueue queue = history;
     if (queue == null) {
       queue = new HistoryQueue(this, handlers.history());
@@ -237,7 +175,7 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     return queue;
   }
 
-  private LiveSession live() {
+  LiveSession live() {
     LiveSession session = live;
     if (session == null) {
       session = handlers.live().openSession(this, shard::flushedNanos);
@@ -246,7 +184,7 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     return session;
   }
 
-  private void watch(ClientFrame.WatchPresence frame) {
+  void watchPresence(ClientFrame.WatchPresence frame) {
     int maxWatched = handlers.config().maxWatched();
     if (frame.userIds().size() > maxWatched) {
       refuse(frame, ErrorCode.BAD_REQUEST, "at most " + maxWatched + " users can be watched", null);
@@ -257,21 +195,6 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
   }
 
   // The methods that live events need. Valid only while the connection is open.
-
-  @Override
-  public Channel channel() {
-    return channel;
-  }
-
-  @Override
-  public SocketWriter writer() {
-    return writer;
-  }
-
-  @Override
-  public boolean isIdle() {
-    return writeQueue.isEmpty() && state instanceof Open;
-  }
 
   @Override
   public String sessionId() {
@@ -330,7 +253,7 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
 
   private void join(ClientFrame.Hello hello) {
     if (hello.batch()) {
-      writeQueue.mergeFrames();
+      mergeFrames();
     }
     wantsChanges = hello.changes();
     wantsProfileChanges = hello.people();
@@ -372,7 +295,7 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     if (!(state instanceof Joining joining)) {
       return false;
     }
-    channel.config().setAutoRead(true);
+    channel().config().setAutoRead(true);
     state = new Open(joined.identity());
     joined.rooms().forEach(room -> subscriptions.subscribe(room.feed(), room.stored()));
     send(
@@ -442,84 +365,23 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     }
   }
 
-  /** Queues a text frame. Closes the connection if the client reads too slowly. */
-  void send(byte[] text) {
-    if (state instanceof Closing) {
-      return;
-    }
-    if (!writeQueue.offer(text)) {
-      handlers.metrics().recordSlowClose();
-      close(CloseCode.TOO_SLOW);
-      return;
-    }
-    updateBackpressure();
-    if (!unflushed) {
-      unflushed = true;
-      shard.flushSoon(this);
-    }
+  /** Returns whether the write queue has space for a large response. */
+  boolean hasWriteCapacity() {
+    return outboxBytes() <= handlers.config().outboxBytes() / 4;
   }
 
-  /**
-   * Writes a frame that is shared with other connections, without copying it.
-   *
-   * @param frame remains owned by the caller
-   * @return false if other data must be written first, in which case the frame must be queued
-   */
-  boolean writeShared(ByteBuf frame) {
-    if (unflushed || !writeQueue.isEmpty() || !(state instanceof Open) || !writer.isWritable()) {
-      return false;
-    }
-    writer.write(frame.retain());
-    wroteDirectly = true;
-    unflushed = true;
+  @Override
+  protected void scheduleFlush() {
     shard.flushSoon(this);
-    return true;
   }
 
-  /** Writes as much of the write queue as the socket accepts. */
-  void flush() {
-    unflushed = false;
-    boolean wroteBefore = wroteDirectly;
-    wroteDirectly = false;
-    if (writeQueued() || wroteBefore) {
-      writer.flush();
-      if (backpressure.isPaused()) {
-        idleTimer.reset(); // reading is paused, but the client is accepting data
-        updateBackpressure();
-      }
-    }
-    if (history != null && !(state instanceof Closing)) {
+  @Override
+  protected void onFlushed() {
+    if (history != null && !isClosing()) {
       history.proceed();
     }
     if (live != null) {
       live.proceed();
-    }
-  }
-
-  private void updateBackpressure() {
-    if (state instanceof Open) {
-      backpressure.update(unacknowledged, writeQueue.bytes());
-    }
-  }
-
-  private boolean writeQueued() {
-    boolean written = false;
-    while (!writeQueue.isEmpty() && writer.isWritable()) {
-      writer.write(writeQueue.next(channel.alloc()));
-      written = true;
-    }
-    return written;
-  }
-
-  /** Returns whether the write queue has space for a large response. */
-  boolean hasWriteCapacity() {
-    return writeQueue.bytes() <= handlers.config().outboxBytes() / 4;
-  }
-
-  @Override
-  public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (writer.isWritable()) {
-      flush();
     }
   }
 
@@ -547,25 +409,18 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
       }
       case Closing(long deadline) -> {
         if (now - deadline > 0) {
-          channel.close();
+          channel().close();
         }
       }
-    }
-  }
-
-  private void checkIdle() {
-    switch (idleTimer.tick()) {
-      case NOTHING -> {}
-      case PING -> {
-        if (writer.isWritable()) {
-          writer.writeAndFlush(WebSocketFrames.ping(channel.alloc()));
-        }
-      }
-      case CLOSE -> close(CloseCode.NO_HEARTBEAT);
     }
   }
 
   // --- closing
+
+  @Override
+  protected int unacknowledged() {
+    return unacknowledged;
+  }
 
   /** Records that a message from the client was submitted to the ingest log. */
   void onSubmitted() {
@@ -577,7 +432,7 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
   void onAcknowledged() {
     unacknowledged--;
     updateBackpressure();
-    if (drainState == DrainState.WHEN_ANSWERED) {
+    if (isFinishing()) {
       closeWhenAcknowledged();
     }
   }
@@ -596,10 +451,15 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
   }
 
   void closeWhenAcknowledged() {
-    drainState = DrainState.WHEN_ANSWERED;
+    drainState = DrainState.FINISHING;
     if (unacknowledged == 0) {
       close(CloseCode.RESTARTING);
     }
+  }
+
+  /** Returns whether the connection only waits for its last acks and accepts no new messages. */
+  boolean isFinishing() {
+    return drainState == DrainState.FINISHING;
   }
 
   /** Returns whether the client has not sent {@code hello} yet. */
@@ -607,41 +467,26 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     return state instanceof AwaitingHello;
   }
 
-  /** Closes the connection. This is the only server-side way to end it. Idempotent. */
-  void close(CloseCode code) {
-    if (state instanceof Closing) {
-      return;
-    }
+  @Override
+  protected void onClose(CloseCode code) {
     Identity identity = identity();
     LOG.atDebug()
-        .addKeyValue("connectionId", id)
+        .addKeyValue("connectionId", id())
         .addKeyValue("userId", identity == null ? null : identity.userId())
         .addKeyValue("code", code.number())
         .log("closing");
     boolean slow = code == CloseCode.TOO_SLOW;
-    if (!slow) {
-      writeQueued();
+    if (slow) {
+      handlers.metrics().recordSlowClose();
     }
-    writeQueue.clear();
     release(slow ? SLOW_CLIENT_CLOSE_TIMEOUT : CLOSE_TIMEOUT);
-    writer
-        .writeLast(WebSocketFrames.close(channel.alloc(), code))
-        .addListener(
-            (ChannelFutureListener)
-                written -> {
-                  if (written.isSuccess() && channel instanceof DuplexChannel duplex) {
-                    duplex.shutdownOutput();
-                  } else {
-                    channel.close();
-                  }
-                });
   }
 
   /** Releases everything that the connection holds. The socket may stay open a little longer. */
   private void release(Duration closeTimeout) {
     ConnectionState previous = state;
     state = new Closing(System.nanoTime() + closeTimeout.toNanos());
-    channel.config().setAutoRead(true);
+    channel().config().setAutoRead(true);
     subscriptions.unsubscribeAll();
     if (watch != null) {
       handlers.watches().cancel(watch);
@@ -667,18 +512,5 @@ public final class GatewayConnection extends SimpleChannelInboundHandler<WebSock
     }
     shard.remove(this);
     handlers.connections().remove(this);
-  }
-
-  @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof IOException || cause instanceof PrematureChannelClosureException) {
-      channel.close(); // the client is gone, so no close frame is sent
-      return;
-    }
-    CloseCode code = GatewayErrors.closeCode(cause);
-    if (code == CloseCode.INTERNAL_ERROR) {
-      LOG.atError().addKeyValue("connectionId", id).setCause(cause).log("a connection failed");
-    }
-    close(code);
   }
 }

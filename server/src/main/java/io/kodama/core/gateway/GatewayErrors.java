@@ -2,17 +2,14 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.ClientFrame;
-import io.kodama.core.protocol.CloseCode;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.RoomId;
 import io.kodama.platform.telemetry.Metrics.RejectionReason;
-import io.netty.handler.codec.TooLongFrameException;
-import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Maps rejections and failures to protocol error codes, close codes and metric labels. */
+/** Maps rejections to protocol error codes and metric labels. */
 final class GatewayErrors {
 
   private GatewayErrors() {}
@@ -70,22 +67,5 @@ final class GatewayErrors {
 
   private static @Nullable String text(Optional<RoomId> room) {
     return room.map(RoomId::toString).orElse(null);
-  }
-
-  /** Returns the close code for a connection that failed with this exception. */
-  static CloseCode closeCode(Throwable failure) {
-    return switch (failure) {
-      case TooLongFrameException _ -> CloseCode.FRAME_TOO_LARGE;
-      case CorruptedWebSocketFrameException corrupted -> {
-        int status = corrupted.closeStatus().code();
-        if (status == CloseCode.FRAME_TOO_LARGE.number()) {
-          yield CloseCode.FRAME_TOO_LARGE;
-        }
-        yield status == CloseCode.INVALID_UTF8.number()
-            ? CloseCode.INVALID_UTF8
-            : CloseCode.PROTOCOL_ERROR;
-      }
-      default -> CloseCode.INTERNAL_ERROR;
-    };
   }
 }

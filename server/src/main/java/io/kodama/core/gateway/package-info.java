@@ -4,8 +4,9 @@
  * to all affected connections.
  *
  * <p>Inbound: {@link io.kodama.core.gateway.WebSocketUpgrade} takes a channel over from HTTP.
- * {@link io.kodama.core.gateway.GatewayConnection}, a state machine on its event loop, reads
- * frames. {@link io.kodama.core.gateway.HandshakeHandler} handles hello and welcome, and {@link
+ * {@link io.kodama.core.gateway.GatewayConnection}, a state machine on its event loop, parses the
+ * frames, and {@link io.kodama.core.gateway.FrameHandlers} routes them. {@link
+ * io.kodama.core.gateway.HandshakeHandler} handles hello and welcome, and {@link
  * io.kodama.core.gateway.SendFrameHandler} handles send and ack.
  *
  * <p>Outbound: {@link io.kodama.core.gateway.DeliveryDispatcher} receives from the bus. {@link

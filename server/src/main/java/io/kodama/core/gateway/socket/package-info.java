@@ -1,4 +1,4 @@
-/** Output to a client's socket: WebSocket framing and the write queue. */
+/** The WebSocket transport: framing, the write queue, backpressure, heartbeats and closing. */
 @NullMarked
 package io.kodama.core.gateway.socket;
 

@@ -1,4 +1,4 @@
-package io.kodama.core.gateway;
+package io.kodama.core.gateway.socket;
 
 import java.time.Duration;
 
@@ -7,7 +7,7 @@ import java.time.Duration;
  * instead of by a clock: a stall of the loop counts as one tick, so a peer is not considered dead
  * merely because its socket was not being read. Confined to the connection's event loop.
  */
-final class IdleTimer {
+public final class IdleTimer {
 
   /** The action required after a tick. */
   enum Action {
@@ -30,7 +30,7 @@ final class IdleTimer {
    * @param number the connection number. It brings the first ping forward by up to half an
    *     interval, so that thousands of connections opened together are not always pinged together.
    */
-  IdleTimer(Duration heartbeat, Duration tick, long number) {
+  public IdleTimer(Duration heartbeat, Duration tick, long number) {
     this.heartbeat = (int) Math.max(1, heartbeat.dividedBy(tick));
     this.pingAt = this.heartbeat - Math.floorMod(number, (this.heartbeat + 1) / 2);
   }

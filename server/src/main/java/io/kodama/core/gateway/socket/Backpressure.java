@@ -1,4 +1,4 @@
-package io.kodama.core.gateway;
+package io.kodama.core.gateway.socket;
 
 import io.netty.channel.Channel;
 

@@ -1,4 +1,4 @@
-package io.kodama.core.gateway;
+package io.kodama.core.gateway.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

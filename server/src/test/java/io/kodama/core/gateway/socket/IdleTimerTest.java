@@ -1,4 +1,4 @@
-package io.kodama.core.gateway;
+package io.kodama.core.gateway.socket;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.gateway.IdleTimer.Action;
+import io.kodama.core.gateway.socket.IdleTimer.Action;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;

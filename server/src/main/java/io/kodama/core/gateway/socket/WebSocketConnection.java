@@ -1,0 +1,262 @@
+package io.kodama.core.gateway.socket;
+
+import io.kodama.core.protocol.CloseCode;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The transport side of a client connection: control frames, queued writes, backpressure,
+ * heartbeats and the closing handshake. The subclass implements the chat protocol and owns the
+ * connection state. Confined to the channel's event loop.
+ *
+ * <p>This is a superclass rather than a delegate so that a connection is one object. Fan-out visits
+ * thousands of connections in a row, and each additional object is a likely CPU cache miss.
+ */
+public abstract class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFrame> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WebSocketConnection.class);
+
+  private final long id;
+  private final Channel channel;
+  private final SocketWriter writer;
+  private final WriteQueue writeQueue;
+  private final IdleTimer idleTimer;
+  private final Backpressure backpressure;
+  private boolean unflushed;
+
+  /** Whether the socket has unflushed data that bypassed the queue. */
+  private boolean wroteDirectly;
+
+  protected WebSocketConnection(
+      long id, Channel channel, WriteQueue writeQueue, IdleTimer idleTimer) {
+    this.id = id;
+    this.channel = channel;
+    this.writer = new SocketWriter(channel);
+    this.writeQueue = writeQueue;
+    this.idleTimer = idleTimer;
+    this.backpressure = new Backpressure(channel);
+  }
+
+  /** Returns whether the client has been welcomed and the connection is not closing. */
+  protected abstract boolean isOpen();
+
+  /** Returns whether the connection is closing, in which case input and output are discarded. */
+  protected abstract boolean isClosing();
+
+  /** Returns the number of received messages that are not acknowledged yet. */
+  protected abstract int unacknowledged();
+
+  /** Handles the UTF-8 payload of a text frame. */
+  protected abstract void onText(byte[] text);
+
+  /** Arranges one later call of {@link #flush}. */
+  protected abstract void scheduleFlush();
+
+  /** Called after each flush, when there may be space for more output. */
+  protected abstract void onFlushed();
+
+  /** Called before the close frame is written. {@link #isClosing} must be true afterwards. */
+  protected abstract void onClose(CloseCode code);
+
+  public final long id() {
+    return id;
+  }
+
+  public final Channel channel() {
+    return channel;
+  }
+
+  public final SocketWriter writer() {
+    return writer;
+  }
+
+  /** Returns the number of bytes in the write queue. */
+  public final int outboxBytes() {
+    return writeQueue.bytes();
+  }
+
+  /** Returns whether the connection is open and its write queue is empty. */
+  public final boolean isIdle() {
+    return writeQueue.isEmpty() && isOpen();
+  }
+
+  /** See {@link WriteQueue#mergeFrames}. */
+  protected final void mergeFrames() {
+    writeQueue.mergeFrames();
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+    idleTimer.reset();
+    if (isClosing()) {
+      return;
+    }
+    switch (frame) {
+      case TextWebSocketFrame text -> onText(ByteBufUtil.getBytes(text.content()));
+      case BinaryWebSocketFrame _ -> close(CloseCode.NOT_TEXT);
+      case PingWebSocketFrame ping -> pong(ping.content());
+      case CloseWebSocketFrame _ -> close(CloseCode.NORMAL);
+      default -> {} // a pong, which only resets the idle timer
+    }
+  }
+
+  /** A pong may be skipped while an earlier one is still pending (RFC 6455, 5.5.3). */
+  private void pong(ByteBuf payload) {
+    if (writer.isWritable()) {
+      writer.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload));
+    }
+  }
+
+  /** Queues a text frame. Closes the connection if the client reads too slowly. */
+  public final void send(byte[] text) {
+    if (isClosing()) {
+      return;
+    }
+    if (!writeQueue.offer(text)) {
+      close(CloseCode.TOO_SLOW);
+      return;
+    }
+    updateBackpressure();
+    if (!unflushed) {
+      unflushed = true;
+      scheduleFlush();
+    }
+  }
+
+  /**
+   * Writes a frame that is shared with other connections, without copying it.
+   *
+   * @param frame remains owned by the caller
+   * @return false if other data must be written first, in which case the frame must be queued
+   */
+  public final boolean writeShared(ByteBuf frame) {
+    if (unflushed || !writeQueue.isEmpty() || !isOpen() || !writer.isWritable()) {
+      return false;
+    }
+    writer.write(frame.retain());
+    wroteDirectly = true;
+    unflushed = true;
+    scheduleFlush();
+    return true;
+  }
+
+  /** Writes as much of the write queue as the socket accepts. */
+  public final void flush() {
+    unflushed = false;
+    boolean wroteBefore = wroteDirectly;
+    wroteDirectly = false;
+    if (writeQueued() || wroteBefore) {
+      writer.flush();
+      if (backpressure.isPaused()) {
+        idleTimer.reset(); // reading is paused, but the client is accepting data
+        updateBackpressure();
+      }
+    }
+    onFlushed();
+  }
+
+  /** Pauses or resumes reading. Call after {@link #unacknowledged} has changed. */
+  protected final void updateBackpressure() {
+    if (isOpen()) {
+      backpressure.update(unacknowledged(), writeQueue.bytes());
+    }
+  }
+
+  private boolean writeQueued() {
+    boolean written = false;
+    while (!writeQueue.isEmpty() && writer.isWritable()) {
+      writer.write(writeQueue.next(channel.alloc()));
+      written = true;
+    }
+    return written;
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (writer.isWritable()) {
+      flush();
+    }
+  }
+
+  /** Advances the idle timer by one tick, and pings or closes an idle client. */
+  protected final void checkIdle() {
+    switch (idleTimer.tick()) {
+      case NOTHING -> {}
+      case PING -> {
+        if (writer.isWritable()) {
+          writer.writeAndFlush(WebSocketFrames.ping(channel.alloc()));
+        }
+      }
+      case CLOSE -> close(CloseCode.NO_HEARTBEAT);
+    }
+  }
+
+  /** Closes the connection. This is the only server-side way to end it. Idempotent. */
+  public final void close(CloseCode code) {
+    if (isClosing()) {
+      return;
+    }
+    if (code != CloseCode.TOO_SLOW) {
+      writeQueued();
+    }
+    writeQueue.clear();
+    onClose(code);
+    writer
+        .writeLast(WebSocketFrames.close(channel.alloc(), code))
+        .addListener(
+            (ChannelFutureListener)
+                written -> {
+                  if (written.isSuccess() && channel instanceof DuplexChannel duplex) {
+                    duplex.shutdownOutput();
+                  } else {
+                    channel.close();
+                  }
+                });
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof IOException || cause instanceof PrematureChannelClosureException) {
+      channel.close(); // the client is gone, so no close frame is sent
+      return;
+    }
+    CloseCode code = closeCode(cause);
+    if (code == CloseCode.INTERNAL_ERROR) {
+      LOG.atError().addKeyValue("connectionId", id).setCause(cause).log("a connection failed");
+    }
+    close(code);
+  }
+
+  /** Returns the close code for a connection that failed with this exception. */
+  private static CloseCode closeCode(Throwable failure) {
+    return switch (failure) {
+      case TooLongFrameException _ -> CloseCode.FRAME_TOO_LARGE;
+      case CorruptedWebSocketFrameException corrupted -> {
+        int status = corrupted.closeStatus().code();
+        if (status == CloseCode.FRAME_TOO_LARGE.number()) {
+          yield CloseCode.FRAME_TOO_LARGE;
+        }
+        yield status == CloseCode.INVALID_UTF8.number()
+            ? CloseCode.INVALID_UTF8
+            : CloseCode.PROTOCOL_ERROR;
+      }
+      default -> CloseCode.INTERNAL_ERROR;
+    };
+  }
+}
