@@ -260,8 +260,7 @@ final class ConnectionLoop implements Runnable {
       for (ServerFrame.Refusal error : greeting.drainErrors()) {
         rejectionMessage = error.message();
         dispatcher.reportError(
-            OutboundQueue.toException(
-                error)); // the close code that follows determines the next step
+            Rejections.toException(error)); // the close code that follows determines the next step
       }
     }
     opened.readTimeout(Duration.ZERO);

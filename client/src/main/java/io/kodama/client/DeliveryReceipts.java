@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Reports the newest message per room, for at most {@value #BATCH_SIZE} rooms per second.
  * Receipts are not retried; a lost one only causes an extra notification. Not thread-safe: guarded
- * by {@link OutboundQueue}.
+ * by {@link OutboundLock}.
  */
 final class DeliveryReceipts {
 

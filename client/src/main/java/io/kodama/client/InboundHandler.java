@@ -64,7 +64,7 @@ final class InboundHandler implements FrameHandler {
 
   @Override
   public void onPage(String roomId, PostPage page) {
-    PendingSyncs.Request request = outbound.onSyncResponse(roomId);
+    PendingSyncs.Request request = outbound.history().onResponse(roomId);
     if (request == null) {
       return; // its request was already matched to an unrelated rejection
     }
@@ -132,9 +132,9 @@ final class InboundHandler implements FrameHandler {
     if (name != null && outbound.onEventRejected(rejection, name)) {
       return true;
     }
-    long retryAt = System.nanoTime() + OutboundQueue.retryAfter(rejection).toNanos();
+    long retryAt = System.nanoTime() + Rejections.retryAfter(rejection).toNanos();
     List<Watch> watches = outbound.withSubscriptions(rooms -> rooms.onRejected(rejection, retryAt));
-    RefusedException reason = OutboundQueue.toException(rejection);
+    RefusedException reason = Rejections.toException(rejection);
     watches.forEach(watch -> dispatcher.runSafely(() -> watch.deliverRejection(name, reason)));
     return !watches.isEmpty();
   }
@@ -157,7 +157,7 @@ final class InboundHandler implements FrameHandler {
   private void handleAck(ServerFrame.Ack ack) {
     UUID clientId = parseClientId(ack.clientId());
     if (clientId != null) {
-      dispatcher.runSafely(() -> outbound.onAck(clientId, ack.timestamp()));
+      dispatcher.runSafely(() -> outbound.messages().onAck(clientId, ack.timestamp()));
     }
   }
 
@@ -174,8 +174,8 @@ final class InboundHandler implements FrameHandler {
     if (clientId != null) {
       dispatcher.runSafely(
           () -> {
-            if (!outbound.onMessageRejected(clientId, rejection)) {
-              dispatcher.reportError(OutboundQueue.toException(rejection));
+            if (!outbound.messages().onRejected(clientId, rejection)) {
+              dispatcher.reportError(Rejections.toException(rejection));
             }
           });
       return;
@@ -184,13 +184,13 @@ final class InboundHandler implements FrameHandler {
       return;
     }
     PendingSyncs.Request request =
-        rejection.name() == null ? outbound.onSyncRejected(rejection) : null;
+        rejection.name() == null ? outbound.history().onRejected(rejection) : null;
     if (request == null) {
-      dispatcher.reportError(OutboundQueue.toException(rejection));
+      dispatcher.reportError(Rejections.toException(rejection));
     } else if (request.future() == null
         && !roomEvents.refused(
-            request.roomId(), rejection.code().temporary(), OutboundQueue.retryAfter(rejection))) {
-      dispatcher.reportError(OutboundQueue.toException(rejection));
+            request.roomId(), rejection.code().temporary(), Rejections.retryAfter(rejection))) {
+      dispatcher.reportError(Rejections.toException(rejection));
     }
   }
 

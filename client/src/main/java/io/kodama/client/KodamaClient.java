@@ -61,7 +61,10 @@ public final class KodamaClient implements AutoCloseable {
     ListenerDispatcher dispatcher = new ListenerDispatcher(builder.listener);
     MessageSequencer sequencer =
         new MessageSequencer(
-            settings.start(), settings.limits().maxAhead(), builder.cursors, outbound::requestSync);
+            settings.start(),
+            settings.limits().maxAhead(),
+            builder.cursors,
+            outbound.history()::requestSync);
     ChangeTracker changeTracker =
         new ChangeTracker(
             settings.changes(),
@@ -118,7 +121,9 @@ public final class KodamaClient implements AutoCloseable {
   /** Sends a message with options, such as a reply, a thread or no notification. */
   public CompletionStage<Ack> send(NewPost post) {
     RefusedException rejection = validate(post);
-    return rejection == null ? outbound.send(post) : CompletableFuture.failedStage(rejection);
+    return rejection == null
+        ? outbound.messages().send(post)
+        : CompletableFuture.failedStage(rejection);
   }
 
   /**
@@ -178,7 +183,7 @@ public final class KodamaClient implements AutoCloseable {
 
   /** Returns the number of sent messages that are not yet acked. */
   public int pending() {
-    return outbound.pending();
+    return outbound.messages().pending();
   }
 
   /**
@@ -195,7 +200,7 @@ public final class KodamaClient implements AutoCloseable {
       throw new IllegalArgumentException(
           "need afterSeq >= 0 and limit 1 to 200, not " + afterSeq + " and " + limit);
     }
-    return outbound.history(roomId, afterSeq, limit);
+    return outbound.history().request(roomId, afterSeq, limit);
   }
 
   /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Queued events are dropped on disconnect. Connection-scoped retained values are the exception:
  * the server removes them with the connection, so the next connection resends them, {@value
- * #RESEND_BATCH_SIZE} per second. Not thread-safe: guarded by {@link OutboundQueue}.
+ * #RESEND_BATCH_SIZE} per second. Not thread-safe: guarded by {@link OutboundLock}.
  */
 final class LiveEventQueue {
 

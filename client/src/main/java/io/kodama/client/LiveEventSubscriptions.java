@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks live event subscriptions, their listeners and the retained values of each room. The server
  * keeps one room list per connection, which is resent after each reconnect.
  *
- * <p>Not thread-safe: guarded by {@link OutboundQueue}. Listeners are called outside the lock, on
+ * <p>Not thread-safe: guarded by {@link OutboundLock}. Listeners are called outside the lock, on
  * the client thread.
  */
 final class LiveEventSubscriptions {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * rooms, the oldest message goes first.
  *
  * <p>Callers pass times from {@link System#nanoTime}. Not thread-safe: guarded by {@link
- * OutboundQueue}.
+ * OutboundLock}.
  */
 final class Outbox {
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * from any page.
  *
  * <p>Callers pass times from {@link System#nanoTime}. Not thread-safe: guarded by {@link
- * OutboundQueue}.
+ * OutboundLock}.
  */
 final class PendingSyncs {
 

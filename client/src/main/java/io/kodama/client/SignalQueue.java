@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The highest read marker per room is kept across connections until the server confirms it. The
  * presence subscription is resent on each connection. Typing indicators are dropped on disconnect.
- * Pending values are coalesced and bounded. Not thread-safe: guarded by {@link OutboundQueue}.
+ * Pending values are coalesced and bounded. Not thread-safe: guarded by {@link OutboundLock}.
  */
 final class SignalQueue {
 

@@ -1,0 +1,28 @@
+package io.kodama.client;
+
+import io.kodama.client.frame.ErrorCode;
+import io.kodama.client.frame.ServerFrame;
+import java.time.Duration;
+
+/** Interprets the server's {@code error} frames. */
+final class Rejections {
+
+  private Rejections() {}
+
+  /** Returns the delay that the server requests before a retry, capped at one hour. */
+  static Duration retryAfter(ServerFrame.Refusal rejection) {
+    Long millis = rejection.retryAfterMs();
+    return millis == null ? Duration.ZERO : Duration.ofMillis(Math.clamp(millis, 0, 3_600_000));
+  }
+
+  static RefusedException toException(ServerFrame.Refusal rejection) {
+    String message =
+        rejection.code() == ErrorCode.UNKNOWN
+            ? rejection.word() + ": " + rejection.message()
+            : rejection.message();
+    if (rejection.name() != null) {
+      message = "event " + rejection.name() + " in room " + rejection.roomId() + ": " + message;
+    }
+    return new RefusedException(rejection.code(), message);
+  }
+}
