@@ -734,14 +734,14 @@ class GatewayIT {
     UserId alice = fixture.user();
     // The connections of earlier tests are released asynchronously.
     await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_rooms 0.0"));
-    fixture.gatewayRooms.block("positionsOf");
+    fixture.gatewayRooms.block("listPositions");
     try (RawConnection joining = fixture.open()) {
       joining.send(new ClientFrame.Hello(fixture.token(alice), "device-1", false));
-      await().until(() -> fixture.gatewayRooms.isBlocked("positionsOf"));
+      await().until(() -> fixture.gatewayRooms.isBlocked("listPositions"));
       fixture.announcedGroup(List.of(alice));
       assertThat(fixture.metrics.scrape()).contains("kodama_gateway_rooms 1.0");
     } finally {
-      fixture.gatewayRooms.release("positionsOf");
+      fixture.gatewayRooms.release("listPositions");
     }
     await()
         .untilAsserted(
