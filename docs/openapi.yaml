@@ -31,7 +31,7 @@ info:
     | 401 | `unauthenticated` | send a valid token, or sign in |
     | 401 | `token_expired` | refresh, then repeat |
     | 401 | `wrong_credentials` | no user has this name and this password; which of the two is not told |
-    | 401 | `second_step_required` | the password is right: send `ticket` with a code to `POST /auth/second-step/sign-in` |
+    | 401 | `second_step_required` | the password is right: send `ticket` with a code to `POST /auth/two-factor/sign-in` |
     | 401 | `invalid_refresh_token` | sign in again |
     | 403 | `not_allowed` | visible to the caller, but not the caller's to do |
     | 403 | `wrong_password` | the password that was to be changed is another |
@@ -352,17 +352,18 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /auth/register/letter:
-    post:
-      operationId: askToJoin
+  /auth/register/email:
+    post: &requestRegistrationEmail
+      operationId: requestRegistrationEmail
       x-permission: public
       tags: [accounts]
-      summary: Have a link sent that opens an account
+      summary: Request a registration email
       description: |
-        For servers where who registers proves an e-mail address: `email_domains` in `GET /server` says of which domains (422 for others).
-        The link leads to a page like that of an invitation; its code is the `invite` of `POST /auth/register`, good once within a day,
-        and the account has that address. Who has an account already gets a link for a new password instead: the answer does not tell.
-        One address receives at most three emails at once, then one every 20 minutes. 403 `registration_closed` where no address opens an account.
+        For servers that require a verified email address to register. `email_domains` in `GET /server` lists the allowed domains; any other
+        domain gets 422. The email links to a page like that of an invitation. Its code is the `invite` of `POST /auth/register`, is valid for
+        one use within a day, and gives the new account that address. If the address already has an account, the server sends a password reset
+        link instead; the response is the same. One address receives at most three emails at once, then one every 20 minutes.
+        403 `registration_closed` if registration by email is not enabled.
       security: [{}]
       requestBody:
         required: true
@@ -373,7 +374,7 @@ paths:
               address:
                 value: {email: sakura@hanami.example, language: ja}
       responses:
-        "204": {description: The address is written to.}
+        "204": {description: The request is accepted.}
         "403": {$ref: "#/components/responses/NotAdmitted"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -381,6 +382,12 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /auth/register/letter:
+    post:
+      <<: *requestRegistrationEmail
+      operationId: askToJoin
+      deprecated: true
+      description: Deprecated alias of `POST /auth/register/email`.
   /auth/refresh:
     post:
       operationId: refresh
@@ -723,16 +730,16 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /auth/second-step/sign-in:
-    post:
-      operationId: signInBySecondStep
+  /auth/two-factor/sign-in:
+    post: &signInWithTwoFactor
+      operationId: signInWithTwoFactor
       x-permission: public
       tags: [accounts]
-      summary: Go on with a code after the password
+      summary: Complete a sign-in with a two-factor code
       description: |
-        `ticket` is the one of the 401 `second_step_required` that `POST /auth/login` or `/auth/reset` answered; it is good for ten minutes.
-        `code` is the present one of the authenticator app, or a recovery code. Each is good once. 403 `identity_invalid`: begin with
-        the password again.
+        `ticket` comes from the 401 `second_step_required` response of `POST /auth/login` or `/auth/reset` and is valid for ten minutes.
+        `code` is the current code of the authenticator app, or a recovery code. Each code is valid once. After 403 `identity_invalid`, sign in
+        with the password again.
       security: [{}]
       requestBody:
         required: true
@@ -757,15 +764,21 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /auth/second-step:
-    get:
-      operationId: getSecondStep
+  /auth/second-step/sign-in:
+    post:
+      <<: *signInWithTwoFactor
+      operationId: signInBySecondStep
+      deprecated: true
+      description: Deprecated alias of `POST /auth/two-factor/sign-in`.
+  /auth/two-factor:
+    get: &getTwoFactor
+      operationId: getTwoFactor
       x-permission: user_read
       tags: [accounts]
-      summary: Whether the caller is asked for a code after the password
+      summary: Get the status of two-factor authentication
       responses:
         "200":
-          description: The state.
+          description: The status.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SecondStep"}
@@ -775,13 +788,13 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-    post:
-      operationId: prepareSecondStep
+    post: &startTwoFactorSetup
+      operationId: startTwoFactorSetup
       x-permission: user_write
       tags: [accounts]
-      summary: Begin to set up an authenticator app
+      summary: Start setting up two-factor authentication
       description: |
-        Answers what to type or to show as a QR code. Nothing changes until `PUT` has shown that the app works.
+        Returns the secret to enter in an authenticator app or to show as a QR code. Nothing changes until `PUT` verifies a code from the app.
       requestBody:
         required: true
         content:
@@ -792,7 +805,7 @@ paths:
                 value: {password: correct horse battery}
       responses:
         "200":
-          description: For the app.
+          description: The secret for the authenticator app.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SecondStepSetup"}
@@ -804,14 +817,14 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-    put:
-      operationId: turnSecondStepOn
+    put: &enableTwoFactor
+      operationId: enableTwoFactor
       x-permission: user_write
       tags: [accounts]
-      summary: Ask for a code after the password from now on
+      summary: Enable two-factor authentication
       description: |
-        Answers ten recovery codes, this once, for when the app is lost. An app and codes from before are good no more.
-        Programs that sign in with the password alone are refused from then on; they go on with the tokens that they have.
+        Returns ten recovery codes, only this once, for use if the authenticator app is lost. Any previous app and recovery codes become invalid.
+        Clients can no longer sign in with the password alone; their existing tokens stay valid.
       requestBody:
         required: true
         content:
@@ -822,7 +835,7 @@ paths:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", code: "287082"}
       responses:
         "200":
-          description: On.
+          description: Two-factor authentication is enabled.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RecoveryCodes"}
@@ -834,12 +847,28 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /auth/second-step/end:
+  /auth/second-step:
+    get:
+      <<: *getTwoFactor
+      operationId: getSecondStep
+      deprecated: true
+      description: Deprecated alias of `GET /auth/two-factor`.
     post:
-      operationId: turnSecondStepOff
+      <<: *startTwoFactorSetup
+      operationId: prepareSecondStep
+      deprecated: true
+      description: Deprecated alias of `POST /auth/two-factor`.
+    put:
+      <<: *enableTwoFactor
+      operationId: turnSecondStepOn
+      deprecated: true
+      description: Deprecated alias of `PUT /auth/two-factor`.
+  /auth/two-factor/end:
+    post: &disableTwoFactor
+      operationId: disableTwoFactor
       x-permission: user_write
       tags: [accounts]
-      summary: Ask for the password alone again
+      summary: Disable two-factor authentication
       requestBody:
         required: true
         content:
@@ -849,7 +878,7 @@ paths:
               full:
                 value: {password: correct horse battery}
       responses:
-        "204": {description: Off.}
+        "204": {description: Two-factor authentication is disabled.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/WrongPassword"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -858,6 +887,12 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /auth/second-step/end:
+    post:
+      <<: *disableTwoFactor
+      operationId: turnSecondStepOff
+      deprecated: true
+      description: Deprecated alias of `POST /auth/two-factor/end`.
   /auth/providers:
     get:
       operationId: listProviders
@@ -1548,12 +1583,12 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /invites/letters:
-    post:
-      operationId: sendInvites
+  /invites/emails:
+    post: &sendInvitationEmails
+      operationId: sendInvitationEmails
       x-permission: user_write
       tags: [people]
-      summary: Invite people by e-mail
+      summary: Invite users by email
       description: |
         Emails a single-use invitation to each of 1 to 200 addresses. The code appears only in the email, so an account created
         with it gets that address. Permissions are the same as for `POST /invites`. The request is atomic: after an error, no
@@ -1586,6 +1621,12 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /invites/letters:
+    post:
+      <<: *sendInvitationEmails
+      operationId: sendInvites
+      deprecated: true
+      description: Deprecated alias of `POST /invites/emails`.
   /invites/{invite}:
     parameters:
       - name: invite
@@ -3714,18 +3755,18 @@ paths:
         "500": {$ref: "#/components/responses/Internal"}
         "502": {$ref: "#/components/responses/BotFailed"}
         "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/listeners:
+  /rooms/{room_id}/outgoing-webhooks:
     parameters:
       - $ref: "#/components/parameters/RoomId"
-    get:
-      operationId: listListeners
+    get: &listOutgoingWebhooks
+      operationId: listOutgoingWebhooks
       x-permission: user_read
       tags: [rooms]
       summary: List outgoing webhooks
       description: For the room's owner and admins. Other members use `GET /rooms/{room_id}/integrations`.
       responses:
         "200":
-          description: The listeners.
+          description: The outgoing webhooks.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Listeners"}
@@ -3736,8 +3777,8 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-    post:
-      operationId: addListener
+    post: &createOutgoingWebhook
+      operationId: createOutgoingWebhook
       x-permission: user_read_write
       tags: [rooms]
       summary: Create an outgoing webhook
@@ -3760,7 +3801,7 @@ paths:
                 value: {url: "https://archive.example/hooks/chat"}
       responses:
         "201":
-          description: The listener, with its secret.
+          description: The outgoing webhook, with its secret.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AddedListener"}
@@ -3773,20 +3814,33 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/listeners/{listener_id}:
+  /rooms/{room_id}/listeners:
     parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      <<: *listOutgoingWebhooks
+      operationId: listListeners
+      deprecated: true
+      description: Deprecated alias of `GET /rooms/{room_id}/outgoing-webhooks`.
+    post:
+      <<: *createOutgoingWebhook
+      operationId: addListener
+      deprecated: true
+      description: Deprecated alias of `POST /rooms/{room_id}/outgoing-webhooks`.
+  /rooms/{room_id}/outgoing-webhooks/{listener_id}:
+    parameters: &outgoingWebhookParameters
       - $ref: "#/components/parameters/RoomId"
       - name: listener_id
         in: path
         required: true
         schema: {$ref: "#/components/schemas/Id"}
-    delete:
-      operationId: removeListener
+    delete: &deleteOutgoingWebhook
+      operationId: deleteOutgoingWebhook
       x-permission: user_write
       tags: [rooms]
       summary: Delete an outgoing webhook
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The outgoing webhook is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3794,15 +3848,17 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/listeners/{listener_id}/confirm:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-      - name: listener_id
-        in: path
-        required: true
-        schema: {$ref: "#/components/schemas/Id"}
-    post:
-      operationId: confirmListener
+  /rooms/{room_id}/listeners/{listener_id}:
+    parameters: *outgoingWebhookParameters
+    delete:
+      <<: *deleteOutgoingWebhook
+      operationId: removeListener
+      deprecated: true
+      description: Deprecated alias of `DELETE /rooms/{room_id}/outgoing-webhooks/{listener_id}`.
+  /rooms/{room_id}/outgoing-webhooks/{listener_id}/confirm:
+    parameters: *outgoingWebhookParameters
+    post: &confirmOutgoingWebhook
+      operationId: confirmOutgoingWebhook
       x-permission: user_read_write
       tags: [rooms]
       summary: Confirm an outgoing webhook
@@ -3821,6 +3877,13 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/listeners/{listener_id}/confirm:
+    parameters: *outgoingWebhookParameters
+    post:
+      <<: *confirmOutgoingWebhook
+      operationId: confirmListener
+      deprecated: true
+      description: Deprecated alias of `POST /rooms/{room_id}/outgoing-webhooks/{listener_id}/confirm`.
   /rooms/{room_id}/integrations:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -3843,22 +3906,18 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/listeners/{listener_id}/untold:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-      - name: listener_id
-        in: path
-        required: true
-        schema: {$ref: "#/components/schemas/Id"}
-    get:
-      operationId: listUntold
+  /rooms/{room_id}/outgoing-webhooks/{listener_id}/failed-deliveries:
+    parameters: *outgoingWebhookParameters
+    get: &listFailedDeliveries
+      operationId: listFailedDeliveries
       x-permission: user_read
       tags: [rooms]
-      summary: List skipped events
-      description: The first 1,000 of the last 30 days.
+      summary: List failed deliveries
+      description: |
+        The events that were skipped after a day of retries: the first 1,000 of the last 30 days.
       responses:
         "200":
-          description: What was left out, and why.
+          description: The skipped events and their errors.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Untold"}
@@ -3869,11 +3928,11 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-    post:
-      operationId: tellAgain
+    post: &retryFailedDeliveries
+      operationId: retryFailedDeliveries
       x-permission: user_write
       tags: [rooms]
-      summary: Redeliver skipped events
+      summary: Retry failed deliveries
       responses:
         "204": {description: The events are queued. A paused webhook receives them after it is confirmed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -3885,6 +3944,18 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/listeners/{listener_id}/untold:
+    parameters: *outgoingWebhookParameters
+    get:
+      <<: *listFailedDeliveries
+      operationId: listUntold
+      deprecated: true
+      description: Deprecated alias of `GET /rooms/{room_id}/outgoing-webhooks/{listener_id}/failed-deliveries`.
+    post:
+      <<: *retryFailedDeliveries
+      operationId: tellAgain
+      deprecated: true
+      description: Deprecated alias of `POST /rooms/{room_id}/outgoing-webhooks/{listener_id}/failed-deliveries`.
   /rooms/{room_id}/webhooks:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -4661,19 +4732,19 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/second-step:
+  /admin/users/{user_id}/two-factor:
     parameters:
       - $ref: "#/components/parameters/UserId"
-    delete:
-      operationId: takeSecondStepAway
+    delete: &disableUserTwoFactor
+      operationId: disableUserTwoFactor
       x-permission: admin_manage
       tags: [administration]
-      summary: Ask somebody for the password alone again
+      summary: Disable a user's two-factor authentication
       description: |
-        For who has lost the authenticator app and the recovery codes.
+        For a user who has lost the authenticator app and the recovery codes.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: Off.}
+        "204": {description: Two-factor authentication is disabled.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4681,6 +4752,14 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/second-step:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    delete:
+      <<: *disableUserTwoFactor
+      operationId: takeSecondStepAway
+      deprecated: true
+      description: Deprecated alias of `DELETE /admin/users/{user_id}/two-factor`.
   /admin/users/{user_id}/sign-ins:
     parameters:
       - $ref: "#/components/parameters/UserId"
@@ -5987,7 +6066,7 @@ components:
         first: {type: boolean, description: Whether nobody administers the server yet; absent when somebody does.}
         email: {type: boolean, description: Whether the server sends e-mail; absent when it does not.}
         email_domains:
-          description: Whose addresses open an account, by `POST /auth/register/letter`; absent when none is asked for.
+          description: Whose addresses open an account, by `POST /auth/register/email`; absent when none is asked for.
           type: array
           items: {type: string}
         fixed:
@@ -7612,7 +7691,7 @@ components:
           description: Who may give a room a rule of its own; `owners` lets the owner of each do so too. `admins` at first.
         email_domains:
           description: |
-            Where anybody may register: whose e-mail addresses they have to prove, by `POST /auth/register/letter`. Empty, as at first:
+            Where anybody may register: whose e-mail addresses they have to prove, by `POST /auth/register/email`. Empty, as at first:
             none. Invitations are not limited by it.
           type: array
           items: {type: string}

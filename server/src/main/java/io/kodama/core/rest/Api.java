@@ -64,7 +64,7 @@ public final class Api {
    * The order of calls does not matter: a literal path segment takes precedence over a parameter.
    */
   public void add(Routes routes) {
-    endpoints.addAll(routes.endpoints());
+    routes.endpoints().forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
     endpoints.sort(Comparator.comparing(endpoint -> endpoint.path().replaceAll(":\\w+", "~")));
   }
 

@@ -1,15 +1,23 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.rest.Permission.Callers;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An API operation.
  *
  * @param path relative to {@code /api/v1}, with parameters such as {@code :room_id}
  * @param maxBody the maximum body size in bytes
+ * @param deprecatedPath a former path of the operation that is still served, or null
  */
 public record Endpoint(
-    String method, String path, Permission permission, int maxBody, Handler handler) {
+    String method,
+    String path,
+    Permission permission,
+    int maxBody,
+    Handler handler,
+    @Nullable String deprecatedPath) {
 
   /**
    * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
@@ -22,6 +30,18 @@ public record Endpoint(
 
   /** Marks a body that the handler reads as a stream. */
   private static final int STREAMED = Integer.MAX_VALUE;
+
+  /** Returns a copy that is also served at a deprecated path with the same parameter names. */
+  public Endpoint alsoAt(String deprecatedPath) {
+    return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath);
+  }
+
+  /** Returns this endpoint and its deprecated alias, if it has one. */
+  List<Endpoint> withAlias() {
+    return deprecatedPath == null
+        ? List.of(this)
+        : List.of(this, new Endpoint(method, deprecatedPath, permission, maxBody, handler, null));
+  }
 
   /** Returns whether the handler streams the body, with no limit on the total duration. */
   boolean isStreamed() {
@@ -53,18 +73,18 @@ public record Endpoint(
         permission.callers() == Callers.ADMINISTRATORS
             ? ADMIN_MAX_BODY_BYTES
             : DEFAULT_MAX_BODY_BYTES;
-    return new Endpoint(method, path, permission, maxBodyBytes, handler);
+    return new Endpoint(method, path, permission, maxBodyBytes, handler, null);
   }
 
   /** An endpoint that accepts a small file. The caller is authenticated before it is read. */
   public static Endpoint upload(
       String method, String path, Permission permission, int maxBodyBytes, Handler handler) {
-    return new Endpoint(method, path, permission, maxBodyBytes, handler);
+    return new Endpoint(method, path, permission, maxBodyBytes, handler, null);
   }
 
   /** An endpoint whose handler reads a body of any size from {@link ApiRequest#stream}. */
   public static Endpoint stream(
       String method, String path, Permission permission, Handler handler) {
-    return new Endpoint(method, path, permission, STREAMED, handler);
+    return new Endpoint(method, path, permission, STREAMED, handler, null);
   }
 }

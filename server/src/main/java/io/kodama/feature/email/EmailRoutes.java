@@ -81,8 +81,10 @@ public final class EmailRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.unauthenticated("POST", "/auth/forgotten", this::requestPasswordReset),
-        Endpoint.unauthenticated("POST", "/auth/register/letter", this::requestRegistration),
-        Endpoint.of("POST", "/invites/letters", USER_WRITE, this::invite));
+        Endpoint.unauthenticated("POST", "/auth/register/email", this::requestRegistration)
+            .alsoAt("/auth/register/letter"),
+        Endpoint.of("POST", "/invites/emails", USER_WRITE, this::invite)
+            .alsoAt("/invites/letters"));
   }
 
   /**

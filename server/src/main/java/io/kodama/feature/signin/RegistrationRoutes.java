@@ -89,7 +89,7 @@ public final class RegistrationRoutes implements Routes {
    * @param first whether the server has no administrator yet
    * @param email whether the server can email links, such as for a password reset
    * @param emailDomains the domains whose addresses may register through {@code POST
-   *     /auth/register/letter}
+   *     /auth/register/email}
    * @param fixed the setup fields that are already set by configuration files or the environment
    */
   record ServerInfo(

@@ -65,13 +65,19 @@ public final class TwoFactorRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.unauthenticated("POST", "/auth/second-step/sign-in", this::signIn),
-        Endpoint.of("GET", "/auth/second-step", USER_READ, this::getStatus),
-        Endpoint.of("POST", "/auth/second-step", USER_WRITE, this::startEnrollment),
-        Endpoint.of("PUT", "/auth/second-step", USER_WRITE, this::enable),
-        Endpoint.of("POST", "/auth/second-step/end", USER_WRITE, this::disable),
+        Endpoint.unauthenticated("POST", "/auth/two-factor/sign-in", this::signIn)
+            .alsoAt("/auth/second-step/sign-in"),
+        Endpoint.of("GET", "/auth/two-factor", USER_READ, this::getStatus)
+            .alsoAt("/auth/second-step"),
+        Endpoint.of("POST", "/auth/two-factor", USER_WRITE, this::startEnrollment)
+            .alsoAt("/auth/second-step"),
+        Endpoint.of("PUT", "/auth/two-factor", USER_WRITE, this::enable)
+            .alsoAt("/auth/second-step"),
+        Endpoint.of("POST", "/auth/two-factor/end", USER_WRITE, this::disable)
+            .alsoAt("/auth/second-step/end"),
         Endpoint.of(
-            "DELETE", "/admin/users/:user_id/second-step", ADMIN_MANAGE, this::disableForUser));
+                "DELETE", "/admin/users/:user_id/two-factor", ADMIN_MANAGE, this::disableForUser)
+            .alsoAt("/admin/users/:user_id/second-step"));
   }
 
   public record CodeRequest(@Nullable String ticket, @Nullable String code) {}

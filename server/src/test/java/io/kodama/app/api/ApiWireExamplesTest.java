@@ -72,7 +72,11 @@ class ApiWireExamplesTest {
   /** Loaded once, because each example runs as a separate test. */
   private static final ApiSpecification DESCRIPTION = ApiSpecification.strict("openapi.yaml");
 
-  private static final List<Operation> OPERATIONS = new OpenApiValidator().operations();
+  /**
+   * The clients call deprecated aliases, so the examples use their IDs. An alias shares its schemas
+   * with its replacement.
+   */
+  private static final List<Operation> OPERATIONS = withoutReplacements(new OpenApiValidator());
 
   /** Fields that only replies have. A thread root is never a reply. */
   private static final Set<String> REPLY_FIELDS = Set.of("thread_seq", "in_room");
@@ -140,6 +144,12 @@ class ApiWireExamplesTest {
           entry("makeWebhook", IncomingWebhookRoutes.CreateWebhookRequest.class),
           entry("writeByWebhook", JsonNode.class),
           entry("addListener", OutgoingWebhookRoutes.CreateOutgoingWebhookRequest.class));
+
+  private static List<Operation> withoutReplacements(OpenApiValidator validator) {
+    List<Operation> operations = new ArrayList<>(validator.operations());
+    operations.removeAll(validator.deprecatedAliases().values());
+    return operations;
+  }
 
   static Stream<JsonNode> exchanges() {
     return WireExamples.of("http.json");

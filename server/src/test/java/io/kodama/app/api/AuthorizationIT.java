@@ -495,7 +495,8 @@ public class AuthorizationIT {
       case "POST/mentions/read" -> Map.of("all", true);
       case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
-      case "POST/listeners" -> Map.of("url", "https://archive.example/chat");
+      case "POST/outgoing-webhooks", "POST/listeners" ->
+          Map.of("url", "https://archive.example/chat");
       case "PUT/notifications" -> Map.of("level", "mentions");
       case "PUT/retention" -> Map.of("retention_days", 30);
       default -> call.size() > 2 ? Map.of("role", call.get(2)) : "";

@@ -1,5 +1,8 @@
 package io.kodama.app.api;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The expected statuses that {@link AuthorizationIT} checks: one row for each operation. */
 final class AuthorizationTables {
 
@@ -9,7 +12,8 @@ final class AuthorizationTables {
    * example in the description, with existing IDs.
    */
   static final String NON_ROOM =
-      """
+      withDeprecatedAliases(
+          """
       GET     /auth/sign-ins                 | 200 200 200 403
       DELETE  /auth/sign-ins                 | 204 204 204 403
       DELETE  /auth/sign-ins/{sign_in_id}    | 204 404 404 403
@@ -17,10 +21,10 @@ final class AuthorizationTables {
       POST    /auth/passkeys/new             | 200 403 403 403
       POST    /auth/passkeys                 | 403 403 403 403
       DELETE  /auth/passkeys/{passkey_id}    | 404 404 404 403
-      GET     /auth/second-step              | 200 200 200 403
-      POST    /auth/second-step              | 200 403 403 403
-      PUT     /auth/second-step              | 403 403 403 403
-      POST    /auth/second-step/end          | 204 403 403 403
+      GET     /auth/two-factor               | 200 200 200 403
+      POST    /auth/two-factor               | 200 403 403 403
+      PUT     /auth/two-factor               | 403 403 403 403
+      POST    /auth/two-factor/end           | 204 403 403 403
       GET     /auth/identities               | 200 200 200 403
       POST    /auth/identities               | 403 403 403 403
       DELETE  /auth/identities/{identity_id} | 404 404 404 403
@@ -49,7 +53,7 @@ final class AuthorizationTables {
       GET     /users/{user_id}/presence      | 200 200 200 403
       POST    /invites                       | 201 404 404 403
       GET     /invites                       | 200 200 200 403
-      POST    /invites/letters               | 201 404 404 403
+      POST    /invites/emails                | 201 404 404 403
       DELETE  /invites/{invite}              | 204 404 204 403
       POST    /invites/{invite}/accept       | 204 204 204 403
       POST    /rooms                         | 201 201 201 403
@@ -79,7 +83,7 @@ final class AuthorizationTables {
       PATCH   /admin/users/{user_id}         | 403 403 200 200
       DELETE  /admin/users/{user_id}         | 403 403 204 204
       POST    /admin/users/{user_id}/reset   | 403 403 200 200
-      DELETE  /admin/users/{user_id}/second-step | 403 403 204 204
+      DELETE  /admin/users/{user_id}/two-factor | 403 403 204 204
       GET     /admin/users/{user_id}/sign-ins | 403 403 200 200
       DELETE  /admin/users/{user_id}/sign-ins | 403 403 204 204
       DELETE  /admin/users/{user_id}/sign-ins/{sign_in_id} | 403 403 204 404
@@ -108,10 +112,11 @@ final class AuthorizationTables {
       POST    /admin/holds                   | 403 403 201 201
       DELETE  /admin/holds/{hold_id}         | 403 403 404 404
       GET     /admin/holds/{hold_id}/archive | 403 403 404 404
-      """;
+      """);
 
   static final String GROUP =
-      """
+      withDeprecatedAliases(
+          """
       GET     /                          | 200 200 200 404 404 404
       PATCH   /                          | 200 200 403 404 404 404
       DELETE  /                          | 204 403 403 404 404 204
@@ -167,19 +172,19 @@ final class AuthorizationTables {
       GET     /webhooks                  | 200 200 403 404 404 404
       POST    /webhooks                  | 201 201 403 404 404 404
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
-      GET     /listeners                 | 200 200 403 404 404 404
-      POST    /listeners                 | 201 201 403 404 404 404
-      POST    /listeners/{listener_id}/confirm | 404 404 403 404 404 404
+      GET     /outgoing-webhooks         | 200 200 403 404 404 404
+      POST    /outgoing-webhooks         | 201 201 403 404 404 404
+      POST    /outgoing-webhooks/{listener_id}/confirm | 404 404 403 404 404 404
       GET     /integrations              | 200 200 200 404 404 404
-      DELETE  /listeners/{listener_id}   | 404 404 403 404 404 404
-      GET     /listeners/{listener_id}/untold | 200 200 403 404 404 404
-      POST    /listeners/{listener_id}/untold | 404 404 403 404 404 404
+      DELETE  /outgoing-webhooks/{listener_id} | 404 404 403 404 404 404
+      GET     /outgoing-webhooks/{listener_id}/failed-deliveries | 200 200 403 404 404 404
+      POST    /outgoing-webhooks/{listener_id}/failed-deliveries | 404 404 403 404 404 404
       GET     /retention                 | 200 200 200 404 404 200
       PUT     /retention                 | 403 403 403 404 404 200
       DELETE  /retention                 | 403 403 403 404 404 200
       GET     /notifications             | 200 200 200 404 404 404
       PUT     /notifications             | 204 204 204 404 404 404
-      """;
+      """);
 
   /**
    * A channel is like a group, except that any user may view and join it and only admins may pin
@@ -198,7 +203,8 @@ final class AuthorizationTables {
 
   /** A direct room has no owner. Its only members are MEMBER and the other user. */
   static final String DIRECT =
-      """
+      withDeprecatedAliases(
+          """
       GET     /                          | 404 404 200 404 404 404
       PATCH   /                          | 404 404 403 404 404 404
       DELETE  /                          | 404 404 403 404 404 404
@@ -243,19 +249,37 @@ final class AuthorizationTables {
       GET     /webhooks                  | 404 404 403 404 404 404
       POST    /webhooks                  | 404 404 403 404 404 404
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
-      GET     /listeners                 | 404 404 403 404 404 404
-      POST    /listeners                 | 404 404 403 404 404 404
-      POST    /listeners/{listener_id}/confirm | 404 404 403 404 404 404
+      GET     /outgoing-webhooks         | 404 404 403 404 404 404
+      POST    /outgoing-webhooks         | 404 404 403 404 404 404
+      POST    /outgoing-webhooks/{listener_id}/confirm | 404 404 403 404 404 404
       GET     /integrations              | 404 404 200 404 404 404
-      DELETE  /listeners/{listener_id}   | 404 404 403 404 404 404
-      GET     /listeners/{listener_id}/untold | 404 404 403 404 404 404
-      POST    /listeners/{listener_id}/untold | 404 404 403 404 404 404
+      DELETE  /outgoing-webhooks/{listener_id} | 404 404 403 404 404 404
+      GET     /outgoing-webhooks/{listener_id}/failed-deliveries | 404 404 403 404 404 404
+      POST    /outgoing-webhooks/{listener_id}/failed-deliveries | 404 404 403 404 404 404
       GET     /retention                 | 404 404 200 404 404 200
       PUT     /retention                 | 404 404 403 404 404 200
       DELETE  /retention                 | 404 404 403 404 404 200
       GET     /notifications             | 404 404 200 404 404 404
       PUT     /notifications             | 404 404 204 404 404 404
-      """;
+      """);
 
   private AuthorizationTables() {}
+
+  /**
+   * Repeats each row whose path has a deprecated alias, so both names must give the same statuses.
+   */
+  private static String withDeprecatedAliases(String table) {
+    return table
+        .lines()
+        .flatMap(
+            row ->
+                Stream.of(
+                        row,
+                        row.replace("/outgoing-webhooks", "/listeners")
+                            .replace("/failed-deliveries", "/untold")
+                            .replace("/two-factor", "/second-step")
+                            .replace("/invites/emails", "/invites/letters"))
+                    .distinct())
+        .collect(Collectors.joining("\n"));
+  }
 }

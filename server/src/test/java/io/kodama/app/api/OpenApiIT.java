@@ -71,6 +71,32 @@ class OpenApiIT {
   }
 
   @Test
+  void shouldServeEachDeprecatedAliasWithTheSameHandlerAndPermission() {
+    List<Endpoint> endpoints = api.endpoints();
+    Map<Operation, Operation> documented = api.description().deprecatedAliases();
+
+    assertThat(endpoints)
+        .filteredOn(endpoint -> endpoint.deprecatedPath() != null)
+        .hasSameSizeAs(documented.keySet())
+        .isNotEmpty();
+    documented.forEach(
+        (alias, replacement) -> {
+          Endpoint old = find(endpoints, alias);
+          Endpoint current = find(endpoints, replacement);
+          assertThat(old.handler()).as(alias.name()).isSameAs(current.handler());
+          assertThat(old.permission()).as(alias.name()).isEqualTo(current.permission());
+          assertThat(old.maxBody()).as(alias.name()).isEqualTo(current.maxBody());
+        });
+  }
+
+  private static Endpoint find(List<Endpoint> endpoints, Operation operation) {
+    return endpoints.stream()
+        .filter(endpoint -> operationName(endpoint).equals(operation.name()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
   void shouldServeOpenApiSpecification() throws IOException {
     TestResponse reply = api.client.exchange("GET", "/openapi.yaml", null, Map.of());
 

@@ -28,6 +28,21 @@ class OpenApiTest {
     }
   }
 
+  @Test
+  void shouldDescribeEachDeprecatedAliasLikeItsReplacement() {
+    var aliases = new OpenApiValidator().deprecatedAliases();
+
+    assertThat(aliases).isNotEmpty();
+    aliases.forEach(
+        (alias, replacement) -> {
+          for (String part : List.of("/requestBody", "/responses", "/security", "/parameters")) {
+            assertThat(description.at(alias.pointer() + part))
+                .as(alias.name() + part)
+                .isEqualTo(description.at(replacement.pointer() + part));
+          }
+        });
+  }
+
   /** Generated Go clients name the constructor of a type {@code X} {@code NewX}. */
   @Test
   void shouldAvoidSchemaNamesThatClashWithGoConstructors() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.kodama.core.rest.Api;
 import io.kodama.docs.ApiSpecification;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -12,6 +13,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,6 +73,23 @@ public final class OpenApiValidator {
 
   public List<Operation> operations() {
     return List.copyOf(operations);
+  }
+
+  /** Maps each deprecated alias to the operation that its description names. */
+  Map<Operation, Operation> deprecatedAliases() {
+    Map<Operation, Operation> aliases = new HashMap<>();
+    for (Operation alias : operations) {
+      JsonNode node = requests.at(alias.pointer());
+      if (node.path("deprecated").asBoolean()) {
+        for (Operation other : operations) {
+          String name = other.name().replace(Api.BASE, "");
+          if (node.path("description").asText().equals("Deprecated alias of `" + name + "`.")) {
+            aliases.put(alias, other);
+          }
+        }
+      }
+    }
+    return aliases;
   }
 
   /** Returns the documented statuses of an operation. */

@@ -130,7 +130,7 @@ class EmailIT {
 
     TestResponse created =
         ann.post(
-            "/invites/letters",
+            "/invites/emails",
             Map.of("emails", List.of(name + "@office.example"), "expires_in", 86400));
 
     assertThat(created.status()).isEqualTo(201);
@@ -148,7 +148,7 @@ class EmailIT {
   void shouldReportUndeliverableInvitation() {
     String address = api.newUsername() + "@nowhere.example";
 
-    TestResponse created = api.admin().post("/invites/letters", Map.of("emails", List.of(address)));
+    TestResponse created = api.admin().post("/invites/emails", Map.of("emails", List.of(address)));
     startMailer(Duration.ZERO, _ -> new MailTransport.Outcome.Rejected("550 nobody here"));
 
     await()
@@ -198,7 +198,7 @@ class EmailIT {
     TestResponse unverified = server.call(null, "POST", "/auth/register", account);
     TestResponse requested =
         server.call(
-            null, "POST", "/auth/register/letter", Map.of("email", address, "language", "ja"));
+            null, "POST", "/auth/register/email", Map.of("email", address, "language", "ja"));
 
     assertThat(unverified.code()).isEqualTo("registration_closed");
     assertThat(requested.status()).isEqualTo(204);
@@ -225,16 +225,16 @@ class EmailIT {
 
     for (String wrong : List.of("ann@office.example.evil.example", "x@evil.example", "x", "")) {
       Map<String, String> body = Map.of("email", wrong);
-      assertThat(server.call(null, "POST", "/auth/register/letter", body).status())
+      assertThat(server.call(null, "POST", "/auth/register/email", body).status())
           .as(wrong)
           .isEqualTo(422);
     }
     TestResponse known =
-        server.call(null, "POST", "/auth/register/letter", Map.of("email", address));
+        server.call(null, "POST", "/auth/register/email", Map.of("email", address));
 
     assertThat(known.status()).isEqualTo(204);
     assertThat(awaitEmailTo(address).text()).contains("/reset/").startsWith(ann.username());
-    assertThat(postUnauthenticated("/auth/register/letter", Map.of("email", address)).code())
+    assertThat(postUnauthenticated("/auth/register/email", Map.of("email", address)).code())
         .as("where everybody may register")
         .isEqualTo("registration_closed");
   }
@@ -243,7 +243,7 @@ class EmailIT {
   void shouldRevokeSelfRegistrationWhenPolicyChanges() {
     ValidatingApiClient server = api.serve(restrictedToDomains("rules.example"));
     String address = api.newUsername() + "@rules.example";
-    server.call(null, "POST", "/auth/register/letter", Map.of("email", address));
+    server.call(null, "POST", "/auth/register/email", Map.of("email", address));
     String code = code(awaitEmailTo(address));
 
     TestResponse changed =
@@ -260,7 +260,7 @@ class EmailIT {
     String prefix = api.newUsername();
     List<String> emails =
         IntStream.range(0, count).mapToObj(i -> prefix + i + "@batch.example").toList();
-    return by.post("/invites/letters", Map.of("emails", emails));
+    return by.post("/invites/emails", Map.of("emails", emails));
   }
 
   @Test

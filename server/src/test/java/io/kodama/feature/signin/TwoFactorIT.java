@@ -35,11 +35,11 @@ class TwoFactorIT {
   }
 
   private List<String> enableTwoFactor() {
-    TestResponse setup = ann.post("/auth/second-step", PASSWORD);
+    TestResponse setup = ann.post("/auth/two-factor", PASSWORD);
     app = new AuthenticatorApp(setup.text("secret"));
     TestResponse on =
         ann.put(
-            "/auth/second-step", Map.of("ticket", setup.text("ticket"), "code", app.code(now, -1)));
+            "/auth/two-factor", Map.of("ticket", setup.text("ticket"), "code", app.code(now, -1)));
     assertThat(on.status()).as(on.body()).isEqualTo(200);
     return on.json().get("recovery_codes").valueStream().map(code -> code.textValue()).toList();
   }
@@ -54,7 +54,7 @@ class TwoFactorIT {
 
   private TestResponse submitCode(String ticket, String code) {
     return api.client.call(
-        null, "POST", "/auth/second-step/sign-in", Map.of("ticket", ticket, "code", code));
+        null, "POST", "/auth/two-factor/sign-in", Map.of("ticket", ticket, "code", code));
   }
 
   private TestResponse signInWithCode(String code) {
@@ -90,7 +90,7 @@ class TwoFactorIT {
     String asRead = codes.getFirst().toUpperCase(Locale.ROOT).replace('0', 'O').replace('1', 'l');
     assertThat(signInWithCode(asRead).status()).isEqualTo(200);
     assertThat(signInWithCode(codes.getFirst()).code()).isEqualTo("wrong_code");
-    assertThat(ann.get("/auth/second-step").json().get("recovery_codes").intValue()).isEqualTo(9);
+    assertThat(ann.get("/auth/two-factor").json().get("recovery_codes").intValue()).isEqualTo(9);
   }
 
   @Test
@@ -119,15 +119,15 @@ class TwoFactorIT {
   @Test
   void shouldDisableWithPasswordOrByAdmin() {
     Map<String, String> wrong = Map.of("password", "a guess");
-    assertThat(ann.post("/auth/second-step", wrong).code()).isEqualTo("wrong_password");
+    assertThat(ann.post("/auth/two-factor", wrong).code()).isEqualTo("wrong_password");
     enableTwoFactor();
-    assertThat(ann.post("/auth/second-step/end", wrong).code()).isEqualTo("wrong_password");
-    assertThat(ann.post("/auth/second-step/end", PASSWORD).status()).isEqualTo(204);
+    assertThat(ann.post("/auth/two-factor/end", wrong).code()).isEqualTo("wrong_password");
+    assertThat(ann.post("/auth/two-factor/end", PASSWORD).status()).isEqualTo(204);
     assertThat(login().status()).isEqualTo(200);
 
     enableTwoFactor();
     assertThat(login().status()).isEqualTo(401);
-    String path = "/admin/users/" + ann.id() + "/second-step";
+    String path = "/admin/users/" + ann.id() + "/two-factor";
     assertThat(api.admin().delete(path).status()).isEqualTo(204);
     assertThat(login().status()).isEqualTo(200);
   }

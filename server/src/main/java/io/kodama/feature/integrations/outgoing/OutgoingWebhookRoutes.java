@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** Outgoing webhooks. Room admins manage them; every member can see that they exist. */
 public final class OutgoingWebhookRoutes implements Routes {
 
-  private static final String COLLECTION_PATH = "/rooms/:room_id/listeners";
+  private static final String COLLECTION_PATH = "/rooms/:room_id/outgoing-webhooks";
   private static final String ITEM_PATH = COLLECTION_PATH + "/:listener_id";
+  private static final String OLD_COLLECTION_PATH = "/rooms/:room_id/listeners";
+  private static final String OLD_ITEM_PATH = OLD_COLLECTION_PATH + "/:listener_id";
 
   private final OutgoingWebhookStore listeners;
   private final RoomAccess access;
@@ -47,13 +49,18 @@ public final class OutgoingWebhookRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", COLLECTION_PATH, USER_READ, this::list),
-        Endpoint.of("POST", COLLECTION_PATH, USER_READ_WRITE, this::create),
-        Endpoint.of("DELETE", ITEM_PATH, USER_WRITE, this::delete),
-        Endpoint.of("POST", ITEM_PATH + "/confirm", USER_READ_WRITE, this::confirm),
+        Endpoint.of("GET", COLLECTION_PATH, USER_READ, this::list).alsoAt(OLD_COLLECTION_PATH),
+        Endpoint.of("POST", COLLECTION_PATH, USER_READ_WRITE, this::create)
+            .alsoAt(OLD_COLLECTION_PATH),
+        Endpoint.of("DELETE", ITEM_PATH, USER_WRITE, this::delete).alsoAt(OLD_ITEM_PATH),
+        Endpoint.of("POST", ITEM_PATH + "/confirm", USER_READ_WRITE, this::confirm)
+            .alsoAt(OLD_ITEM_PATH + "/confirm"),
         Endpoint.of("GET", "/rooms/:room_id/integrations", USER_READ, this::listIntegrations),
-        Endpoint.of("GET", ITEM_PATH + "/untold", USER_READ, this::listFailedDeliveries),
-        Endpoint.of("POST", ITEM_PATH + "/untold", USER_WRITE, this::retryFailedDeliveries));
+        Endpoint.of("GET", ITEM_PATH + "/failed-deliveries", USER_READ, this::listFailedDeliveries)
+            .alsoAt(OLD_ITEM_PATH + "/untold"),
+        Endpoint.of(
+                "POST", ITEM_PATH + "/failed-deliveries", USER_WRITE, this::retryFailedDeliveries)
+            .alsoAt(OLD_ITEM_PATH + "/untold"));
   }
 
   public record CreateOutgoingWebhookRequest(@Nullable String url) {}

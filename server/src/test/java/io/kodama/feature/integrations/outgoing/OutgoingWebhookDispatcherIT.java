@@ -132,7 +132,7 @@ class OutgoingWebhookDispatcherIT {
                 .get("room_id")
                 .textValue();
     String url = "http://127.0.0.1:%d/chat".formatted(receiver.getAddress().getPort());
-    JsonNode added = call("POST", room + "/listeners", Map.of("url", url));
+    JsonNode added = call("POST", room + "/outgoing-webhooks", Map.of("url", url));
     secret = added.get("secret").textValue();
   }
 
@@ -144,7 +144,7 @@ class OutgoingWebhookDispatcherIT {
   }
 
   private JsonNode webhook() {
-    return call("GET", room + "/listeners", Map.of()).at("/listeners/0");
+    return call("GET", room + "/outgoing-webhooks", Map.of()).at("/listeners/0");
   }
 
   @Test
@@ -198,7 +198,10 @@ class OutgoingWebhookDispatcherIT {
     await().until(() -> received.equals(List.of("message.created on time")));
 
     String undelivered =
-        room + "/listeners/" + webhook().get("listener_id").textValue() + "/untold";
+        room
+            + "/outgoing-webhooks/"
+            + webhook().get("listener_id").textValue()
+            + "/failed-deliveries";
     JsonNode one = call("GET", undelivered, Map.of()).at("/untold/0");
     assertThat(one.get("seq").longValue()).isEqualTo(1);
     assertThat(one.get("error").textValue()).startsWith("503");

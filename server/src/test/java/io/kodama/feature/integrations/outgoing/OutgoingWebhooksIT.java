@@ -33,8 +33,8 @@ class OutgoingWebhooksIT {
     setRole("admin");
     webhook =
         path
-            + "/listeners/"
-            + creator.post(path + "/listeners", Map.of("url", URL)).text("listener_id");
+            + "/outgoing-webhooks/"
+            + creator.post(path + "/outgoing-webhooks", Map.of("url", URL)).text("listener_id");
   }
 
   private void setRole(String role) {
@@ -42,7 +42,7 @@ class OutgoingWebhooksIT {
   }
 
   private JsonNode state() {
-    return owner.get(path + "/listeners").json().at("/listeners/0");
+    return owner.get(path + "/outgoing-webhooks").json().at("/listeners/0");
   }
 
   private JsonNode lastAudited(String action) {
