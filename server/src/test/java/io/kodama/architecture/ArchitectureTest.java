@@ -72,7 +72,13 @@ class ArchitectureTest {
           entry("io.modelcontextprotocol..", Set.of("feature.mcp")),
           entry("org.commonmark..", Set.of("feature.importexport.exports")),
           entry("io.micrometer..", Set.of("platform.telemetry")),
-          entry("com.nimbusds..", Set.of("core.auth", "feature.signin.oidc", "platform.mail.smtp")),
+          entry(
+              "com.nimbusds..",
+              Set.of(
+                  "core.auth",
+                  "feature.signin.oidc",
+                  "feature.notifications.push..",
+                  "platform.mail.smtp")),
           entry("net.minidev..", Set.of("feature.signin.oidc")),
           entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
           entry("com.eatthepath..", Set.of("feature.signin.twofactor")),

@@ -1,6 +1,9 @@
 package io.kodama.feature.notifications.push.apns;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.http.CachedToken;
@@ -133,8 +136,11 @@ public final class ApnsService implements PushService {
     String value =
         PushJwtSigner.sign(
             key,
-            "\"kid\":\"" + config.keyId() + "\"",
-            "{\"iss\":\"%s\",\"iat\":%d}".formatted(config.teamId(), now.getEpochSecond()));
+            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(config.keyId()).build(),
+            new JWTClaimsSet.Builder()
+                .issuer(config.teamId())
+                .claim("iat", now.getEpochSecond())
+                .build());
     return new Token(value, now.plus(TOKEN_LIFETIME), now.plus(MIN_TOKEN_LIFETIME));
   }
 

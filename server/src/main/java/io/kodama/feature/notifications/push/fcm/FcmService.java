@@ -3,6 +3,10 @@ package io.kodama.feature.notifications.push.fcm;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.http.CachedToken;
@@ -173,17 +177,20 @@ public final class FcmService implements PushService {
 
   private Token newToken() throws IOException, InterruptedException {
     Instant now = clock.instant();
-    String claims =
-        "{\"iss\":\"%s\",\"scope\":\"%s\",\"aud\":\"%s\",\"iat\":%d,\"exp\":%d}"
-            .formatted(
-                account.clientEmail(),
-                SCOPE,
-                account.tokenUri(),
-                now.getEpochSecond(),
-                now.getEpochSecond() + 3600);
-    String assertion =
-        PushJwtSigner.sign(
-            account.key(), "\"typ\":\"JWT\",\"kid\":\"" + account.keyId() + "\"", claims);
+    JWSHeader header =
+        new JWSHeader.Builder(JWSAlgorithm.RS256)
+            .type(JOSEObjectType.JWT)
+            .keyID(account.keyId())
+            .build();
+    JWTClaimsSet claims =
+        new JWTClaimsSet.Builder()
+            .issuer(account.clientEmail())
+            .claim("scope", SCOPE)
+            .audience(account.tokenUri().toString())
+            .claim("iat", now.getEpochSecond())
+            .claim("exp", now.getEpochSecond() + 3600)
+            .build();
+    String assertion = PushJwtSigner.sign(account.key(), header, claims);
     HttpRequest request =
         HttpRequest.newBuilder(account.tokenUri())
             .header("Content-Type", "application/x-www-form-urlencoded")

@@ -1,5 +1,9 @@
 package io.kodama.feature.notifications.push.webpush;
 
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.feature.notifications.push.http.PushJwtSigner;
 import java.net.URI;
 import java.security.KeyPair;
@@ -67,14 +71,14 @@ public final class VapidKey {
    * @param contact a {@code mailto:} or {@code https:} URL of the server's operator
    */
   String authorization(URI endpoint, String contact, Instant now) {
-    String claims =
-        "{\"aud\":\"%s://%s\",\"exp\":%d,\"sub\":\"%s\"}"
-            .formatted(
-                endpoint.getScheme(),
-                endpoint.getRawAuthority(),
-                now.plus(LIFETIME).getEpochSecond(),
-                contact);
+    JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JWT).build();
+    JWTClaimsSet claims =
+        new JWTClaimsSet.Builder()
+            .audience(endpoint.getScheme() + "://" + endpoint.getRawAuthority())
+            .claim("exp", now.plus(LIFETIME).getEpochSecond())
+            .subject(contact)
+            .build();
     return "vapid t=%s, k=%s"
-        .formatted(PushJwtSigner.sign(privateKey, "\"typ\":\"JWT\"", claims), publicKey());
+        .formatted(PushJwtSigner.sign(privateKey, header, claims), publicKey());
   }
 }

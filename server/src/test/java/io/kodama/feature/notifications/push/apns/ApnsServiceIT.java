@@ -89,9 +89,10 @@ class ApnsServiceIT {
     TestJwts.VerifiedJwt token =
         TestJwts.verify(
             request.header("authorization").substring("bearer ".length()), keys.getPublic());
-    assertThat(token.header()).hasToString("{\"alg\":\"ES256\",\"kid\":\"ABC123DEFG\"}");
+    assertThat(token.header())
+        .isEqualTo(TestJwts.json("{\"alg\":\"ES256\",\"kid\":\"ABC123DEFG\"}"));
     assertThat(token.claims())
-        .hasToString("{\"iss\":\"DEF123GHIJ\",\"iat\":" + NOON.getEpochSecond() + "}");
+        .isEqualTo(TestJwts.json("{\"iss\":\"DEF123GHIJ\",\"iat\":" + NOON.getEpochSecond() + "}"));
     assertThat(request.text())
         .isEqualTo(
             "{\"aps\":{\"alert\":{\"title\":\"花見\",\"body\":\"3 new messages, Ann: on my way\"},"

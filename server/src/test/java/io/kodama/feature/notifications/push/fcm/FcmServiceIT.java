@@ -102,13 +102,15 @@ class FcmServiceIT {
     TestJwts.VerifiedJwt assertion =
         TestJwts.verify(form.substring(GRANT.length()), keys.getPublic());
     assertThat(assertion.header())
-        .hasToString("{\"alg\":\"RS256\",\"typ\":\"JWT\",\"kid\":\"k1\"}");
+        .isEqualTo(TestJwts.json("{\"alg\":\"RS256\",\"typ\":\"JWT\",\"kid\":\"k1\"}"));
     assertThat(assertion.claims())
-        .hasToString(
-            ("{\"iss\":\"push@kodama-test.example\","
-                    + "\"scope\":\"https://www.googleapis.com/auth/firebase.messaging\","
-                    + "\"aud\":\"%s/token\",\"iat\":%d,\"exp\":%d}")
-                .formatted(pushServer.url(), NOON.getEpochSecond(), NOON.getEpochSecond() + 3600));
+        .isEqualTo(
+            TestJwts.json(
+                ("{\"iss\":\"push@kodama-test.example\","
+                        + "\"scope\":\"https://www.googleapis.com/auth/firebase.messaging\","
+                        + "\"aud\":\"%s/token\",\"iat\":%d,\"exp\":%d}")
+                    .formatted(
+                        pushServer.url(), NOON.getEpochSecond(), NOON.getEpochSecond() + 3600)));
     for (int i = 0; i < 2; i++) {
       Request message = pushServer.take();
       assertThat(message.method()).isEqualTo("POST");

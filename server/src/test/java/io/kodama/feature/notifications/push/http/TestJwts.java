@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.push.http;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -49,5 +50,14 @@ public final class TestJwts {
         + Base64.getMimeEncoder(64, new byte[] {'\n'})
             .encodeToString(keys.getPrivate().getEncoded())
         + "\n-----END PRIVATE KEY-----\n";
+  }
+
+  /** Parses JSON, so that comparisons ignore the order of members. */
+  public static JsonNode json(String text) {
+    try {
+      return JSON.readTree(text);
+    } catch (JsonProcessingException e) {
+      throw new AssertionError(text, e);
+    }
   }
 }

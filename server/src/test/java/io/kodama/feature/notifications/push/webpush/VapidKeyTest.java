@@ -3,6 +3,7 @@ package io.kodama.feature.notifications.push.webpush;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.feature.notifications.push.http.TestJwts;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -47,10 +48,11 @@ class VapidKeyTest {
         key.authorization(
             URI.create("https://push.example.net:8443/x?y=z"), "mailto:push@example.com", NOW);
 
-    assertThat(verifiedClaims(authorization))
+    assertThat(TestJwts.json(verifiedClaims(authorization)))
         .isEqualTo(
-            "{\"aud\":\"https://push.example.net:8443\",\"exp\":%d,\"sub\":\"mailto:push@example.com\"}"
-                .formatted(NOW.getEpochSecond() + 12 * 3600));
+            TestJwts.json(
+                "{\"aud\":\"https://push.example.net:8443\",\"exp\":%d,\"sub\":\"mailto:push@example.com\"}"
+                    .formatted(NOW.getEpochSecond() + 12 * 3600)));
     assertThat(authorization).endsWith("k=" + key.publicKey());
     assertThat(VapidKey.parse(text).publicKey()).isEqualTo(key.publicKey());
   }
