@@ -114,6 +114,19 @@
       <artifactId>xz</artifactId>
       <version>1.12</version>
     </dependency>
+    <!-- bounded caches -->
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <version>3.2.2</version>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+
     <!-- auth -->
     <dependency>
       <groupId>com.nimbusds</groupId>

@@ -79,6 +79,7 @@ class ArchitectureTest {
                   "feature.signin.oidc",
                   "feature.notifications.push..",
                   "platform.mail.smtp")),
+          entry("com.github.benmanes..", Set.of("platform.outbound", "feature.notifications")),
           entry("net.minidev..", Set.of("feature.signin.oidc")),
           entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
           entry("com.eatthepath..", Set.of("feature.signin.twofactor")),

@@ -1,9 +1,10 @@
 package io.kodama.feature.notifications;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import io.kodama.platform.outbound.PushOutcome;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 final class DeviceBackoffs {
 
-  /** The most recently used devices are kept. An evicted device costs one more request. */
+  /** An evicted device costs one more request. */
   private static final int MAX_ENTRIES = 5_000;
 
   private static final Duration FOREIGN_DEVICE_BACKOFF = Duration.ofMinutes(10);
@@ -23,38 +24,34 @@ final class DeviceBackoffs {
   private record Backoff(PushOutcome outcome, long untilNanos) {}
 
   private final LongSupplier nanoClock;
-
-  @SuppressWarnings("serial") // never serialized
-  private final Map<String, Backoff> backoffs =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Backoff> eldest) {
-          return size() > MAX_ENTRIES;
-        }
-      };
+  private final Cache<String, Backoff> backoffs;
 
   /**
    * @param nanoClock {@link System#nanoTime}, or a test clock
    */
   DeviceBackoffs(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
+    this.backoffs =
+        Caffeine.newBuilder()
+            .maximumSize(MAX_ENTRIES)
+            .expireAfter(Expiry.writing((String _, Backoff backoff) -> timeLeft(backoff)))
+            .ticker(nanoClock::getAsLong)
+            .executor(Runnable::run)
+            .build();
   }
 
   /** Returns the cached result, or empty if the service should be called. */
-  synchronized Optional<PushCaller.Result> cachedResult(String device) {
-    Backoff backoff = backoffs.get(device);
-    if (backoff == null) {
-      return Optional.empty();
-    }
-    long left = backoff.untilNanos() - nanoClock.getAsLong();
-    if (left <= 0) {
-      backoffs.remove(device);
-      return Optional.empty();
-    }
-    return Optional.of(
-        backoff.outcome() instanceof PushOutcome.DeviceRateLimited
-            ? new PushCaller.Result.Deferred(Duration.ofNanos(left))
-            : new PushCaller.Result.Responded(backoff.outcome()));
+  Optional<PushCaller.Result> cachedResult(String device) {
+    return Optional.ofNullable(backoffs.getIfPresent(device))
+        .map(
+            backoff ->
+                backoff.outcome() instanceof PushOutcome.DeviceRateLimited
+                    ? new PushCaller.Result.Deferred(timeLeft(backoff))
+                    : new PushCaller.Result.Responded(backoff.outcome()));
+  }
+
+  private Duration timeLeft(Backoff backoff) {
+    return Duration.ofNanos(Math.max(0, backoff.untilNanos() - nanoClock.getAsLong()));
   }
 
   /** Records an outcome if it applies beyond a single notification. */
@@ -70,7 +67,7 @@ final class DeviceBackoffs {
     }
   }
 
-  private synchronized void record(String device, PushOutcome outcome, Duration time) {
+  private void record(String device, PushOutcome outcome, Duration time) {
     backoffs.put(device, new Backoff(outcome, nanoClock.getAsLong() + time.toNanos()));
   }
 }

@@ -1,9 +1,9 @@
 package io.kodama.feature.notifications;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.kodama.platform.outbound.PushOutcome;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A circuit breaker and a concurrency limit for each push service host. After several consecutive
  * failures, a host is not contacted for an increasing time and is then probed with one
- * notification. Browsers choose the hosts, so only the 1,000 most recently used are tracked.
- * Thread-safe.
+ * notification. Browsers choose the hosts, so at most 1,000 are tracked; rarely used hosts are
+ * evicted first. Thread-safe.
  */
 final class PushCircuitBreakers {
 
@@ -26,14 +26,8 @@ final class PushCircuitBreakers {
   private final LongSupplier nanoClock;
   private final RandomGenerator random;
 
-  @SuppressWarnings("serial") // never serialized
-  private final Map<String, Breaker> breakers =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Breaker> eldest) {
-          return size() > MAX_HOSTS;
-        }
-      };
+  private final Cache<String, Breaker> breakers =
+      Caffeine.newBuilder().maximumSize(MAX_HOSTS).executor(Runnable::run).build();
 
   /**
    * @param nanoClock {@link System#nanoTime}, or a test clock
@@ -43,8 +37,8 @@ final class PushCircuitBreakers {
     this.random = random;
   }
 
-  synchronized Breaker forHost(String name) {
-    return breakers.computeIfAbsent(name, _ -> new Breaker());
+  Breaker forHost(String name) {
+    return breakers.get(name, _ -> new Breaker());
   }
 
   /** The circuit breaker of one host. */

@@ -1,5 +1,7 @@
 package io.kodama.platform.outbound;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -36,7 +36,7 @@ public final class BoundedHttpClient implements AutoCloseable {
   private static final int MAX_RESPONSE_BYTES = 64 * 1024;
   private static final int MAX_LOGGED_LENGTH = 300;
 
-  /** Browsers choose the hosts, so only this many are tracked, by most recent use. */
+  /** Browsers choose the hosts, so only this many are tracked. */
   private static final int MAX_HOSTS = 1_000;
 
   /**
@@ -49,14 +49,8 @@ public final class BoundedHttpClient implements AutoCloseable {
   private final Duration timeout;
   private final Waiter waiter;
 
-  @SuppressWarnings("serial") // never serialized
-  private final Map<String, HostConcurrencyLimiter> hosts =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, HostConcurrencyLimiter> eldest) {
-          return size() > MAX_HOSTS;
-        }
-      };
+  private final Cache<String, HostConcurrencyLimiter> hosts =
+      Caffeine.newBuilder().maximumSize(MAX_HOSTS).executor(Runnable::run).build();
 
   /** Waits for a response. Tests replace it to trigger a timeout without waiting. */
   public interface Waiter {
@@ -160,11 +154,9 @@ public final class BoundedHttpClient implements AutoCloseable {
   }
 
   private HostConcurrencyLimiter limiterFor(URI url) {
-    synchronized (hosts) {
-      return hosts.computeIfAbsent(
-          url.getScheme() + "://" + url.getAuthority(),
-          _ -> new HostConcurrencyLimiter(System::nanoTime));
-    }
+    return hosts.get(
+        url.getScheme() + "://" + url.getAuthority(),
+        _ -> new HostConcurrencyLimiter(System::nanoTime));
   }
 
   /**
