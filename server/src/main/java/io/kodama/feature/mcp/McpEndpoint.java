@@ -1,6 +1,6 @@
 package io.kodama.feature.mcp;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.kodama.platform.runtime.Json;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
@@ -32,7 +32,7 @@ final class McpEndpoint {
   static final JsonSchemaValidator NO_VALIDATION =
       (schema, content) -> JsonSchemaValidator.ValidationResponse.asValid("");
 
-  private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
+  private final McpJsonMapper json = new JacksonMcpJsonMapper(Json.JSON);
   private final McpStatelessHandler statelessHandler;
   private final McpLegacyHandler legacyHandler;
 

@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.model.CodePoints;
 import io.kodama.model.MessageText;
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +69,7 @@ enum NotificationTexts {
 
   private static String quote(String content) {
     String line = content.strip().replaceAll("\\s+", " ");
-    return line.codePointCount(0, line.length()) <= MAX_QUOTE_LENGTH
-        ? line
-        : line.substring(0, line.offsetByCodePoints(0, MAX_QUOTE_LENGTH)) + "…";
+    String quote = CodePoints.truncate(line, MAX_QUOTE_LENGTH);
+    return quote.equals(line) ? line : quote + "…";
   }
 }

@@ -5,6 +5,7 @@ import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.importexport.exports.ExportOmissions.Reason;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.model.Attachment;
+import io.kodama.model.CodePoints;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
@@ -91,7 +92,9 @@ final class MattermostExportWriter implements ExportWriter {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("team", TEAM);
     line.put("name", name);
-    line.put("display_name", truncate(displayName.isBlank() ? name : displayName, MAX_NAME_LENGTH));
+    line.put(
+        "display_name",
+        CodePoints.truncate(displayName.isBlank() ? name : displayName, MAX_NAME_LENGTH));
     line.put("type", room.type() == RoomType.CHANNEL ? "O" : "P");
     if (room.archived()) {
       line.put("deleted_at", room.createdAt().toEpochMilli());
@@ -102,12 +105,6 @@ final class MattermostExportWriter implements ExportWriter {
           .computeIfAbsent(member.userId(), any -> new LinkedHashMap<>())
           .put(name, member.role());
     }
-  }
-
-  private static String truncate(String text, int maxLength) {
-    return text.codePointCount(0, text.length()) <= maxLength
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, maxLength));
   }
 
   @Override
@@ -165,7 +162,7 @@ final class MattermostExportWriter implements ExportWriter {
       }
     }
     String whole = text.append(new String(points, from, points.length - from)).toString();
-    String truncated = truncate(whole, MAX_POST_LENGTH);
+    String truncated = CodePoints.truncate(whole, MAX_POST_LENGTH);
     if (truncated.length() < whole.length()) {
       omissions.add(Reason.TRUNCATED, "message " + message.seq() + " in room " + message.roomId());
     }
@@ -207,7 +204,9 @@ final class MattermostExportWriter implements ExportWriter {
     JsonLinesWriter head = new JsonLinesWriter(manifest);
     head.write("version", 1);
     head.write(
-        "team", Map.of("name", TEAM, "display_name", truncate(team, MAX_NAME_LENGTH), "type", "I"));
+        "team",
+        Map.of(
+            "name", TEAM, "display_name", CodePoints.truncate(team, MAX_NAME_LENGTH), "type", "I"));
     for (Map<String, Object> channel : channels) {
       head.write("channel", channel);
     }

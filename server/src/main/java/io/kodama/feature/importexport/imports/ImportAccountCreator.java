@@ -9,6 +9,7 @@ import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.ImportStore.AccountDetails;
 import io.kodama.feature.importexport.imports.SourceUser.KodamaFields;
+import io.kodama.model.CodePoints;
 import io.kodama.model.UserId;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class ImportAccountCreator {
 
   private static String displayName(SourceUser sourceUser, String username) {
     return Stream.of(sourceUser.name(), sourceUser.username(), username)
-        .map(name -> ImportUsernames.truncate(name, AccountRules.MAX_DISPLAY_NAME_LENGTH))
+        .map(name -> CodePoints.truncate(name, AccountRules.MAX_DISPLAY_NAME_LENGTH))
         .flatMap(name -> AccountRules.displayName(name).stream())
         .findFirst()
         .orElse(username);

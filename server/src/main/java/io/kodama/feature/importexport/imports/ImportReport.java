@@ -1,8 +1,10 @@
 package io.kodama.feature.importexport.imports;
 
+import static io.kodama.platform.runtime.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.model.CodePoints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -41,8 +43,6 @@ public final class ImportReport {
     LEFT_OUT,
     FAILED
   }
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The number of records that are kept for each reason, so that no reason hides another. */
   private static final int MAX_DETAILS_PER_REASON = 200;
@@ -115,8 +115,7 @@ public final class ImportReport {
 
   /** Returns text from the export as one short line without secrets or control characters. */
   private static String printable(String text) {
-    String line =
-        ImportUsernames.truncate(text, MAX_LINE_LENGTH).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
+    String line = CodePoints.truncate(text, MAX_LINE_LENGTH).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
     return URL.matcher(line).replaceAll("$1$2");
   }
 

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.auth.AccountRules;
+import io.kodama.model.CodePoints;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,7 +45,7 @@ final class ImportUsernames {
             .toList();
     for (SourceUser sourceUser : colliding) {
       String preferred = preferredName(sourceUser);
-      String free = numbered(truncate(preferred, MAX_STEM_LENGTH));
+      String free = numbered(CodePoints.truncate(preferred, MAX_STEM_LENGTH));
       names.put(sourceUser.id(), free);
       if (!sourceUser.isDeleted()) {
         report.note("The username %s is taken; the new account is %s.".formatted(preferred, free));
@@ -74,15 +75,8 @@ final class ImportUsernames {
 
   private static String sanitize(String text) {
     String dotted =
-        truncate(text.strip(), 4 * MAX_STEM_LENGTH)
+        CodePoints.truncate(text.strip(), 4 * MAX_STEM_LENGTH)
             .replaceAll("[^\\p{L}\\p{Nd}\\p{Mn}\\p{Mc}._-]+", ".");
-    return truncate(dotted.replaceAll("^[^\\p{L}\\p{Nd}]+|[.]+$", ""), MAX_STEM_LENGTH);
-  }
-
-  /** Truncates text to the given number of code points. */
-  static String truncate(String text, int maxLength) {
-    return text.codePointCount(0, text.length()) <= maxLength
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, maxLength));
+    return CodePoints.truncate(dotted.replaceAll("^[^\\p{L}\\p{Nd}]+|[.]+$", ""), MAX_STEM_LENGTH);
   }
 }

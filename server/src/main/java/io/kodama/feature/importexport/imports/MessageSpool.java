@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.kodama.platform.runtime.Json.JSON;
+
 import io.kodama.platform.runtime.ScratchFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -29,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageSpool implements AutoCloseable {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_BUFFER_BYTES = 32 << 20;
   private static final Comparator<SpoolEntry> ORDER =
       Comparator.comparingInt(SpoolEntry::room)

@@ -7,6 +7,7 @@ import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.ImportStore.ImportedMember;
+import io.kodama.model.CodePoints;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -216,7 +217,7 @@ final class RoomImporter {
     if (VisibleText.isBlank(name)) {
       return room.kind() == SourceRoom.Kind.CHANNEL ? "channel" : null;
     }
-    return ImportUsernames.truncate(name, MAX_NAME_LENGTH);
+    return CodePoints.truncate(name, MAX_NAME_LENGTH);
   }
 
   private String label(SourceRoom room) {
@@ -226,7 +227,7 @@ final class RoomImporter {
         : room.members().stream()
             .flatMap(member -> Stream.ofNullable(accounts.sourceUser(member)))
             .limit(5)
-            .map(person -> ImportUsernames.truncate(person.name(), MAX_NAME_LENGTH))
+            .map(person -> CodePoints.truncate(person.name(), MAX_NAME_LENGTH))
             .collect(Collectors.joining(", ", "the conversation of ", ""));
   }
 }

@@ -20,6 +20,7 @@ import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
 import io.kodama.model.Button;
+import io.kodama.model.CodePoints;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -202,7 +203,7 @@ public final class IncomingWebhookRoutes implements Routes {
   private static String truncateLabel(String text) {
     return text.codePointCount(0, text.length()) <= Button.MAX_LENGTH
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, Button.MAX_LENGTH - 1)) + "…";
+        : CodePoints.truncate(text, Button.MAX_LENGTH - 1) + "…";
   }
 
   private static Button.@Nullable Style parseStyle(String word) {

@@ -6,6 +6,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
+import io.kodama.model.CodePoints;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
@@ -129,7 +130,8 @@ public final class IncomingWebhookService {
   }
 
   private static String displayName(IncomingWebhook webhook, String name) {
-    return AccountRules.displayName(truncate(name, MAX_NAME_LENGTH)).orElse(webhook.name());
+    return AccountRules.displayName(CodePoints.truncate(name, MAX_NAME_LENGTH))
+        .orElse(webhook.name());
   }
 
   /**
@@ -141,12 +143,10 @@ public final class IncomingWebhookService {
     String slug = name.replaceAll("[^\\p{L}\\p{Nd}]+", "-").replaceAll("^-|-$", "");
     String base = AccountRules.newUsername(slug).orElse("webhook");
     return new NewUser(
-        id, truncate(base, MAX_USERNAME_PREFIX_LENGTH) + "-" + id, name, null, clock.instant());
-  }
-
-  private static String truncate(String text, int maxLength) {
-    return text.codePointCount(0, text.length()) <= maxLength
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, maxLength));
+        id,
+        CodePoints.truncate(base, MAX_USERNAME_PREFIX_LENGTH) + "-" + id,
+        name,
+        null,
+        clock.instant());
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.feature.signin.oidc;
 
 import io.kodama.core.auth.AccountRules;
 import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
+import io.kodama.model.CodePoints;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.OpenIdProviderConfig;
 import java.util.Collection;
@@ -110,10 +111,7 @@ record ProviderClaims(Map<String, Object> all) {
         config.id(),
         issuer,
         subject,
-        label.substring(
-            0,
-            label.offsetByCodePoints(
-                0, Math.min(MAX_LABEL_LENGTH, label.codePointCount(0, label.length())))),
+        CodePoints.truncate(label, MAX_LABEL_LENGTH),
         suggestUsername(loginName),
         AccountRules.displayName(text("name")).orElse(""),
         verifiedEmail().orElse(null),

@@ -1,8 +1,9 @@
 package io.kodama.feature.notifications.push.fcm;
 
+import static io.kodama.platform.runtime.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.PushOutcome;
 import java.net.http.HttpResponse;
@@ -19,8 +20,6 @@ import java.time.Instant;
  *     FCM
  */
 record FcmResponse(HttpResponse<String> response, String code, String message) {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final Duration RATE_LIMIT_DELAY = Duration.ofMinutes(1);
   private static final Duration SERVER_ERROR_DELAY = Duration.ofSeconds(10);

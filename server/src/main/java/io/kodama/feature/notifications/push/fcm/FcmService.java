@@ -1,8 +1,9 @@
 package io.kodama.feature.notifications.push.fcm;
 
+import static io.kodama.platform.runtime.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -38,7 +39,6 @@ import java.util.Objects;
  */
 public final class FcmService implements PushService {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SCOPE = "https://www.googleapis.com/auth/firebase.messaging";
   private static final String GRANT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 

@@ -1,7 +1,8 @@
 package io.kodama.feature.notifications.push.fcm;
 
+import static io.kodama.platform.runtime.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.feature.notifications.push.http.PemPrivateKeys;
 import java.io.IOException;
 import java.net.URI;
@@ -16,8 +17,6 @@ import java.security.PrivateKey;
  */
 record FcmServiceAccount(
     String projectId, String clientEmail, String keyId, PrivateKey key, URI tokenUri) {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * Reads a key file downloaded from the Google console.

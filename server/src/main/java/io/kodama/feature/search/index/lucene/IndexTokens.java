@@ -1,6 +1,7 @@
 package io.kodama.feature.search.index.lucene;
 
 import io.kodama.feature.search.index.TextSegmenter.Segment;
+import io.kodama.model.CodePoints;
 import java.lang.Character.UnicodeScript;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,8 +134,6 @@ final class IndexTokens {
   }
 
   static String wordToken(String text) {
-    return text.codePointCount(0, text.length()) <= MAX_WORD_LENGTH
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_WORD_LENGTH));
+    return CodePoints.truncate(text, MAX_WORD_LENGTH);
   }
 }

@@ -6,6 +6,7 @@ import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.feature.search.index.TextSegmenter;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
+import io.kodama.model.CodePoints;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
@@ -125,8 +126,7 @@ final class LuceneQueries {
   }
 
   private static String prefixOf(String word) {
-    int letters = Math.min(IndexTokens.MAX_PREFIX_LENGTH, word.codePointCount(0, word.length()));
-    return word.substring(0, word.offsetByCodePoints(0, letters));
+    return CodePoints.truncate(word, IndexTokens.MAX_PREFIX_LENGTH);
   }
 
   /**
