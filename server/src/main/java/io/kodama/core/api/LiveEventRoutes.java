@@ -33,24 +33,13 @@ import org.jspecify.annotations.Nullable;
  * Publishes live events from an application backend. A request publishes all of its events, in
  * order, or none.
  */
-public final class LiveEventRoutes implements Routes {
+public record LiveEventRoutes(
+    MessageStore messages, LiveEventBus live, int maxDataBytes, InstantSource clock)
+    implements Routes {
 
   private static final int MAX_EVENTS = 1_000;
   private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
-
-  private final MessageStore messages;
-  private final LiveEventBus live;
-  private final int maxDataBytes;
-  private final InstantSource clock;
-
-  public LiveEventRoutes(
-      MessageStore messages, LiveEventBus live, int maxDataBytes, InstantSource clock) {
-    this.messages = messages;
-    this.live = live;
-    this.maxDataBytes = maxDataBytes;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

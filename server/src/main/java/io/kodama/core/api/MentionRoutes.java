@@ -11,15 +11,7 @@ import io.kodama.core.store.postgres.MentionStore;
 import java.util.List;
 
 /** Lists the messages that mention the caller. */
-public final class MentionRoutes implements Routes {
-
-  private final MentionStore store;
-  private final MessageChangeStore changes;
-
-  public MentionRoutes(MentionStore store, MessageChangeStore changes) {
-    this.store = store;
-    this.changes = changes;
-  }
+public record MentionRoutes(MentionStore store, MessageChangeStore changes) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

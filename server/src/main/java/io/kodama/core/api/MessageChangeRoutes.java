@@ -25,21 +25,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Edits, deletes and pins messages, and lists the changes since a revision. */
-public final class MessageChangeRoutes implements Routes {
+public record MessageChangeRoutes(
+    MessageChangeStore store, MessageChangeService changes, RoomAccess access) implements Routes {
 
   /** The path of a single message. */
   public static final String MESSAGE_PATH = "/rooms/:room_id/messages/:seq";
-
-  private final MessageChangeStore store;
-  private final MessageChangeService changes;
-  private final RoomAccess access;
-
-  public MessageChangeRoutes(
-      MessageChangeStore store, MessageChangeService changes, RoomAccess access) {
-    this.store = store;
-    this.changes = changes;
-    this.access = access;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

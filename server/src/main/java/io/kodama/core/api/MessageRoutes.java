@@ -22,15 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Sends messages over HTTP. */
-public final class MessageRoutes implements Routes {
-
-  private final MessageSubmitter submitter;
-  private final ProfileStore profiles;
-
-  public MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) {
-    this.submitter = submitter;
-    this.profiles = profiles;
-  }
+public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -17,13 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and advances a device's sync cursors. */
-public final class SyncRoutes implements Routes {
-
-  private final DeviceCursorStore cursors;
-
-  public SyncRoutes(DeviceCursorStore cursors) {
-    this.cursors = cursors;
-  }
+public record SyncRoutes(DeviceCursorStore cursors) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -36,35 +36,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates rooms in bulk for an application backend. A request creates all of its rooms or none. */
-public final class AdminRoomRoutes implements Routes {
+public record AdminRoomRoutes(
+    UserStore users,
+    RoomStore rooms,
+    RoomAdminService roomAdmin,
+    ExternalIdMapper externalIds,
+    RoomChangePublisher publisher,
+    LongSupplier ids,
+    InstantSource clock)
+    implements Routes {
 
   private static final int MAX_ROOMS = 1_000;
   private static final int MAX_MEMBERS = 100_000;
-
-  private final UserStore users;
-  private final RoomStore rooms;
-  private final RoomAdminService roomAdmin;
-  private final ExternalIdMapper externalIds;
-  private final RoomChangePublisher publisher;
-  private final LongSupplier ids;
-  private final InstantSource clock;
-
-  public AdminRoomRoutes(
-      UserStore users,
-      RoomStore rooms,
-      RoomAdminService roomAdmin,
-      ExternalIdMapper externalIds,
-      RoomChangePublisher publisher,
-      LongSupplier ids,
-      InstantSource clock) {
-    this.users = users;
-    this.rooms = rooms;
-    this.roomAdmin = roomAdmin;
-    this.externalIds = externalIds;
-    this.publisher = publisher;
-    this.ids = ids;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

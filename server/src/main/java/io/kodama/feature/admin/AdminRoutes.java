@@ -20,26 +20,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Issues access tokens in bulk and appoints administrators. */
-public final class AdminRoutes implements Routes {
+public record AdminRoutes(
+    UserStore users, CredentialRegistry credentials, Duration defaultTtl, InstantSource clock)
+    implements Routes {
 
   /** Maximum number of users or tokens per request. */
   static final int MAX_USERS = 10_000;
 
   private static final Duration MAX_TTL = Duration.ofDays(30);
-
-  private final UserStore users;
-  private final CredentialRegistry credentials;
-  private final Duration defaultTtl;
-  private final InstantSource clock;
-
-  public AdminRoutes(
-      UserStore users, CredentialRegistry credentials, Duration defaultTtl, InstantSource clock) {
-
-    this.users = users;
-    this.credentials = credentials;
-    this.defaultTtl = defaultTtl;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

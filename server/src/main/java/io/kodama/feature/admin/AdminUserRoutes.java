@@ -37,34 +37,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list, update and delete users and reset their passwords. */
-public final class AdminUserRoutes implements Routes {
+public record AdminUserRoutes(
+    UserAdminService userService,
+    PasswordResetCodes resets,
+    Optional<EmailOutbox> emailOutbox,
+    Presence presence,
+    MembershipPublisher membershipPublisher,
+    PublicUrls links,
+    InstantSource clock)
+    implements Routes {
 
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
-
-  private final UserAdminService userService;
-  private final PasswordResetCodes resets;
-  private final Presence presence;
-  private final MembershipPublisher membershipPublisher;
-  private final PublicUrls links;
-  private final Optional<EmailOutbox> emailOutbox;
-  private final InstantSource clock;
-
-  public AdminUserRoutes(
-      UserAdminService userService,
-      PasswordResetCodes resets,
-      Optional<EmailOutbox> emailOutbox,
-      Presence presence,
-      MembershipPublisher membershipPublisher,
-      PublicUrls links,
-      InstantSource clock) {
-    this.userService = userService;
-    this.resets = resets;
-    this.emailOutbox = emailOutbox;
-    this.clock = clock;
-    this.presence = presence;
-    this.membershipPublisher = membershipPublisher;
-    this.links = links;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

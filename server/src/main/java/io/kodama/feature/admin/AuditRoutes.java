@@ -20,13 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the audit log: administrative actions, sign-ins and rejected sign-ins. */
-final class AuditRoutes implements Routes {
-
-  private final AuditStore audit;
-
-  AuditRoutes(AuditStore audit) {
-    this.audit = audit;
-  }
+record AuditRoutes(AuditStore audit) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -25,25 +25,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list and revoke the long-lived credentials of a user. */
-final class CredentialRoutes implements Routes {
+record CredentialRoutes(
+    CredentialRegistry credentials,
+    WebhookSenderResolver incomingWebhooks,
+    OutgoingWebhookStore outgoingWebhooks,
+    InstantSource clock)
+    implements Routes {
 
   private static final String COLLECTION_PATH = "/admin/users/:user_id/credentials";
-
-  private final CredentialRegistry credentials;
-  private final WebhookSenderResolver incomingWebhooks;
-  private final OutgoingWebhookStore outgoingWebhooks;
-  private final InstantSource clock;
-
-  CredentialRoutes(
-      CredentialRegistry credentials,
-      WebhookSenderResolver incomingWebhooks,
-      OutgoingWebhookStore outgoingWebhooks,
-      InstantSource clock) {
-    this.credentials = credentials;
-    this.incomingWebhooks = incomingWebhooks;
-    this.outgoingWebhooks = outgoingWebhooks;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -23,15 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the status of every process and the metrics of the last 15 minutes to administrators. */
-final class OperationsRoutes implements Routes {
-
-  private final SystemSampler samples;
-  private final InstantSource clock;
-
-  OperationsRoutes(SystemSampler samples, InstantSource clock) {
-    this.samples = samples;
-    this.clock = clock;
-  }
+record OperationsRoutes(SystemSampler samples, InstantSource clock) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

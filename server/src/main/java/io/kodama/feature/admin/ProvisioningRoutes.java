@@ -25,20 +25,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates users in bulk for the backend of an application. */
-public final class ProvisioningRoutes implements Routes {
-
-  private final UserStore users;
-  private final ExternalIdMapper externalIds;
-  private final LongSupplier ids;
-  private final InstantSource clock;
-
-  public ProvisioningRoutes(
-      UserStore users, ExternalIdMapper externalIds, LongSupplier ids, InstantSource clock) {
-    this.users = users;
-    this.externalIds = externalIds;
-    this.ids = ids;
-    this.clock = clock;
-  }
+public record ProvisioningRoutes(
+    UserStore users, ExternalIdMapper externalIds, LongSupplier ids, InstantSource clock)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -17,15 +17,7 @@ import io.kodama.platform.config.TeamOverrides;
 import java.util.List;
 
 /** Lets administrators read and change the server-wide settings. */
-final class ServerSettingsRoutes implements Routes {
-
-  private final TeamSettingsService rules;
-  private final boolean emailEnabled;
-
-  ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) {
-    this.rules = rules;
-    this.emailEnabled = emailEnabled;
-  }
+record ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

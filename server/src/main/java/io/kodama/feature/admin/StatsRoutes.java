@@ -18,21 +18,10 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Reports server statistics. */
-final class StatsRoutes implements Routes {
+record StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, InstantSource clock)
+    implements Routes {
 
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
-
-  private final RoomStore rooms;
-  private final Presence presence;
-  private final ServerStatus status;
-  private final InstantSource clock;
-
-  StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, InstantSource clock) {
-    this.rooms = rooms;
-    this.presence = presence;
-    this.status = status;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

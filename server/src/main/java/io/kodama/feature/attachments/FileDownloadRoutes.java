@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * Serves file downloads, authorized by a signed link or a token, with support for range requests.
  * Content that a browser would execute is never served inline, whatever its file name.
  */
-final class FileDownloadRoutes implements Routes {
+record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authenticator)
+    implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDownloadRoutes.class);
 
@@ -49,14 +50,6 @@ final class FileDownloadRoutes implements Routes {
   private static final String REDIRECT_CACHE_CONTROL = "private, max-age=1800";
 
   private static final String THUMBNAIL_TYPE = "image/jpeg";
-
-  private final AttachmentServices files;
-  private final RequestAuthenticator authenticator;
-
-  FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authenticator) {
-    this.files = files;
-    this.authenticator = authenticator;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * Uploads, lists and deletes a room's files, and creates signed links to them. A file is uploaded
  * before the message that attaches it.
  */
-public final class FileRoutes implements Routes {
+public record FileRoutes(AttachmentServices files, RoomAccess access, TeamSettingsService rules)
+    implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileRoutes.class);
   private static final int MAX_LINKS = 200;
@@ -54,16 +55,6 @@ public final class FileRoutes implements Routes {
   private static final String DIGEST_HEADER = "Content-Digest";
 
   private static final String DIGEST_PREFIX = "sha-256=:";
-
-  private final AttachmentServices files;
-  private final RoomAccess access;
-  private final TeamSettingsService rules;
-
-  public FileRoutes(AttachmentServices files, RoomAccess access, TeamSettingsService rules) {
-    this.files = files;
-    this.access = access;
-    this.rules = rules;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -37,7 +37,9 @@ import org.slf4j.LoggerFactory;
  * Resumable uploads with tus 1.0 (https://tus.io/protocols): the core protocol and the creation,
  * creation-with-upload, expiration and termination extensions.
  */
-final class ResumableUploadRoutes implements Routes {
+record ResumableUploadRoutes(
+    AttachmentServices files, RoomAccess access, TeamSettingsService rules, PublicUrls links)
+    implements Routes {
 
   static final String COLLECTION_PATH = "/rooms/:room_id/uploads";
   static final String ITEM_PATH = COLLECTION_PATH + "/:upload_id";
@@ -55,19 +57,6 @@ final class ResumableUploadRoutes implements Routes {
   private static final DateTimeFormatter HTTP_DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
-
-  private final AttachmentServices files;
-  private final RoomAccess access;
-  private final TeamSettingsService rules;
-  private final PublicUrls links;
-
-  ResumableUploadRoutes(
-      AttachmentServices files, RoomAccess access, TeamSettingsService rules, PublicUrls links) {
-    this.links = links;
-    this.files = files;
-    this.access = access;
-    this.rules = rules;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -14,15 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reports storage usage: the user's own, or the total for administrators. */
-final class StorageUsageRoutes implements Routes {
-
-  private final StorageUsageStore usage;
-  private final TeamSettingsService rules;
-
-  StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService rules) {
-    this.usage = usage;
-    this.rules = rules;
-  }
+record StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService rules) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -17,20 +17,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Exports a user's personal data as one archive, for the user or for an administrator. */
-final class AccountArchiveRoutes implements Routes {
+record AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSource clock)
+    implements Routes {
 
   static final Map<String, String> HEADERS =
       Map.of("Content-Disposition", "attachment; filename=\"kodama.zip\"");
-
-  private final AccountArchive archive;
-  private final AuditStore audit;
-  private final InstantSource clock;
-
-  AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSource clock) {
-    this.archive = archive;
-    this.audit = audit;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -27,20 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Manages a room's retention period. Members can read it. Server administrators can change it, and
  * so can the room owner if the server settings allow that.
  */
-public final class RetentionRoutes implements Routes {
-
-  private final RetentionStore store;
-  private final RoomStore rooms;
-  private final TeamSettingsService rules;
-  private final InstantSource clock;
-
-  public RetentionRoutes(
-      RetentionStore store, RoomStore rooms, TeamSettingsService rules, InstantSource clock) {
-    this.store = store;
-    this.rooms = rooms;
-    this.rules = rules;
-    this.clock = clock;
-  }
+public record RetentionRoutes(
+    RetentionStore store, RoomStore rooms, TeamSettingsService rules, InstantSource clock)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

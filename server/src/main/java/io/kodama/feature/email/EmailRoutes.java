@@ -38,7 +38,15 @@ import org.jspecify.annotations.Nullable;
  * Queues emails with password reset, registration and invitation links. The emails are composed
  * asynchronously, after the response.
  */
-public final class EmailRoutes implements Routes {
+public record EmailRoutes(
+    Optional<EmailOutbox> emailOutbox,
+    TeamSettingsService rules,
+    InvitationService invitations,
+    InviteValidator invites,
+    SignInRateLimits signInLimits,
+    ApiRateLimits limits,
+    InstantSource clock)
+    implements Routes {
 
   private static final int MAX_RECIPIENTS = 200;
 
@@ -51,31 +59,6 @@ public final class EmailRoutes implements Routes {
    * the response does not depend on whether the account exists.
    */
   private static final Rate PER_RECIPIENT_RATE = new Rate(3, Duration.ofHours(1), 3);
-
-  private final Optional<EmailOutbox> emailOutbox;
-  private final TeamSettingsService rules;
-  private final InvitationService invitations;
-  private final InviteValidator invites;
-  private final SignInRateLimits signInLimits;
-  private final ApiRateLimits limits;
-  private final InstantSource clock;
-
-  public EmailRoutes(
-      Optional<EmailOutbox> emailOutbox,
-      TeamSettingsService rules,
-      InvitationService invitations,
-      InviteValidator invites,
-      SignInRateLimits signInLimits,
-      ApiRateLimits limits,
-      InstantSource clock) {
-    this.emailOutbox = emailOutbox;
-    this.rules = rules;
-    this.invitations = invitations;
-    this.invites = invites;
-    this.signInLimits = signInLimits;
-    this.limits = limits;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -37,7 +37,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Imports from other chat systems, and exports of one room or the whole server. */
-final class ImportExportRoutes implements Routes {
+record ImportExportRoutes(
+    ImportExportService importExport,
+    RoomAccess access,
+    FileLinkSigner links,
+    RequestAuthenticator authenticator,
+    AuditStore audit,
+    InstantSource clock)
+    implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(ImportExportRoutes.class);
   private static final String DEFAULT_TIME_ZONE = "Asia/Tokyo";
@@ -45,28 +52,6 @@ final class ImportExportRoutes implements Routes {
 
   /** An import without a progress update for this long is considered abandoned. */
   private static final Duration STALE_AFTER = Duration.ofMinutes(10);
-
-  private final ImportExportService importExport;
-  private final RoomAccess access;
-  private final FileLinkSigner links;
-  private final RequestAuthenticator authenticator;
-  private final AuditStore audit;
-  private final InstantSource clock;
-
-  ImportExportRoutes(
-      ImportExportService importExport,
-      RoomAccess access,
-      FileLinkSigner links,
-      RequestAuthenticator authenticator,
-      AuditStore audit,
-      InstantSource clock) {
-    this.importExport = importExport;
-    this.access = access;
-    this.links = links;
-    this.authenticator = authenticator;
-    this.audit = audit;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

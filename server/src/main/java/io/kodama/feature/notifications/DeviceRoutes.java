@@ -27,23 +27,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a user's devices and manages their push subscriptions. */
-public final class DeviceRoutes implements Routes {
+public record DeviceRoutes(DeviceStore devices, PushOptions pushOptions, InstantSource clock)
+    implements Routes {
 
   /** Maximum length of an endpoint URL or token. The longest in use have about 600 characters. */
   private static final int MAX_ADDRESS_LENGTH = 2048;
 
   private static final int PUBLIC_KEY_BYTES = 65;
   private static final int SECRET_BYTES = 16;
-
-  private final DeviceStore devices;
-  private final PushOptions pushOptions;
-  private final InstantSource clock;
-
-  public DeviceRoutes(DeviceStore devices, PushOptions pushOptions, InstantSource clock) {
-    this.devices = devices;
-    this.pushOptions = pushOptions;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

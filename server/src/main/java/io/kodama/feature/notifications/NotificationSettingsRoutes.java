@@ -33,17 +33,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Manages a user's notification settings, both global and per room. */
-public final class NotificationSettingsRoutes implements Routes {
+public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublisher publisher)
+    implements Routes {
 
   private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
-
-  private final DeviceStore devices;
-  private final RoomChangePublisher publisher;
-
-  public NotificationSettingsRoutes(DeviceStore devices, RoomChangePublisher publisher) {
-    this.devices = devices;
-    this.publisher = publisher;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -27,26 +27,13 @@ import java.util.List;
 import java.util.Set;
 
 /** Searches channels, joins channels and leaves rooms. */
-final class ChannelRoutes implements Routes {
-
-  private final RoomStore rooms;
-  private final RoomAccess access;
-  private final RoomChangePublisher publisher;
-  private final MembershipNotifier membershipNotifier;
-  private final InstantSource clock;
-
-  ChannelRoutes(
-      RoomStore rooms,
-      RoomAccess access,
-      RoomChangePublisher publisher,
-      MembershipNotifier membershipNotifier,
-      InstantSource clock) {
-    this.rooms = rooms;
-    this.access = access;
-    this.publisher = publisher;
-    this.membershipNotifier = membershipNotifier;
-    this.clock = clock;
-  }
+record ChannelRoutes(
+    RoomStore rooms,
+    RoomAccess access,
+    RoomChangePublisher publisher,
+    MembershipNotifier membershipNotifier,
+    InstantSource clock)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

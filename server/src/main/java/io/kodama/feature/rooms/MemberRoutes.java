@@ -36,32 +36,15 @@ import org.jspecify.annotations.Nullable;
  * demotes or removes room admins. The owner cannot be demoted or removed, and can only leave or
  * transfer ownership.
  */
-public final class MemberRoutes implements Routes {
-
-  private final RoomStore rooms;
-  private final ProfileStore profiles;
-  private final RoomAccess access;
-  private final RoomChangePublisher publisher;
-  private final MembershipNotifier membershipNotifier;
-  private final RoomAdminService roomAdmin;
-  private final InstantSource clock;
-
-  public MemberRoutes(
-      RoomStore rooms,
-      ProfileStore profiles,
-      RoomAccess access,
-      RoomChangePublisher publisher,
-      MembershipNotifier membershipNotifier,
-      RoomAdminService roomAdmin,
-      InstantSource clock) {
-    this.rooms = rooms;
-    this.profiles = profiles;
-    this.access = access;
-    this.publisher = publisher;
-    this.membershipNotifier = membershipNotifier;
-    this.roomAdmin = roomAdmin;
-    this.clock = clock;
-  }
+public record MemberRoutes(
+    RoomStore rooms,
+    ProfileStore profiles,
+    RoomAccess access,
+    RoomChangePublisher publisher,
+    MembershipNotifier membershipNotifier,
+    RoomAdminService roomAdmin,
+    InstantSource clock)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

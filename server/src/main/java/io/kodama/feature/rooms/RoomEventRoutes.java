@@ -17,15 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a room's events: joins, leaves and renames. */
-final class RoomEventRoutes implements Routes {
-
-  private final RoomStore rooms;
-  private final RoomAccess access;
-
-  RoomEventRoutes(RoomStore rooms, RoomAccess access) {
-    this.rooms = rooms;
-    this.access = access;
-  }
+record RoomEventRoutes(RoomStore rooms, RoomAccess access) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -31,20 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Lets server administrators manage all channels and groups. Shows owners and activity, but not
  * messages. Direct rooms are not listed.
  */
-public final class RoomManagementRoutes implements Routes {
-
-  private final RoomAdminStore store;
-  private final UserStore users;
-  private final RoomViews views;
-  private final RoomAdminService roomAdmin;
-
-  public RoomManagementRoutes(
-      RoomAdminStore store, UserStore users, RoomViews views, RoomAdminService roomAdmin) {
-    this.store = store;
-    this.users = users;
-    this.views = views;
-    this.roomAdmin = roomAdmin;
-  }
+public record RoomManagementRoutes(
+    RoomAdminStore store, UserStore users, RoomViews views, RoomAdminService roomAdmin)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -33,32 +33,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and lists the caller's rooms. */
-public final class RoomRoutes implements Routes {
-
-  private final RoomStore rooms;
-  private final RoomAccess access;
-  private final RoomViews views;
-  private final RoomChangePublisher publisher;
-  private final ApiRateLimits limits;
-  private final LongSupplier ids;
-  private final InstantSource clock;
-
-  public RoomRoutes(
-      RoomStore rooms,
-      RoomAccess access,
-      RoomViews views,
-      RoomChangePublisher publisher,
-      ApiRateLimits limits,
-      LongSupplier ids,
-      InstantSource clock) {
-    this.rooms = rooms;
-    this.access = access;
-    this.views = views;
-    this.publisher = publisher;
-    this.limits = limits;
-    this.ids = ids;
-    this.clock = clock;
-  }
+public record RoomRoutes(
+    RoomStore rooms,
+    RoomAccess access,
+    RoomViews views,
+    RoomChangePublisher publisher,
+    ApiRateLimits limits,
+    LongSupplier ids,
+    InstantSource clock)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

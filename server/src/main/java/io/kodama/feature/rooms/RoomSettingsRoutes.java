@@ -21,20 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the owner and room admins rename, archive and delete a room. */
-public final class RoomSettingsRoutes implements Routes {
-
-  private final RoomStore rooms;
-  private final RoomAccess access;
-  private final RoomViews views;
-  private final RoomAdminService roomAdmin;
-
-  public RoomSettingsRoutes(
-      RoomStore rooms, RoomAccess access, RoomViews views, RoomAdminService roomAdmin) {
-    this.rooms = rooms;
-    this.access = access;
-    this.views = views;
-    this.roomAdmin = roomAdmin;
-  }
+public record RoomSettingsRoutes(
+    RoomStore rooms, RoomAccess access, RoomViews views, RoomAdminService roomAdmin)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -18,25 +18,14 @@ import io.kodama.model.MessageId;
 import java.util.List;
 
 /** Manages the caller's saved messages. */
-final class SavedMessageRoutes implements Routes {
+record SavedMessageRoutes(
+    SavedMessageStore store,
+    MessageChangeStore changes,
+    ApiRateLimits limits,
+    RoomChangePublisher publisher)
+    implements Routes {
 
   private static final String ITEM_PATH = "/saved/:message_id";
-
-  private final SavedMessageStore store;
-  private final MessageChangeStore changes;
-  private final ApiRateLimits limits;
-  private final RoomChangePublisher publisher;
-
-  SavedMessageRoutes(
-      SavedMessageStore store,
-      MessageChangeStore changes,
-      ApiRateLimits limits,
-      RoomChangePublisher publisher) {
-    this.store = store;
-    this.changes = changes;
-    this.limits = limits;
-    this.publisher = publisher;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -31,26 +31,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Full-text search of messages. */
-final class SearchRoutes implements Routes {
+/**
+ * Full-text search of messages.
+ *
+ * @param searchService empty if this server has no search index
+ */
+record SearchRoutes(
+    Optional<SearchService> searchService, MessageChangeStore changes, InstantSource clock)
+    implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchRoutes.class);
   private static final int MAX_QUERY_LENGTH = 1_000;
   private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
-
-  private final Optional<SearchService> searchService;
-  private final MessageChangeStore changes;
-  private final InstantSource clock;
-
-  /**
-   * @param searchService empty if this server has no search index
-   */
-  SearchRoutes(
-      Optional<SearchService> searchService, MessageChangeStore changes, InstantSource clock) {
-    this.searchService = searchService;
-    this.changes = changes;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

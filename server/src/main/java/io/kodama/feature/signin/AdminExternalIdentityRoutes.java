@@ -26,20 +26,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list, link and unlink a user's external identities. */
-public final class AdminExternalIdentityRoutes implements Routes {
+public record AdminExternalIdentityRoutes(
+    ExternalIdentityService identities, OpenIdProviders providers, UserStore users)
+    implements Routes {
 
   private static final int MAX_SUBJECT_LENGTH = 255;
-
-  private final ExternalIdentityService identities;
-  private final OpenIdProviders providers;
-  private final UserStore users;
-
-  public AdminExternalIdentityRoutes(
-      ExternalIdentityService identities, OpenIdProviders providers, UserStore users) {
-    this.identities = identities;
-    this.providers = providers;
-    this.users = users;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

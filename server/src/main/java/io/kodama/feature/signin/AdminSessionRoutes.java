@@ -19,26 +19,12 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Lets administrators list and revoke a user's sessions. */
-final class AdminSessionRoutes implements Routes {
+record AdminSessionRoutes(
+    AccountService accounts, CredentialRegistry credentials, AuditStore audit, InstantSource clock)
+    implements Routes {
 
   /** Matches no session, so none is marked as current. */
   private static final long NO_SESSION = 0;
-
-  private final AccountService accounts;
-  private final CredentialRegistry credentials;
-  private final AuditStore audit;
-  private final InstantSource clock;
-
-  AdminSessionRoutes(
-      AccountService accounts,
-      CredentialRegistry credentials,
-      AuditStore audit,
-      InstantSource clock) {
-    this.accounts = accounts;
-    this.credentials = credentials;
-    this.audit = audit;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

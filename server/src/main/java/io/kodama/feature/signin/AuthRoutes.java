@@ -29,22 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sign-in, password reset, token refresh and sign-out. */
-public final class AuthRoutes implements Routes {
+public record AuthRoutes(
+    AccountService accounts, SignInRateLimits limits, AuditStore audit, InstantSource clock)
+    implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthRoutes.class);
-
-  private final AccountService accounts;
-  private final SignInRateLimits limits;
-  private final AuditStore audit;
-  private final InstantSource clock;
-
-  public AuthRoutes(
-      AccountService accounts, SignInRateLimits limits, AuditStore audit, InstantSource clock) {
-    this.accounts = accounts;
-    this.limits = limits;
-    this.audit = audit;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -20,31 +20,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Registers accounts with a passkey instead of a password. */
-public final class PasskeyRegistrationRoutes implements Routes {
-
-  private final PasskeyService passkeys;
-  private final AccountService accounts;
-
-  private final TeamSettingsService rules;
-  private final SignInRateLimits limits;
-  private final MembershipPublisher membershipPublisher;
-  private final PublicUrls links;
-
-  public PasskeyRegistrationRoutes(
-      PasskeyService passkeys,
-      AccountService accounts,
-      TeamSettingsService rules,
-      SignInRateLimits limits,
-      MembershipPublisher membershipPublisher,
-      PublicUrls links) {
-    this.passkeys = passkeys;
-    this.accounts = accounts;
-
-    this.rules = rules;
-    this.limits = limits;
-    this.membershipPublisher = membershipPublisher;
-    this.links = links;
-  }
+public record PasskeyRegistrationRoutes(
+    PasskeyService passkeys,
+    AccountService accounts,
+    TeamSettingsService rules,
+    SignInRateLimits limits,
+    MembershipPublisher membershipPublisher,
+    PublicUrls links)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

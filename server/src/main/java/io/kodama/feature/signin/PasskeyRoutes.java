@@ -26,32 +26,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Signs users in with passkeys, and adds and removes passkeys. */
-public final class PasskeyRoutes implements Routes {
-
-  private final PasskeyService passkeys;
-  private final ExternalIdentityService identities;
-  private final UserStore users;
-  private final TeamSettingsService rules;
-  private final Reauthenticator reauthenticator;
-  private final SignInRateLimits limits;
-  private final PublicUrls links;
-
-  public PasskeyRoutes(
-      PasskeyService passkeys,
-      ExternalIdentityService identities,
-      UserStore users,
-      TeamSettingsService rules,
-      Reauthenticator reauthenticator,
-      SignInRateLimits limits,
-      PublicUrls links) {
-    this.passkeys = passkeys;
-    this.identities = identities;
-    this.users = users;
-    this.rules = rules;
-    this.reauthenticator = reauthenticator;
-    this.limits = limits;
-    this.links = links;
-  }
+public record PasskeyRoutes(
+    PasskeyService passkeys,
+    ExternalIdentityService identities,
+    UserStore users,
+    TeamSettingsService rules,
+    Reauthenticator reauthenticator,
+    SignInRateLimits limits,
+    PublicUrls links)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

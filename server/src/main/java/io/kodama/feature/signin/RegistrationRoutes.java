@@ -26,27 +26,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Registration: initial server setup, registration by invitation, and open registration. */
-public final class RegistrationRoutes implements Routes {
-
-  private final AccountService accounts;
-  private final TeamSettingsService rules;
-  private final boolean emailEnabled;
-  private final SignInRateLimits limits;
-  private final MembershipPublisher membershipPublisher;
-
-  public RegistrationRoutes(
-      AccountService accounts,
-      TeamSettingsService rules,
-      boolean emailEnabled,
-      SignInRateLimits limits,
-      MembershipPublisher membershipPublisher) {
-
-    this.accounts = accounts;
-    this.rules = rules;
-    this.emailEnabled = emailEnabled;
-    this.limits = limits;
-    this.membershipPublisher = membershipPublisher;
-  }
+public record RegistrationRoutes(
+    AccountService accounts,
+    TeamSettingsService rules,
+    boolean emailEnabled,
+    SignInRateLimits limits,
+    MembershipPublisher membershipPublisher)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

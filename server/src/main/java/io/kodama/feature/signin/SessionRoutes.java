@@ -21,23 +21,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and revokes the caller's sessions, and changes the password. */
-public final class SessionRoutes implements Routes {
-
-  private final AccountService accounts;
-  private final CredentialRegistry credentials;
-  private final Reauthenticator reauthenticator;
-  private final ApiRateLimits limits;
-
-  public SessionRoutes(
-      AccountService accounts,
-      CredentialRegistry credentials,
-      Reauthenticator reauthenticator,
-      ApiRateLimits limits) {
-    this.accounts = accounts;
-    this.credentials = credentials;
-    this.reauthenticator = reauthenticator;
-    this.limits = limits;
-  }
+public record SessionRoutes(
+    AccountService accounts,
+    CredentialRegistry credentials,
+    Reauthenticator reauthenticator,
+    ApiRateLimits limits)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -44,38 +44,19 @@ import org.slf4j.LoggerFactory;
  * ticket that proves the external identity. With it the user can sign in, register, or link the
  * identity to the current account.
  */
-public final class SingleSignOnRoutes implements Routes {
+public record SingleSignOnRoutes(
+    OpenIdProviders providers,
+    ExternalIdentityService identities,
+    TeamSettingsService rules,
+    Reauthenticator reauthenticator,
+    SignInRateLimits limits,
+    MembershipPublisher membershipPublisher,
+    GroupSynchronizer groups,
+    PublicUrls links)
+    implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SingleSignOnRoutes.class);
   private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
-
-  private final OpenIdProviders providers;
-  private final ExternalIdentityService identities;
-  private final TeamSettingsService rules;
-  private final Reauthenticator reauthenticator;
-  private final SignInRateLimits limits;
-  private final MembershipPublisher membershipPublisher;
-  private final GroupSynchronizer groups;
-  private final PublicUrls links;
-
-  public SingleSignOnRoutes(
-      OpenIdProviders providers,
-      ExternalIdentityService identities,
-      TeamSettingsService rules,
-      Reauthenticator reauthenticator,
-      SignInRateLimits limits,
-      MembershipPublisher membershipPublisher,
-      GroupSynchronizer groups,
-      PublicUrls links) {
-    this.providers = providers;
-    this.identities = identities;
-    this.rules = rules;
-    this.reauthenticator = reauthenticator;
-    this.limits = limits;
-    this.membershipPublisher = membershipPublisher;
-    this.groups = groups;
-    this.links = links;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

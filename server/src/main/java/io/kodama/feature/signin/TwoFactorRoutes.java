@@ -29,38 +29,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Two-factor authentication: enrollment, sign-in with a code, and disabling it. */
-public final class TwoFactorRoutes implements Routes {
-
-  private final TwoFactorService twoFactor;
-  private final AccountService accounts;
-  private final UserStore users;
-  private final TeamSettingsService rules;
-  private final Reauthenticator reauthenticator;
-  private final ApiRateLimits limits;
-  private final SignInRateLimits signInLimits;
-  private final AuditStore audit;
-  private final InstantSource clock;
-
-  public TwoFactorRoutes(
-      TwoFactorService twoFactor,
-      AccountService accounts,
-      UserStore users,
-      TeamSettingsService rules,
-      Reauthenticator reauthenticator,
-      ApiRateLimits limits,
-      SignInRateLimits signInLimits,
-      AuditStore audit,
-      InstantSource clock) {
-    this.twoFactor = twoFactor;
-    this.accounts = accounts;
-    this.users = users;
-    this.rules = rules;
-    this.reauthenticator = reauthenticator;
-    this.limits = limits;
-    this.signInLimits = signInLimits;
-    this.audit = audit;
-    this.clock = clock;
-  }
+public record TwoFactorRoutes(
+    TwoFactorService twoFactor,
+    AccountService accounts,
+    UserStore users,
+    TeamSettingsService rules,
+    Reauthenticator reauthenticator,
+    ApiRateLimits limits,
+    SignInRateLimits signInLimits,
+    AuditStore audit,
+    InstantSource clock)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {

@@ -20,15 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Previews an uploaded list of users before any invitation is sent. */
-final class UserListRoutes implements Routes {
+record UserListRoutes(UserAdminService people) implements Routes {
 
   private static final int MAX_BYTES = 1024 * 1024;
-
-  private final UserAdminService people;
-
-  UserListRoutes(UserAdminService people) {
-    this.people = people;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

@@ -33,7 +33,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators manage bot accounts. */
-public final class BotRoutes implements Routes {
+public record BotRoutes(
+    BotService bots, RoomStore rooms, MembershipPublisher membershipPublisher, InstantSource clock)
+    implements Routes {
 
   private static final String COLLECTION_PATH = "/admin/bots";
   private static final String ITEM_PATH = COLLECTION_PATH + "/:user_id";
@@ -43,22 +45,6 @@ public final class BotRoutes implements Routes {
 
   /** A slash command name. Letters of any script are allowed. */
   private static final Pattern COMMAND = Pattern.compile("[\\p{L}\\p{M}\\p{N}_-]{1,32}");
-
-  private final BotService bots;
-  private final RoomStore rooms;
-  private final MembershipPublisher membershipPublisher;
-  private final InstantSource clock;
-
-  public BotRoutes(
-      BotService bots,
-      RoomStore rooms,
-      MembershipPublisher membershipPublisher,
-      InstantSource clock) {
-    this.bots = bots;
-    this.rooms = rooms;
-    this.membershipPublisher = membershipPublisher;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {

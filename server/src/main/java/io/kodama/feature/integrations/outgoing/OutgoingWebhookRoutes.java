@@ -26,25 +26,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Outgoing webhooks. Room admins manage them; every member can see that they exist. */
-public final class OutgoingWebhookRoutes implements Routes {
+public record OutgoingWebhookRoutes(
+    OutgoingWebhookStore listeners, RoomAccess access, LongSupplier ids, InstantSource clock)
+    implements Routes {
 
   private static final String COLLECTION_PATH = "/rooms/:room_id/outgoing-webhooks";
   private static final String ITEM_PATH = COLLECTION_PATH + "/:listener_id";
   private static final String OLD_COLLECTION_PATH = "/rooms/:room_id/listeners";
   private static final String OLD_ITEM_PATH = OLD_COLLECTION_PATH + "/:listener_id";
-
-  private final OutgoingWebhookStore listeners;
-  private final RoomAccess access;
-  private final LongSupplier ids;
-  private final InstantSource clock;
-
-  public OutgoingWebhookRoutes(
-      OutgoingWebhookStore listeners, RoomAccess access, LongSupplier ids, InstantSource clock) {
-    this.listeners = listeners;
-    this.access = access;
-    this.ids = ids;
-    this.clock = clock;
-  }
 
   @Override
   public List<Endpoint> endpoints() {
