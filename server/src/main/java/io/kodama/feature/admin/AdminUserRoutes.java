@@ -141,6 +141,7 @@ public record AdminUserRoutes(
 
   private ApiResponse resetPassword(ApiRequest call) {
     UserId user = call.userInPath();
+    String language = RequestFields.language(call.queryText("language"));
     return resets
         .create(user, call.actor())
         .map(
@@ -149,7 +150,7 @@ public record AdminUserRoutes(
                     created.code(),
                     links.passwordReset(call, created.code()),
                     created.expiresAt(),
-                    queueResetEmail(user, call)))
+                    queueResetEmail(user, language)))
         .map(ApiResponse::ok)
         .orElseThrow(() -> ApiException.notFound("user"));
   }
@@ -158,8 +159,7 @@ public record AdminUserRoutes(
    * Queues an email with a separate reset link. Returns the recipient's address, or null if no
    * email was queued.
    */
-  private @Nullable String queueResetEmail(UserId user, ApiRequest call) {
-    String language = RequestFields.language(call.queryText("language"));
+  private @Nullable String queueResetEmail(UserId user, String language) {
     EmailOutbox outbox = emailOutbox.orElse(null);
     Recipient recipient = outbox == null ? null : outbox.findRecipient(user).orElse(null);
     return outbox != null

@@ -174,6 +174,17 @@ class UserAdminIT {
   }
 
   @Test
+  void shouldNotCreatePasswordResetCodeIfLanguageIsInvalid() {
+    ApiUser ann = api.registerUser();
+
+    TestResponse response = api.admin().post("/admin/users/" + ann.id() + "/reset?language=1!");
+
+    assertThat(response.status()).isEqualTo(422);
+    // The audit entry is written in the transaction that stores the code.
+    assertThat(actionsOn(ann)).doesNotContain("reset_made");
+  }
+
+  @Test
   void shouldDeleteUserAndKeepOrDeleteMessages() {
     for (String messages : List.of("keep", "delete")) {
       ApiUser ann = api.registerUser();
