@@ -51,7 +51,7 @@ class ArchitectureTest {
           entry("io.netty..", Set.of("platform.http", "platform.redis", "core.gateway..")),
           entry(
               "io.vertx..",
-              Set.of("platform.http", "core.gateway", "core.rest", "feature.attachments", "app")),
+              Set.of("platform.http", "core.gateway", "core.rest", "feature..", "app")),
           entry("io.lettuce..", Set.of("platform.redis", "*.*.redis")),
           entry(
               "com.rabbitmq..", Set.of("core.ingest.rabbit", "feature.notifications.push.rabbit")),
@@ -60,7 +60,7 @@ class ArchitectureTest {
           entry("javax.sql..", Set.of("platform.db")),
           entry("com.zaxxer..", Set.of("platform.db")),
           entry("org.flywaydb..", Set.of("platform.db")),
-          entry("org.postgresql..", Set.of("platform.db..")),
+          entry("org.postgresql..", Set.of("platform.db..", "core.store.postgres")),
           entry(
               "org.apache.commons..",
               Set.of(

@@ -1,6 +1,6 @@
 package io.kodama.core.feature;
 
-import io.kodama.core.ingest.rabbit.UnusableBrokerException;
+import io.kodama.core.ingest.UnusableBrokerException;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.runtime.StartupException;
 import java.net.URI;

@@ -2,6 +2,7 @@ package io.kodama.core.ingest.rabbit;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import io.kodama.core.ingest.UnusableBrokerException;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import com.rabbitmq.client.ResolvedInetAddress;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.SocketConfigurators;
 import com.rabbitmq.client.impl.DefaultExceptionHandler;
+import io.kodama.core.ingest.UnusableBrokerException;
 import io.kodama.platform.runtime.HostResolver;
 import java.io.IOException;
 import java.net.Socket;

@@ -8,6 +8,7 @@ import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.RoomPartitioner;
+import io.kodama.core.ingest.UnusableBrokerException;
 import io.kodama.model.Draft;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.runtime.Backoff;

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.MessageProperties;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.core.ingest.UnusableBrokerException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

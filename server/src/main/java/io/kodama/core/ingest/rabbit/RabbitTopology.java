@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.BuiltinExchangeType;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.core.ingest.UnusableBrokerException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -15,6 +15,7 @@ import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.TestDrafts;
+import io.kodama.core.ingest.UnusableBrokerException;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.RoomId;

@@ -1,4 +1,4 @@
-package io.kodama.core.ingest.rabbit;
+package io.kodama.core.ingest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ public final class UnusableBrokerException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  UnusableBrokerException(String message, @Nullable Throwable cause) {
+  public UnusableBrokerException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }
