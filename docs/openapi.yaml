@@ -3790,7 +3790,7 @@ paths:
 
         A status other than 2xx, or no complete response within 10 s and 64 KiB, is retried for a day and blocks later events; then the event
         is skipped and listed. `Retry-After` is honoured. The webhook pauses when the receiver answers 410 or when its owner, the caller, loses
-        access. An address that is not public must be in `push.private-networks`. A room has at most 20 outgoing webhooks.
+        access. An address that is not public must be in `outbound.allowed-networks`. A room has at most 20 outgoing webhooks.
       requestBody:
         required: true
         content:
@@ -5149,7 +5149,7 @@ paths:
       description: |
         Its `token` is told this once, and is good for HTTP and WebSocket until another one takes its place. The bot is in the rooms that people add it
         to, and does there what members do; it looks after nothing and invites nobody. `url` is called for its commands and the buttons
-        of its messages, signed with `secret`; addresses that are not public only where `push.private-networks` has them.
+        of its messages, signed with `secret`; addresses that are not public only where `outbound.allowed-networks` has them.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true

@@ -17,7 +17,7 @@ declare module "vitest" {
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   // Allow a local push service, and shorten the notification delays.
   const server = await KodamaServer.start(
-    "--push.private-networks=127.0.0.0/8",
+    "--outbound.allowed-networks=127.0.0.0/8",
     "--push.wait=1s",
     "--push.pause=1s",
   );

@@ -9,14 +9,17 @@ import io.kodama.core.delivery.redis.RedisDelivery;
 import io.kodama.core.delivery.redis.RedisDeliveryInbox;
 import io.kodama.core.feature.ExternalService;
 import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.rabbit.RabbitIngestLog;
 import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.LiveSettings;
 import io.kodama.core.live.redis.RedisLiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.redis.RedisPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.receipts.redis.RedisDeliveryReceipts;
+import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
@@ -86,7 +89,8 @@ final class ClusterComposition implements ServerPorts {
         .ifPresent(cassandra -> readiness.add("cassandra", cassandra::isReady));
     config.standby().ifPresent(standby -> stores.database().useStandby(standby, metrics));
     readiness.add("database", stores.database()::isReady);
-    DatabaseStartup.requirePartitionCount(stores.database(), config.ingest().partitions());
+    DatabaseStartup.requirePartitionCount(
+        stores.database(), config.get(IngestSettings.GROUP).partitions());
   }
 
   static ClusterComposition open(Config config, Metrics metrics, Readiness readiness)
@@ -157,8 +161,8 @@ final class ClusterComposition implements ServerPorts {
             () ->
                 RabbitIngestLog.connect(
                     config.rabbitUrls(),
-                    config.ingest(),
-                    config.worker().prefetchFrames(),
+                    config.get(IngestSettings.GROUP),
+                    config.get(WorkerSettings.GROUP).prefetchFrames(),
                     instance,
                     refusals,
                     metrics));
@@ -215,7 +219,10 @@ final class ClusterComposition implements ServerPorts {
             "redis.url",
             () ->
                 new RedisLiveEventBus(
-                    redis, instance, config.live().keptNames(), config.live().keptBytes()));
+                    redis,
+                    instance,
+                    config.get(LiveSettings.GROUP).keptNames(),
+                    config.get(LiveSettings.GROUP).keptBytes()));
     lifecycle.onStop("live events", opened::close);
     return opened;
   }
@@ -238,7 +245,7 @@ final class ClusterComposition implements ServerPorts {
 
   @Override
   public WorkerRegistry workerRoster() {
-    return new RedisWorkerRegistry(redis, instance, config.worker().heartbeat());
+    return new RedisWorkerRegistry(redis, instance, config.get(WorkerSettings.GROUP).heartbeat());
   }
 
   @Override

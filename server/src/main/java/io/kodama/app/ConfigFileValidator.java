@@ -1,13 +1,15 @@
 package io.kodama.app;
 
 import io.kodama.core.auth.SigningKeys;
+import io.kodama.core.store.CassandraConfig;
+import io.kodama.core.store.CassandraSettings;
+import io.kodama.feature.notifications.push.PushConfig;
+import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.notifications.push.apns.ApnsService;
 import io.kodama.feature.notifications.push.fcm.FcmService;
-import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.config.PushConfig;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.config.SettingFile;
 import io.kodama.platform.outbound.BoundedHttpClient;
@@ -46,13 +48,13 @@ public final class ConfigFileValidator {
       validate("auth.key-file", keys, () -> SigningKeys.loadOrCreate(keys));
     }
     config
-        .cassandra()
+        .get(CassandraSettings.GROUP)
         .map(CassandraConfig::authority)
         .filter(authority -> !authority.isEmpty())
         .ifPresent(this::validateCertificateAuthority);
     if (config.roles().contains(ServerRole.PUSH)) {
-      config.push().fcm().ifPresent(this::validate);
-      config.push().apns().ifPresent(this::validate);
+      config.get(PushSettings.GROUP).fcm().ifPresent(this::validate);
+      config.get(PushSettings.GROUP).apns().ifPresent(this::validate);
     }
   }
 

@@ -8,9 +8,11 @@ import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.LiveSettings;
 import io.kodama.core.live.memory.MemoryLiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
@@ -67,7 +69,7 @@ final class EmbeddedComposition implements ServerPorts {
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.ids = ids;
-    log = new MemoryIngestLog(config.ingest(), metrics);
+    log = new MemoryIngestLog(config.get(IngestSettings.GROUP), metrics);
     lifecycle.onStop("the ingest log", log::close);
     delivery = new MemoryDelivery(InstanceName.of(config.serverName()));
     lifecycle.onStop("delivery", delivery::close);
@@ -77,7 +79,9 @@ final class EmbeddedComposition implements ServerPorts {
     lifecycle.onStop("presence", presence::close);
     live =
         new MemoryLiveEventBus(
-            config.live().keptNames(), config.live().keptBytes(), System::nanoTime);
+            config.get(LiveSettings.GROUP).keptNames(),
+            config.get(LiveSettings.GROUP).keptBytes(),
+            System::nanoTime);
     lifecycle.onStop("live events", live::close);
   }
 
@@ -95,7 +99,8 @@ final class EmbeddedComposition implements ServerPorts {
               ids,
               schema -> PreUpgradeBackup.write(config, schema));
       lifecycle.onStop("the database pool", stores::close);
-      DatabaseStartup.requirePartitionCount(stores.database(), config.ingest().partitions());
+      DatabaseStartup.requirePartitionCount(
+          stores.database(), config.get(IngestSettings.GROUP).partitions());
       EmbeddedComposition composition =
           new EmbeddedComposition(config, lifecycle, stores, ids, metrics);
       readiness.add("database", stores.database()::isReady);

@@ -7,6 +7,7 @@ import io.kodama.feature.attachments.FileStore;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.s3.S3BlobStore;
 import io.kodama.platform.blob.s3.S3RejectedException;
+import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
@@ -38,11 +39,11 @@ public final class FileMigration {
       boolean deleteSource,
       Consumer<String> progress)
       throws StartupException {
-    if (config.s3().isEmpty() || config.filesDir().isEmpty()) {
+    if (config.get(S3Settings.GROUP).isEmpty() || config.filesDir().isEmpty()) {
       throw new StartupException(
           "files move between files.dir and files.s3.bucket: set both, here and at the servers");
     }
-    if (config.s3().get().isPrimary() != toS3) {
+    if (config.get(S3Settings.GROUP).get().isPrimary() != toS3) {
       throw new StartupException(
           "new files still go to the other place: set files.place to %s here and at the servers first"
               .formatted(toS3 ? "s3" : "folder"));
@@ -50,7 +51,8 @@ public final class FileMigration {
     try (Lifecycle lifecycle = new Lifecycle()) {
       BlobStore folder = BlobStores.openFolder(config.filesDir().get());
       S3BlobStore store =
-          BlobStores.openS3(config.s3().get(), new Metrics(), InstantSource.system(), lifecycle);
+          BlobStores.openS3(
+              config.get(S3Settings.GROUP).get(), new Metrics(), InstantSource.system(), lifecycle);
       store.ensureBucket();
       long total = new FileStore(installation.stores().database()).count();
       BlobMigrator migrator =
@@ -63,7 +65,7 @@ public final class FileMigration {
       progress.accept(summary(result));
       return result.lost() + result.damaged() == 0;
     } catch (S3RejectedException e) {
-      throw BlobStores.rejected(config.s3().get(), e);
+      throw BlobStores.rejected(config.get(S3Settings.GROUP).get(), e);
     } catch (IOException e) {
       throw new StartupException(
           "files cannot be moved now (%s); what is moved stays: try again"

@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.TierMigration;
 import io.kodama.core.store.TierMigration.Verification;
@@ -43,7 +44,7 @@ public final class HistoryCheck {
       OptionalLong confirmedLosses,
       Consumer<String> lines)
       throws StartupException {
-    if (config.cassandra().isEmpty()) {
+    if (config.get(CassandraSettings.GROUP).isEmpty()) {
       throw new StartupException(
           "this compares PostgreSQL with cassandra.nodes, which is not set: all messages are in"
               + " PostgreSQL");

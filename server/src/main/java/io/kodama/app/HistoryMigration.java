@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.TierMigration;
 import io.kodama.core.store.TierMigration.Direction;
@@ -40,11 +41,11 @@ public final class HistoryMigration {
   public static boolean run(
       Installation installation, Config config, boolean toCassandra, Consumer<String> progress)
       throws StartupException {
-    if (config.cassandra().isEmpty()) {
+    if (config.get(CassandraSettings.GROUP).isEmpty()) {
       throw new StartupException(
           "messages move between PostgreSQL and cassandra.nodes: set it, here and at the servers");
     }
-    if (config.cassandra().get().takesNew() != toCassandra) {
+    if (config.get(CassandraSettings.GROUP).get().takesNew() != toCassandra) {
       throw new StartupException(
           "new messages still go to the other place: set cassandra.takes-new to %s here and at the servers first"
               .formatted(toCassandra));

@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.app.backup.BackupSettings;
 import io.kodama.app.backup.NightlyBackups;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
@@ -35,10 +36,10 @@ final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
       Lifecycle lifecycle) {
     this.config = config;
     this.certificate = certificate;
-    Path folder = config.backup().dir();
+    Path folder = config.get(BackupSettings.GROUP).dir();
     backups =
         new BackupMonitor(
-            config.backup().s3().isPresent() && nightly.isPresent()
+            config.get(BackupSettings.GROUP).s3().isPresent() && nightly.isPresent()
                 ? nightly.get()::times
                 : () -> BackupMonitor.backupTimesIn(folder));
     if (nightly.isPresent() || !folder.toString().isEmpty()) {

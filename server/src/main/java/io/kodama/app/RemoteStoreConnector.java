@@ -1,8 +1,9 @@
 package io.kodama.app;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.store.CassandraConfig;
+import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.store.RemoteMessageStoreProvider;
-import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
@@ -44,7 +45,7 @@ final class RemoteStoreConnector {
    */
   static Optional<RemoteMessageStoreProvider.ConnectedStore> open(
       Config config, CoreStores stores, Duration timeout, Metrics metrics) throws StartupException {
-    if (config.cassandra().isEmpty()) {
+    if (config.get(CassandraSettings.GROUP).isEmpty()) {
       if (stores.database().needsRemoteStore()) {
         throw new StartupException(
             "cassandra.nodes is not set, but messages of this installation lie in a Cassandra: name"
@@ -52,7 +53,7 @@ final class RemoteStoreConnector {
       }
       return Optional.empty();
     }
-    CassandraConfig cassandra = config.cassandra().get();
+    CassandraConfig cassandra = config.get(CassandraSettings.GROUP).get();
     RemoteMessageStoreProvider.ConnectedStore connected = connect(cassandra, timeout);
     stores
         .database()

@@ -2,7 +2,9 @@ package io.kodama.app;
 
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.gateway.Gateway;
+import io.kodama.core.live.LiveSettings;
 import io.kodama.core.worker.Worker;
+import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
@@ -45,7 +47,7 @@ final class RoleStarter {
             ports.forGateway(),
             tokens,
             config.gateway(),
-            config.live(),
+            config.get(LiveSettings.GROUP),
             config.http().origins(),
             config.serverName(),
             CLOCK,
@@ -75,7 +77,7 @@ final class RoleStarter {
             ports.stores().messages(),
             ports.delivery(),
             ports.workerRoster(),
-            config.worker(),
+            config.get(WorkerSettings.GROUP),
             metrics);
     lifecycle.onStop("the worker", worker::close);
     worker.start();

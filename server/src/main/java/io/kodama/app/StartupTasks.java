@@ -3,8 +3,9 @@ package io.kodama.app;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.SigningKeys;
+import io.kodama.platform.blob.s3.S3Config;
+import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.S3Config;
 import io.kodama.platform.http.ClientAddress;
 import io.kodama.platform.http.HttpFrontend;
 import io.kodama.platform.http.WebUi;
@@ -45,7 +46,7 @@ final class StartupTasks {
             () ->
                 WebUi.load(
                     new ClientAddress(config.http()::isTrustedProxy),
-                    config.s3().flatMap(S3Config::publicOrigin),
+                    config.get(S3Settings.GROUP).flatMap(S3Config::publicOrigin),
                     config.http()));
     revocations = new RevocationCache(config.auth().accessTtl(), clock);
     tokens = runAsync(() -> accessTokens(config, revocations, clock));

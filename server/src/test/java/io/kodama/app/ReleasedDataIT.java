@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.app.cli.Main;
 import io.kodama.local.PostgresServer;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.releases.DatabaseDump;
 import io.kodama.releases.DirectoryDump;
@@ -124,7 +123,7 @@ class ReleasedDataIT {
   /** Identity providers can be declared in a file, but not as flags. */
   private Config config(ExternalServices counterparts, Path file) throws IOException {
     new ObjectMapper().writeValue(file.toFile(), counterparts.settings());
-    return new ConfigSources()
+    return SettingsCatalog.sources()
         .file(file)
         .flags(Map.of("data.dir", folder.toString(), "http.host", "127.0.0.1", "http.port", "0"))
         .load();

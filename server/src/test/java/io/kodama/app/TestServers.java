@@ -4,7 +4,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.kodama.client.http.KodamaApi;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +72,7 @@ public final class TestServers {
     flags.put("http.host", "127.0.0.1");
     flags.put("http.port", "0");
     flags.putAll(settings);
-    return new ConfigSources().flags(flags).load();
+    return SettingsCatalog.sources().flags(flags).load();
   }
 
   /** Starts a server. An empty directory is first initialized from the template. */

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kodama.feature.signin.oidc.FakeIdentityProvider;
-import io.kodama.platform.config.OpenIdProviderConfig;
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.platform.outbound.StandardWebhook;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;

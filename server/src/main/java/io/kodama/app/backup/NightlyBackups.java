@@ -1,7 +1,6 @@
 package io.kodama.app.backup;
 
 import io.kodama.app.backup.BackupStorage.StoredBackup;
-import io.kodama.platform.config.BackupConfig;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.FileTree;
 import io.kodama.platform.runtime.PeriodicTask;
@@ -54,7 +53,7 @@ public final class NightlyBackups implements AutoCloseable {
 
   NightlyBackups(Config config, BackupStorage storage, InstantSource clock, ZoneId zone) {
     this.config = config;
-    this.scheduledTime = config.backup().at().orElseThrow();
+    this.scheduledTime = config.get(BackupSettings.GROUP).at().orElseThrow();
     this.storage = storage;
     this.clock = clock;
     this.zone = zone;
@@ -64,7 +63,7 @@ public final class NightlyBackups implements AutoCloseable {
    * Returns empty if nightly backups are not configured. The caller starts and closes the result.
    */
   public static Optional<NightlyBackups> of(Config config, Metrics metrics) {
-    BackupConfig backupConfig = config.backup();
+    BackupConfig backupConfig = config.get(BackupSettings.GROUP);
     if (backupConfig.at().isEmpty()) {
       return Optional.empty();
     }
@@ -176,7 +175,7 @@ public final class NightlyBackups implements AutoCloseable {
   }
 
   private void deleteExpired() throws IOException {
-    Instant cutoff = clock.instant().minus(config.backup().keep());
+    Instant cutoff = clock.instant().minus(config.get(BackupSettings.GROUP).keep());
     List<StoredBackup> oldestFirst =
         listOwnBackups().stream().sorted(Comparator.comparing(StoredBackup::createdAt)).toList();
     for (StoredBackup backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {

@@ -31,7 +31,7 @@ public final class PreUpgradeBackup {
    *     migrated
    */
   public static void write(Config config, String schema) throws StartupException {
-    if (!config.backup().beforeUpgrade()) {
+    if (!config.get(BackupSettings.GROUP).beforeUpgrade()) {
       return;
     }
     Path folder = config.dataDir().resolve("before-upgrade");

@@ -1,7 +1,7 @@
 package io.kodama.app.backup;
 
+import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.blob.s3.S3Folder;
-import io.kodama.platform.config.S3Config;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;

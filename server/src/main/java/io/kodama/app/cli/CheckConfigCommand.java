@@ -1,6 +1,8 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.ConfigFileValidator;
+import io.kodama.app.SettingsCatalog;
+import io.kodama.app.backup.BackupSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
@@ -41,7 +43,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     Path path = Objects.requireNonNull(file);
     var out = Objects.requireNonNull(spec).commandLine().getOut();
     try {
-      ConfigSources sources = new ConfigSources().file(path).environment(System.getenv());
+      ConfigSources sources = SettingsCatalog.sources().file(path).environment(System.getenv());
       List<String> warnings = new ArrayList<>();
       Config config = sources.load(read -> fileProblems(read, warnings));
       warnings.addAll(sources.warnings());
@@ -69,8 +71,9 @@ final class CheckConfigCommand implements Callable<Integer> {
   private static List<String> unwritableDirectories(Config config) {
     Optional<ServiceSandbox> service = SystemdService.ofPackage().flatMap(ServiceSandbox::of);
     Map<Path, String> settings = new LinkedHashMap<>();
-    if (config.backup().at().isPresent() && config.backup().s3().isEmpty()) {
-      settings.put(config.backup().dir(), "backup.dir");
+    if (config.get(BackupSettings.GROUP).at().isPresent()
+        && config.get(BackupSettings.GROUP).s3().isEmpty()) {
+      settings.put(config.get(BackupSettings.GROUP).dir(), "backup.dir");
     }
     if (service.isPresent() && config.composition() == Composition.EMBEDDED) {
       config.filesDir().ifPresent(files -> settings.put(files, "files.dir"));

@@ -1,10 +1,10 @@
 package io.kodama.app.cli;
 
+import io.kodama.app.SettingsCatalog;
 import io.kodama.app.demo.DemoSettings;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.Setting;
-import io.kodama.platform.config.SettingsCatalog;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +102,7 @@ final class ConfigFlags {
       Map<String, String> environment,
       Map<String, String> defaults,
       Map<String, String> overrides) {
-    ConfigSources sources = new ConfigSources().flags(defaults);
+    ConfigSources sources = SettingsCatalog.sources().flags(defaults);
     Config config = add(sources, parsed, environment).flags(overrides).load();
     Logging.configure(config.logFormat());
     sources
@@ -113,7 +113,7 @@ final class ConfigFlags {
 
   /** Loads the configuration of a demo server. */
   static Config loadForDemo(ParseResult parsed, Map<String, String> environment) {
-    Config requested = add(new ConfigSources(), parsed, environment).load();
+    Config requested = add(SettingsCatalog.sources(), parsed, environment).load();
     boolean folderNamed = parsed.hasMatchedOption("--" + DATA_FLAG.key());
     return load(
         parsed,

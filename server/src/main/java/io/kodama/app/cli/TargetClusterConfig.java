@@ -1,9 +1,8 @@
 package io.kodama.app.cli;
 
+import io.kodama.app.SettingsCatalog;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.Setting;
-import io.kodama.platform.config.SettingsCatalog;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ final class TargetClusterConfig {
   private TargetClusterConfig() {}
 
   static Config load(Path file, Map<String, String> environment, ParseResult parsed) {
-    return new ConfigSources()
+    return SettingsCatalog.sources()
         .environment(variables(environment, setting -> S3_SECRETS.contains(setting.key())))
         .file(file)
         .environment(variables(environment, TargetClusterConfig::isService))

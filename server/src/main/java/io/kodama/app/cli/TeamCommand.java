@@ -1,12 +1,13 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.app.SettingsCatalog;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.store.Actor;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.time.InstantSource;
@@ -125,8 +126,8 @@ final class TeamCommand implements Runnable {
         }
         settings.put(key, choice.getValue());
       }
-      TeamOverrides requested = new ConfigSources().flags(settings).loadTeam();
-      if (config.mail().isEmpty()
+      TeamOverrides requested = SettingsCatalog.sources().flags(settings).loadTeam();
+      if (config.get(MailSettings.GROUP).isEmpty()
           && requested.emailDomains().filter(d -> !d.isEmpty()).isPresent()) {
         throw new StartupException(
             "email-domains needs a mail server (mail.host), as addresses are proved by a letter");

@@ -1,5 +1,7 @@
 package io.kodama.core.rest;
 
+import io.kodama.core.ingest.IngestSettings;
+import io.kodama.core.live.LiveSettings;
 import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.HttpConfig;
@@ -48,12 +50,12 @@ public record ApiSettings(
         http.origins(),
         http.publicUrl(),
         http.basePath(),
-        config.ingest().receiptTimeout(),
+        config.get(IngestSettings.GROUP).receiptTimeout(),
         config.auth().accessTtl(),
         config.auth().login(),
         config.auth().rooms(),
         config.gateway().messages(),
-        config.live().dataBytes(),
+        config.get(LiveSettings.GROUP).dataBytes(),
         config.gateway().maxQueueDelay(),
         EncodedResponse.LINGER);
   }

@@ -1,6 +1,5 @@
 package io.kodama.core.store;
 
-import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 
 /**

@@ -5,7 +5,6 @@ import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.store.MessageStore;
-import io.kodama.platform.config.WorkerConfig;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;

@@ -59,13 +59,15 @@ public final class AttachmentsFeature implements Feature {
       return new AttachmentServices(store, usage, links, Optional.empty());
     }
     BlobStore blobs = place.files();
-    FileCleaner remover = new FileCleaner(blobs, store, clock, core.config().filesRemovedTtl());
+    FileCleaner remover =
+        new FileCleaner(blobs, store, clock, core.config().get(AttachmentSettings.REMOVED_TTL));
     lifecycle.onStop("the remover of files", remover::close);
     remover.start();
     StorageUsageAggregator tally = new StorageUsageAggregator(usage, core.teamSettings()::current);
     lifecycle.onStop("the tally of files", tally::close);
     tally.start(core.metrics());
-    ThumbnailGenerator previews = new ThumbnailGenerator(core.config().heifDecoders());
+    ThumbnailGenerator previews =
+        new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     FileReceiver receiver =
         new FileReceiver(

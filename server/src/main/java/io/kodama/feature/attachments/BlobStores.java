@@ -6,10 +6,11 @@ import io.kodama.platform.blob.FallbackUploadPartStore;
 import io.kodama.platform.blob.UploadPartStore;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.blob.s3.S3BlobStore;
+import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.blob.s3.S3RejectedException;
+import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.S3Config;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
@@ -54,10 +55,10 @@ public final class BlobStores {
     FolderBlobStore folder =
         config.filesDir().isEmpty() ? null : openFolder(config.filesDir().get());
     Backend local = folder == null ? null : new Backend(folder, openParts(folder, config));
-    if (config.s3().isEmpty()) {
+    if (config.get(S3Settings.GROUP).isEmpty()) {
       return Optional.ofNullable(local);
     }
-    S3Config settings = config.s3().get();
+    S3Config settings = config.get(S3Settings.GROUP).get();
     S3BlobStore store = openS3(settings, metrics, clock, lifecycle);
     prepare(store, settings, lifecycle);
     Backend remote = new Backend(store, store.parts());
@@ -70,7 +71,8 @@ public final class BlobStores {
 
   /** An embedded server has a default file folder even if none was configured. */
   private static boolean isUnused(FolderBlobStore folder, Config config) throws StartupException {
-    if (config.composition() == Composition.CLUSTER || !config.s3().orElseThrow().isPrimary()) {
+    if (config.composition() == Composition.CLUSTER
+        || !config.get(S3Settings.GROUP).orElseThrow().isPrimary()) {
       return false;
     }
     try {

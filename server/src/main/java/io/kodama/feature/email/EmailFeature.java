@@ -8,6 +8,7 @@ import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.invitations.InviteValidator;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import java.time.InstantSource;
@@ -29,13 +30,14 @@ public final class EmailFeature implements Feature {
 
   /** Returns the email queue, or empty if no mail server is configured. */
   public Optional<EmailOutbox> outbox() {
-    return core.config().mail().map(_ -> new EmailOutbox(core.database()));
+    return core.config().get(MailSettings.GROUP).map(_ -> new EmailOutbox(core.database()));
   }
 
   @Override
   public void start() {
-    if (core.hasRole(ServerRole.API) && core.config().mail().isPresent()) {
-      Mailer mailer = mailer(new SmtpMailTransport(core.config().mail().get()), core.clock());
+    if (core.hasRole(ServerRole.API) && core.config().get(MailSettings.GROUP).isPresent()) {
+      Mailer mailer =
+          mailer(new SmtpMailTransport(core.config().get(MailSettings.GROUP).get()), core.clock());
       core.lifecycle().onStop("the mailer", mailer::close);
       mailer.start();
     }

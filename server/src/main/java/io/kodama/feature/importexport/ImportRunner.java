@@ -3,6 +3,7 @@ package io.kodama.feature.importexport;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileStore;
@@ -133,7 +134,8 @@ public final class ImportRunner {
     if (storage == null) {
       return null;
     }
-    ThumbnailGenerator previews = new ThumbnailGenerator(config.heifDecoders());
+    ThumbnailGenerator previews =
+        new ThumbnailGenerator(config.get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     return new FileReceiver(
         storage.files(),

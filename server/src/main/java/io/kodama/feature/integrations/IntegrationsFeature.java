@@ -18,6 +18,7 @@ import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
+import io.kodama.platform.outbound.OutboundSettings;
 import java.util.function.Supplier;
 
 /** Incoming webhooks, outgoing webhooks, bots, slash commands and buttons. */
@@ -61,7 +62,7 @@ public final class IntegrationsFeature implements Feature {
               new OutgoingWebhookDispatcher.Ports(
                   outgoingWebhooks(), core.stores().messages(), core.stores().changes()),
               new BoundedHttpClient(),
-              new EgressPolicy(core.config().push().networks()),
+              new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS)),
               core.clock());
       core.lifecycle().onStop("outgoing webhooks", dispatcher::close);
       dispatcher.start();
@@ -104,7 +105,8 @@ public final class IntegrationsFeature implements Feature {
 
   private static BotClient openBotClient(CoreServices core) {
     BotClient client =
-        new BotClient(new EgressPolicy(core.config().push().networks()), core.clock());
+        new BotClient(
+            new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS)), core.clock());
     core.lifecycle().onStop("the bot client", client::close);
     return client;
   }

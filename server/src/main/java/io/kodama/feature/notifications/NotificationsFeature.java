@@ -7,7 +7,9 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.push.NotificationQueue;
+import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.notifications.push.memory.MemoryNotificationQueue;
 import io.kodama.feature.notifications.push.rabbit.RabbitNotificationQueue;
 import io.kodama.feature.notifications.push.webpush.VapidKey;
@@ -17,7 +19,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.PushConfig;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.runtime.InstanceName;
 import io.kodama.platform.runtime.StartupException;
@@ -40,7 +41,7 @@ public final class NotificationsFeature implements Feature {
       return;
     }
     ChatDatabase database = core.database();
-    PushConfig config = core.config().push();
+    PushConfig config = core.config().get(PushSettings.GROUP);
     List<PushService> services = PushServices.open(config, vapidKey(), core.clock());
     PushNotifier.Dependencies ports =
         new PushNotifier.Dependencies(
@@ -60,7 +61,8 @@ public final class NotificationsFeature implements Feature {
   public void registerRoutes(ApiContext api) {
     DeviceStore devices = new DeviceStore(core.database());
     PushOptions offer =
-        new PushOptions(PushServices.kinds(core.config().push()), vapidKey().publicKey());
+        new PushOptions(
+            PushServices.kinds(core.config().get(PushSettings.GROUP)), vapidKey().publicKey());
     api.add(new DeviceRoutes(devices, offer, core.clock()));
     api.add(new NotificationSettingsRoutes(devices, api.roomChanges()));
   }

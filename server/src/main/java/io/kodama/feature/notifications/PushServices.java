@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.apns.ApnsService;
 import io.kodama.feature.notifications.push.fcm.FcmService;
@@ -8,7 +9,6 @@ import io.kodama.feature.notifications.push.webhook.WebhookPushService;
 import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.feature.notifications.push.webpush.WebPushService;
 import io.kodama.model.PushKind;
-import io.kodama.platform.config.PushConfig;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;

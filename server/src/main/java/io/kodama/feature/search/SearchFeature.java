@@ -36,7 +36,7 @@ public final class SearchFeature implements Feature {
 
   /** Opens the index and starts to fill it. If that fails, the server runs without search. */
   private static Optional<SearchService> open(CoreServices core) {
-    Path folder = core.config().searchDir();
+    Path folder = core.config().get(SearchSettings.GROUP);
     SearchStore store = new PostgresSearchStore(core.database());
     try {
       SearchIndexManager indexes =

@@ -12,6 +12,8 @@ import io.kodama.core.user.UserStore;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
 import io.kodama.feature.signin.passkey.PasskeyService;
 import io.kodama.feature.signin.passkey.PasskeyStore;
@@ -24,7 +26,7 @@ import io.kodama.feature.signin.twofactor.TwoFactorService;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.AuthConfig;
-import io.kodama.platform.config.OpenIdProviderConfig;
+import io.kodama.platform.mail.MailSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -58,7 +60,7 @@ public final class SignInFeature implements Feature {
     this(
         core,
         users,
-        core.config().providers(),
+        core.config().get(OpenIdProviderSettings.GROUP),
         new PasswordHasher(
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2), HASHER_TIMEOUT),
         core.clock());
@@ -131,7 +133,11 @@ public final class SignInFeature implements Feature {
 
     api.add(
         new RegistrationRoutes(
-            accounts, rules, core.config().mail().isPresent(), limits, api.membershipPublisher()));
+            accounts,
+            rules,
+            core.config().get(MailSettings.GROUP).isPresent(),
+            limits,
+            api.membershipPublisher()));
     api.add(new AuthRoutes(accounts, limits, audit, clock));
     api.add(new SessionRoutes(accounts, credentials(), proof, api.limits()));
     api.add(new AdminSessionRoutes(accounts, credentials(), audit, clock));

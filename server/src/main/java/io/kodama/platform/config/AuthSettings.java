@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Settings for accounts, tokens and keys. */
-final class AuthSettings {
+public final class AuthSettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  public static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Path> KEY_FILE =
       SECTION.add(
@@ -47,12 +47,11 @@ final class AuthSettings {
 
   private AuthSettings() {}
 
-  static AuthConfig read(SettingValues v, Path dataDir) {
-    Path keyFile = v.get(KEY_FILE);
+  static AuthConfig read(SettingValues v) {
     String apiKey = v.get(API_KEY);
     int rooms = v.get(LimitSettings.ROOMS);
     return new AuthConfig(
-        keyFile.toString().isEmpty() ? dataDir.resolve("keys.json") : keyFile,
+        v.findPath(KEY_FILE).orElse(v.dataDir().resolve("keys.json")),
         v.get(ACCESS_TTL),
         v.get(REFRESH_TTL),
         apiKey.isEmpty() ? Optional.empty() : Optional.of(apiKey),

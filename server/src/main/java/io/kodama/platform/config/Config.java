@@ -1,63 +1,55 @@
 package io.kodama.platform.config;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The complete, validated configuration.
  *
- * @param searchDir the search index of this process, which must not be shared
  * @param filesDir empty if there is no folder for uploaded files
- * @param heifDecoders external HEIF decoders, of which the first available one is used
- * @param s3 empty if files are stored only in a folder
- * @param filesRemovedTtl how long the blobs of deleted files are kept
  * @param db empty in embedded mode, which starts its own database
  * @param standby a read replica, used for the queries that it can serve
- * @param cassandra empty if PostgreSQL stores all messages
  * @param redisUrl empty in embedded mode
  * @param redisSentinel the password is empty if the Sentinels require none
  * @param rabbitUrls empty in embedded mode
  * @param team the server-wide settings that administrators cannot change
- * @param providers the identity providers for single sign-on
+ * @param groups the values of the settings that other packages declare; see {@link #get}
  */
 public record Config(
     Composition composition,
     Set<ServerRole> roles,
     String serverName,
     Path dataDir,
-    BackupConfig backup,
     Optional<Path> filesDir,
-    List<String> heifDecoders,
-    Optional<S3Config> s3,
-    Path searchDir,
-    Duration filesRemovedTtl,
     LogFormat logFormat,
     HttpConfig http,
     Optional<DbConfig> db,
     Optional<DbConfig> standby,
-    Optional<CassandraConfig> cassandra,
     String redisUrl,
     ServiceCredentials redisSentinel,
     List<String> rabbitUrls,
-    IngestConfig ingest,
-    WorkerConfig worker,
     PresenceConfig presence,
     GatewayConfig gateway,
-    LiveConfig live,
     AuthConfig auth,
-    PushConfig push,
-    Optional<MailConfig> mail,
     TeamOverrides team,
     TracingConfig tracing,
-    List<OpenIdProviderConfig> providers) {
+    Map<SettingsGroup<?>, Object> groups) {
 
-  public Config {
+  /** Returns the value of a group of settings. */
+  @SuppressWarnings("unchecked") // a group's value has the type that its reader returns
+  public <T> T get(SettingsGroup<T> group) {
+    return (T) Objects.requireNonNull(groups.get(group), "the group is not in SettingsCatalog");
+  }
+
+  private void validate() {
     List<String> problems = new ArrayList<>();
     if (roles.isEmpty()) {
       problems.add("roles: at least one of gateway, api, worker, push is needed");
@@ -78,55 +70,9 @@ public record Config(
         problems.add("rabbit.urls: a cluster needs a RabbitMQ");
       }
     }
-    push.apns().ifPresent(apns -> require(problems, "push.apns", apns));
-    push.webhook()
-        .filter(webhook -> webhook.secret().length() < 16)
-        .ifPresent(
-            _ -> problems.add("push.webhook-secret: push.webhook-url needs one of 16 characters"));
-    s3.ifPresent(store -> requireKeys(problems, "files.s3.bucket", store));
-    backup.s3().ifPresent(store -> requireKeys(problems, "backup.s3.bucket", store));
-    if (composition == Composition.CLUSTER && backup.at().isPresent()) {
-      problems.add(
-          "backup.at: only one process with everything inside backs itself up; for a cluster see"
-              + " 'Backup and restore' in docs/operations.md");
-    }
-    mail.ifPresent(server -> require(problems, server, http));
-    if (mail.isEmpty() && team.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
-      problems.add("team.email-domains: needs mail.host, as addresses are proved by a letter");
-    }
+    groups.keySet().forEach(group -> group.validate(this, problems));
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
-    }
-  }
-
-  private static void requireKeys(List<String> problems, String key, S3Config store) {
-    if (store.credentials() != S3Config.CredentialSource.KEYS) {
-      if (!(store.accessKey() + store.secretKey() + store.sessionToken()).isEmpty()) {
-        problems.add(
-            "%s: files.s3.credentials is %s, which uses no keys; remove files.s3.access-key, files.s3.secret-key and files.s3.session-token"
-                .formatted(key, store.credentials().settingValue()));
-      }
-    } else if (store.accessKey().isEmpty() || store.secretKey().isEmpty()) {
-      problems.add(
-          key
-              + ": needs files.s3.access-key and files.s3.secret-key too, or an IAM role in files.s3.credentials");
-    }
-  }
-
-  private static void require(List<String> problems, String keys, PushConfig.Apns apns) {
-    if (apns.keyId().isEmpty() || apns.teamId().isEmpty() || apns.topic().isEmpty()) {
-      problems.add(
-          "%s-key-file: needs %s-key-id, %s-team-id and %s-topic too"
-              .formatted(keys, keys, keys, keys));
-    }
-  }
-
-  private static void require(List<String> problems, MailConfig mail, HttpConfig http) {
-    if (mail.from().isEmpty()) {
-      problems.add("mail.from: mail.host needs an address that letters come from");
-    }
-    if (http.publicUrl().isEmpty()) {
-      problems.add("http.public-url: mail.host needs it, for the links in letters");
     }
   }
 
@@ -137,24 +83,14 @@ public record Config(
         .formatted(composition, roles, serverName, dataDir, http);
   }
 
-  private static Optional<Path> filesDir(Path configured, Composition composition, Path dataDir) {
-    if (!configured.toString().isEmpty()) {
-      return Optional.of(configured);
-    }
-    return composition == Composition.EMBEDDED
-        ? Optional.of(dataDir.resolve("files"))
-        : Optional.empty();
-  }
-
-  /** Includes the server name, because cluster nodes may share the data folder. */
-  private static Path searchDir(Path configured, Path dataDir, String serverName) {
-    return configured.toString().isEmpty()
-        ? dataDir.resolve("search").resolve(serverName)
+  private static Optional<Path> filesDir(SettingValues v) {
+    Optional<Path> configured = v.findPath(ProcessSettings.FILES_DIR);
+    return configured.isEmpty() && v.get(ProcessSettings.COMPOSITION) == Composition.EMBEDDED
+        ? Optional.of(v.dataDir().resolve("files"))
         : configured;
   }
 
-  static Config of(SettingValues v, Collection<OpenIdProviderSettings> providers) {
-    Path dataDir = v.get(ProcessSettings.DATA_DIR);
+  static Config of(SettingValues v, List<SettingsSection> sections) {
     String dbUrl = v.get(ServiceSettings.DB_URL);
     String readUrl = v.get(ServiceSettings.DB_READ_URL);
     List<ServerRole> roles = v.get(ProcessSettings.ROLES);
@@ -164,48 +100,37 @@ public record Config(
     ServiceCredentials rabbit =
         new ServiceCredentials(
             v.get(ServiceSettings.RABBIT_USER), v.get(ServiceSettings.RABBIT_PASSWORD));
-    Optional<CassandraConfig> cassandra =
-        v.get(ProcessSettings.COMPOSITION) == Composition.CLUSTER
-            ? CassandraSettings.read(v)
-            : Optional.empty();
-    WorkerConfig worker =
-        new WorkerConfig(
-            v.get(IngestSettings.WORKER_BATCH_DRAFTS),
-            v.get(IngestSettings.WORKER_PREFETCH_FRAMES),
-            v.get(IngestSettings.WORKER_HEARTBEAT));
-    return new Config(
-        v.get(ProcessSettings.COMPOSITION),
-        roles.isEmpty() ? EnumSet.noneOf(ServerRole.class) : EnumSet.copyOf(roles),
-        v.get(ProcessSettings.SERVER_NAME),
-        dataDir,
-        BackupSettings.read(v, dataDir),
-        filesDir(v.get(ProcessSettings.FILES_DIR), v.get(ProcessSettings.COMPOSITION), dataDir),
-        v.get(ProcessSettings.FILES_HEIF_DECODER),
-        FileSettings.read(v, dataDir),
-        searchDir(v.get(ProcessSettings.SEARCH_DIR), dataDir, v.get(ProcessSettings.SERVER_NAME)),
-        v.get(ProcessSettings.FILES_REMOVED_TTL),
-        v.get(ProcessSettings.LOG_FORMAT),
-        HttpSettings.read(v, dataDir),
-        dbUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, dbUrl)),
-        readUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, readUrl)),
-        cassandra,
-        redis.addTo(v.get(ServiceSettings.REDIS_URL)),
-        new ServiceCredentials(
-            v.get(ServiceSettings.REDIS_SENTINEL_USER),
-            v.get(ServiceSettings.REDIS_SENTINEL_PASSWORD)),
-        v.get(ServiceSettings.RABBIT_URLS).stream().map(rabbit::addTo).toList(),
-        IngestSettings.read(v),
-        cassandra.filter(CassandraConfig::takesNew).isPresent() ? worker.forCassandra() : worker,
-        new PresenceConfig(
-            v.get(GatewaySettings.PRESENCE_LEASE), v.get(GatewaySettings.PRESENCE_GRACE)),
-        GatewaySettings.read(v),
-        LiveSettings.read(v),
-        AuthSettings.read(v, dataDir),
-        PushSettings.read(v),
-        MailSettings.read(v),
-        TeamSettings.read(v),
-        new TracingConfig(
-            v.get(ProcessSettings.TRACING_ENDPOINT), v.get(ProcessSettings.TRACING_ONE_IN)),
-        providers.stream().map(provider -> provider.read(v)).toList());
+    Map<SettingsGroup<?>, Object> groups = new LinkedHashMap<>();
+    for (SettingsSection section : sections) {
+      if (section instanceof SettingsGroup<?> group) {
+        groups.put(group, v.get(group));
+      }
+    }
+    Config config =
+        new Config(
+            v.get(ProcessSettings.COMPOSITION),
+            roles.isEmpty() ? EnumSet.noneOf(ServerRole.class) : EnumSet.copyOf(roles),
+            v.get(ProcessSettings.SERVER_NAME),
+            v.dataDir(),
+            filesDir(v),
+            v.get(ProcessSettings.LOG_FORMAT),
+            HttpSettings.read(v),
+            dbUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, dbUrl)),
+            readUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, readUrl)),
+            redis.addTo(v.get(ServiceSettings.REDIS_URL)),
+            new ServiceCredentials(
+                v.get(ServiceSettings.REDIS_SENTINEL_USER),
+                v.get(ServiceSettings.REDIS_SENTINEL_PASSWORD)),
+            v.get(ServiceSettings.RABBIT_URLS).stream().map(rabbit::addTo).toList(),
+            new PresenceConfig(
+                v.get(GatewaySettings.PRESENCE_LEASE), v.get(GatewaySettings.PRESENCE_GRACE)),
+            GatewaySettings.read(v),
+            AuthSettings.read(v),
+            TeamSettings.read(v),
+            new TracingConfig(
+                v.get(ProcessSettings.TRACING_ENDPOINT), v.get(ProcessSettings.TRACING_ONE_IN)),
+            Collections.unmodifiableMap(groups));
+    config.validate();
+    return config;
   }
 }

@@ -47,13 +47,21 @@ public final class ConfigSources {
 
   private record RawValue(String text, String source) {}
 
-  private final Map<String, Setting<?>> known =
-      SettingsCatalog.all().stream()
-          .collect(Collectors.toMap(Setting::key, s -> s, (a, b) -> a, LinkedHashMap::new));
-  private final Map<String, OpenIdProviderSettings> providers = new TreeMap<>();
+  private final List<SettingsSection> sections;
+  private final Map<String, Setting<?>> known = new LinkedHashMap<>();
   private final Map<String, RawValue> rawValues = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+
+  /**
+   * @param sections all settings, including those of this package
+   */
+  public ConfigSources(List<SettingsSection> sections) {
+    this.sections = List.copyOf(sections);
+    for (SettingsSection section : sections) {
+      section.settings().forEach(setting -> known.put(setting.key(), setting));
+    }
+  }
 
   /**
    * Adds the settings of a YAML file. A section may be repeated. For a repeated setting, the last
@@ -84,18 +92,18 @@ public final class ConfigSources {
     return this;
   }
 
-  /** Registers the settings of an identity provider when its id first appears. */
-  private void registerProvider(String provider) {
-    if (!providers.containsKey(provider)) {
-      OpenIdProviderSettings settings = new OpenIdProviderSettings(provider);
-      providers.put(provider, settings);
-      settings.all().forEach(setting -> known.put(setting.key(), setting));
+  /** Registers the settings of a repeated group for an id that has appeared. */
+  private void registerRepeated(Function<RepeatedSettingsGroup<?>, List<Setting<?>>> settings) {
+    for (SettingsSection section : sections) {
+      if (section instanceof RepeatedSettingsGroup<?> group) {
+        settings.apply(group).forEach(setting -> known.putIfAbsent(setting.key(), setting));
+      }
     }
   }
 
   private void add(ConfigFile.Line line) {
     String source = line.location().toString();
-    OpenIdProviderSettings.idInKey(line.key()).ifPresent(this::registerProvider);
+    registerRepeated(group -> group.settingsForKey(line.key()));
     Setting<?> setting = known.get(line.key());
     if (line.set()) {
       put(line.key(), line.text(), source);
@@ -116,8 +124,7 @@ public final class ConfigSources {
   public ConfigSources environment(Map<String, String> environment) {
     environment
         .keySet()
-        .forEach(
-            name -> OpenIdProviderSettings.idInVariable(name).ifPresent(this::registerProvider));
+        .forEach(name -> registerRepeated(group -> group.settingsForVariable(name)));
     Map<String, Setting<?>> byVariable =
         known.values().stream().collect(Collectors.toMap(Setting::variable, s -> s));
     new TreeMap<>(environment)
@@ -219,15 +226,16 @@ public final class ConfigSources {
         values()
             .build(
                 all -> {
-                  Config built = Config.of(all, providers.values());
+                  Config built = Config.of(all, sections);
                   validator
                       .apply(built)
                       .forEach(problem -> all.reject(problem + sourceSuffix(problem)));
                   return built;
                 });
     if (config.composition() == Composition.EMBEDDED) {
-      ServiceSettings.ADDRESSES.stream().map(Setting::key).forEach(this::warnOfUnused);
-      warnOfUnused(CassandraSettings.NODES.key());
+      for (SettingsSection section : sections) {
+        section.clusterOnlySettings().forEach(setting -> warnOfUnused(setting.key()));
+      }
     }
     return config;
   }
@@ -242,7 +250,7 @@ public final class ConfigSources {
   }
 
   private SettingValues values() {
-    SettingValues values = new SettingValues(problems);
+    SettingValues values = new SettingValues(problems, rawValues.keySet());
     for (Setting<?> setting : known.values()) {
       RawValue value = rawValues.get(setting.key());
       if (value == null) {

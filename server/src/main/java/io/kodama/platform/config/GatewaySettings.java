@@ -5,9 +5,9 @@ import static io.kodama.platform.config.SettingType.duration;
 import java.time.Duration;
 
 /** Settings for connections and presence. */
-final class GatewaySettings {
+public final class GatewaySettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  public static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Duration> PRESENCE_LEASE =
       SECTION.add(

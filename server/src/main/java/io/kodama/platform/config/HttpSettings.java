@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Settings for the HTTP port. */
-final class HttpSettings {
+public final class HttpSettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  public static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<String> HOST =
       SECTION.add(
@@ -90,7 +90,7 @@ final class HttpSettings {
           "Origins of web pages that may call the API and open a WebSocket, besides the server's own."
               + " Tokens travel in headers and frames, not cookies, so a foreign page gains nothing;"
               + " narrow it all the same if you can.");
-  static final Setting<Optional<String>> PUBLIC_URL =
+  public static final Setting<Optional<String>> PUBLIC_URL =
       SECTION.add(
           "http.public-url",
           "",
@@ -127,11 +127,11 @@ final class HttpSettings {
     return new SettingType<>(text.allowed(), value -> URI.create(text.parser().apply(value)));
   }
 
-  static HttpConfig read(SettingValues v, Path dataDir) {
+  static HttpConfig read(SettingValues v) {
     return new HttpConfig(
         v.get(HOST),
         v.get(PORT),
-        tls(v, dataDir),
+        tls(v),
         v.get(ACME_DOMAIN).isEmpty()
             ? Optional.empty()
             : Optional.of(
@@ -150,14 +150,14 @@ final class HttpSettings {
         v.get(IDLE_TIMEOUT));
   }
 
-  private static Optional<HttpConfig.Tls> tls(SettingValues v, Path dataDir) {
+  private static Optional<HttpConfig.Tls> tls(SettingValues v) {
     Path certificate = v.get(TLS_CERTIFICATE);
     Path key = v.get(TLS_KEY);
     if (!v.get(ACME_DOMAIN).isEmpty()) {
       if (!certificate.toString().isEmpty()) {
         v.reject("http.acme-domain: http.tls-certificate is set too; one of them has to go");
       }
-      Path folder = dataDir.resolve("acme");
+      Path folder = v.dataDir().resolve("acme");
       return Optional.of(
           new HttpConfig.Tls(folder.resolve("certificate.pem"), folder.resolve("key.pem")));
     }

@@ -7,9 +7,9 @@ import static io.kodama.platform.config.SettingType.integer;
 import java.time.Duration;
 
 /** Settings that limit a user, an address, a connection or a process. */
-final class LimitSettings {
+public final class LimitSettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  public static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<Integer> LOGIN =
       SECTION.add(

@@ -10,22 +10,24 @@ import java.time.Duration;
 import java.util.List;
 
 /** Settings for a cluster's external services: PostgreSQL, Redis and RabbitMQ. */
-final class ServiceSettings {
+public final class ServiceSettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  public static final SettingsSection SECTION = new SettingsSection();
 
   static final Setting<String> DB_URL =
-      SECTION.add(
-          "db.url",
-          "",
-          matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
-          "The cluster's PostgreSQL, 15 or newer. Embedded servers bring their own. A connection pooler such as PgBouncer must use session pooling.");
+      SECTION.clusterOnly(
+          SECTION.add(
+              "db.url",
+              "",
+              matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
+              "The cluster's PostgreSQL, 15 or newer. Embedded servers bring their own. A connection pooler such as PgBouncer must use session pooling."));
   static final Setting<String> DB_READ_URL =
-      SECTION.add(
-          "db.read-url",
-          "",
-          matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
-          "A hot standby of it that takes over reading: history, sync and lists. What it does not have yet, and everything while it is away, is read from db.url.");
+      SECTION.clusterOnly(
+          SECTION.add(
+              "db.read-url",
+              "",
+              matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
+              "A hot standby of it that takes over reading: history, sync and lists. What it does not have yet, and everything while it is away, is read from db.url."));
   static final Setting<String> DB_USER =
       SECTION.add(
           "db.user",
@@ -47,10 +49,11 @@ final class ServiceSettings {
           "Longest wait for a connection or an answer, after which the caller hears 503 or the"
               + " worker tries again.");
   static final Setting<String> REDIS_URL =
-      SECTION.secret(
-          "redis.url",
-          "",
-          "The cluster's Redis, 7 or newer: redis://host:port, or redis-sentinel://host:port,host:port,…#name with its Sentinels. It holds nothing that cannot be rebuilt. Redis Cluster (cluster mode) is not supported.");
+      SECTION.clusterOnly(
+          SECTION.secret(
+              "redis.url",
+              "",
+              "The cluster's Redis, 7 or newer: redis://host:port, or redis-sentinel://host:port,host:port,…#name with its Sentinels. It holds nothing that cannot be rebuilt. Redis Cluster (cluster mode) is not supported."));
   static final Setting<String> REDIS_USER =
       SECTION.add(
           "redis.user",
@@ -71,18 +74,16 @@ final class ServiceSettings {
           "",
           "Password for the Sentinels, if they require one. redis.password applies only to the data nodes.");
   static final Setting<List<String>> RABBIT_URLS =
-      SECTION.secret(
-          "rabbit.urls",
-          "",
-          stringList(),
-          "The cluster's RabbitMQ nodes: amqp://host:port, separated by commas; tried in turn.");
+      SECTION.clusterOnly(
+          SECTION.secret(
+              "rabbit.urls",
+              "",
+              stringList(),
+              "The cluster's RabbitMQ nodes: amqp://host:port, separated by commas; tried in turn."));
   static final Setting<String> RABBIT_USER =
       SECTION.add("rabbit.user", "kodama", text(), "RabbitMQ user, for URLs that name none.");
   static final Setting<String> RABBIT_PASSWORD =
       SECTION.secret("rabbit.password", "", "Its password.");
-
-  /** The addresses of the services that only a cluster uses. */
-  static final List<Setting<?>> ADDRESSES = List.of(DB_URL, DB_READ_URL, REDIS_URL, RABBIT_URLS);
 
   private ServiceSettings() {}
 

@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
  * @param allowed a human-readable description of the unit and bounds
  * @param parser throws {@link IllegalArgumentException} for an invalid value
  */
-record SettingType<T>(String allowed, Function<String, T> parser) {
+public record SettingType<T>(String allowed, Function<String, T> parser) {
 
-  static SettingType<Integer> integer(int min, int max) {
+  public static SettingType<Integer> integer(int min, int max) {
     return new SettingType<>(
         "%d to %d".formatted(min, max),
         text -> (int) requireInRange(QuantityParser.number(text), min, max));
   }
 
   /** A duration with units; see {@link QuantityParser}. */
-  static SettingType<Duration> duration(String min, String max) {
+  public static SettingType<Duration> duration(String min, String max) {
     return new SettingType<>(
         "%s to %s (ms, s, m, h, d)".formatted(min, max),
         text -> {
@@ -38,7 +38,7 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
   }
 
   /** A number of bytes, with an optional unit; see {@link QuantityParser}. */
-  static SettingType<Integer> bytes(String min, String max) {
+  public static SettingType<Integer> bytes(String min, String max) {
     return new SettingType<>(
         "%s to %s".formatted(min, max),
         text ->
@@ -50,7 +50,7 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
   }
 
   /** A number of bytes that may exceed the {@code int} range. */
-  static SettingType<Long> size(String min, String max) {
+  public static SettingType<Long> size(String min, String max) {
     return new SettingType<>(
         "%s to %s".formatted(min, max),
         text ->
@@ -59,13 +59,13 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
   }
 
   /** An optional value, which an empty string leaves unset. */
-  static <T> SettingType<Optional<T>> optional(SettingType<T> type) {
+  public static <T> SettingType<Optional<T>> optional(SettingType<T> type) {
     return new SettingType<>(
         type.allowed(),
         text -> text.isEmpty() ? Optional.empty() : Optional.of(type.parser().apply(text)));
   }
 
-  static SettingType<Boolean> flag() {
+  public static SettingType<Boolean> flag() {
     return new SettingType<>(
         "true or false",
         text ->
@@ -76,11 +76,11 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
             });
   }
 
-  static SettingType<String> text() {
+  public static SettingType<String> text() {
     return new SettingType<>("text", Function.identity());
   }
 
-  static SettingType<String> matching(String pattern, String description) {
+  public static SettingType<String> matching(String pattern, String description) {
     Pattern compiled = Pattern.compile(pattern);
     return new SettingType<>(
         description,
@@ -92,12 +92,12 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
         });
   }
 
-  static SettingType<Path> path() {
+  public static SettingType<Path> path() {
     return new SettingType<>("a path", HomeFolder::expand);
   }
 
   /** Comma-separated strings, or a YAML list. */
-  static SettingType<List<String>> stringList() {
+  public static SettingType<List<String>> stringList() {
     return new SettingType<>(
         "a list",
         text ->
@@ -105,13 +105,13 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
   }
 
   /** Comma-separated IP addresses and networks. */
-  static SettingType<List<IpNetwork>> networks() {
+  public static SettingType<List<IpNetwork>> networks() {
     return new SettingType<>(
         "a list of IP addresses or networks such as 10.0.0.0/8",
         text -> stringList().parser().apply(text).stream().map(IpNetwork::parse).toList());
   }
 
-  static <E extends Enum<E>> SettingType<E> oneOf(Class<E> type) {
+  public static <E extends Enum<E>> SettingType<E> oneOf(Class<E> type) {
     List<String> names =
         Arrays.stream(type.getEnumConstants()).map(SettingType::lowercaseName).toList();
     return new SettingType<>(
@@ -119,7 +119,7 @@ record SettingType<T>(String allowed, Function<String, T> parser) {
         text -> Enum.valueOf(type, text.strip().toUpperCase(Locale.ROOT)));
   }
 
-  static <E extends Enum<E>> SettingType<List<E>> someOf(Class<E> type) {
+  public static <E extends Enum<E>> SettingType<List<E>> someOf(Class<E> type) {
     SettingType<E> one = oneOf(type);
     return new SettingType<>(
         "a list of " + one.allowed(),

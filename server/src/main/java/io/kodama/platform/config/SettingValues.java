@@ -1,24 +1,30 @@
 package io.kodama.platform.config;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /** The parsed values of all settings, and the problems found in them. */
-final class SettingValues {
+public final class SettingValues {
 
-  private final Map<Setting<?>, Object> values = new HashMap<>();
+  private final Map<String, Object> values = new HashMap<>();
+  private final Map<SettingsGroup<?>, Object> groups = new HashMap<>();
+  private final Set<String> givenKeys;
   private final Set<String> invalidKeys = new HashSet<>();
   private final List<String> problems;
 
   /**
    * @param problems the problems found so far
+   * @param givenKeys the keys that a file, a variable or a flag has set
    */
-  SettingValues(List<String> problems) {
+  SettingValues(List<String> problems, Set<String> givenKeys) {
+    this.givenKeys = Set.copyOf(givenKeys);
     this.problems = new ArrayList<>(problems);
   }
 
@@ -28,21 +34,50 @@ final class SettingValues {
    */
   <T> void put(Setting<T> setting, String text, String source) {
     try {
-      values.put(setting, setting.parse(text, source));
+      values.put(setting.key(), setting.parse(text, source));
     } catch (ConfigException e) {
       invalidKeys.add(setting.key());
       problems.addAll(e.problems());
-      values.put(setting, setting.parse(setting.defaultText(), "the default"));
+      values.put(setting.key(), setting.parse(setting.defaultText(), "the default"));
     }
   }
 
   @SuppressWarnings("unchecked") // a parsed value has its setting's type
-  <T> T get(Setting<T> setting) {
-    Object value = values.get(setting);
+  public <T> T get(Setting<T> setting) {
+    Object value = values.get(setting.key());
     if (value == null) {
       throw new IllegalStateException("no value for " + setting.key());
     }
     return (T) value;
+  }
+
+  /** Returns the value of a group. Each group is read once, so its problems are reported once. */
+  @SuppressWarnings("unchecked") // a group's value has the type that its reader returns
+  public <T> T get(SettingsGroup<T> group) {
+    Object value = groups.get(group);
+    if (value == null) {
+      value = group.read(this);
+      groups.put(group, value);
+    }
+    return (T) value;
+  }
+
+  /** Returns a path, or empty if the setting's value is empty. */
+  public Optional<Path> findPath(Setting<Path> setting) {
+    return Optional.of(get(setting)).filter(path -> !path.toString().isEmpty());
+  }
+
+  /** Returns whether the operator has set a value, even one that equals the default. */
+  public boolean isSet(Setting<?> setting) {
+    return givenKeys.contains(setting.key());
+  }
+
+  public Path dataDir() {
+    return get(ProcessSettings.DATA_DIR);
+  }
+
+  Set<String> keys() {
+    return values.keySet();
   }
 
   /**
@@ -68,7 +103,7 @@ final class SettingValues {
    *
    * @param problem starts with a key and a colon
    */
-  void reject(String problem) {
+  public void reject(String problem) {
     boolean isConsequence =
         invalidKeys.contains(problem.substring(0, Math.max(0, problem.indexOf(':'))))
             || invalidKeys.contains(ProcessSettings.COMPOSITION.key());

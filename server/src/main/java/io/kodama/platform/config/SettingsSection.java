@@ -5,29 +5,45 @@ import static io.kodama.platform.config.SettingType.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The settings of one topic, in the order in which the documentation lists them. */
-final class SettingsSection {
+/**
+ * The settings of one topic, in the order in which the documentation lists them. Add settings only
+ * while the declaring class is initialized.
+ */
+public sealed class SettingsSection permits SettingsGroup {
 
   private final List<Setting<?>> settings = new ArrayList<>();
+  private final List<Setting<?>> clusterOnly = new ArrayList<>();
 
-  <T> Setting<T> add(String key, String defaultText, SettingType<T> type, String description) {
+  public <T> Setting<T> add(
+      String key, String defaultText, SettingType<T> type, String description) {
     return register(new Setting<>(key, defaultText, type, false, description));
   }
 
   /** Adds a setting whose value must never be shown. */
-  <T> Setting<T> secret(String key, String defaultText, SettingType<T> type, String description) {
+  public <T> Setting<T> secret(
+      String key, String defaultText, SettingType<T> type, String description) {
     return register(new Setting<>(key, defaultText, type, true, description));
   }
 
-  Setting<String> secret(String key, String defaultText, String description) {
+  public Setting<String> secret(String key, String defaultText, String description) {
     return secret(key, defaultText, text(), description);
   }
 
-  List<Setting<?>> settings() {
+  /** Marks a setting that causes a warning if it is set for an embedded server. */
+  public <T> Setting<T> clusterOnly(Setting<T> setting) {
+    clusterOnly.add(setting);
+    return setting;
+  }
+
+  List<Setting<?>> clusterOnlySettings() {
+    return List.copyOf(clusterOnly);
+  }
+
+  public List<Setting<?>> settings() {
     return List.copyOf(settings);
   }
 
-  private <T> Setting<T> register(Setting<T> setting) {
+  <T> Setting<T> register(Setting<T> setting) {
     settings.add(setting);
     return setting;
   }

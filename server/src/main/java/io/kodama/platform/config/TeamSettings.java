@@ -19,9 +19,9 @@ import java.util.Optional;
  * Configuration equivalents of the settings that administrators change at runtime. A value set here
  * takes precedence and cannot be changed at runtime.
  */
-final class TeamSettings {
+public final class TeamSettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  public static final SettingsSection SECTION = new SettingsSection();
 
   private static final String MAX_QUOTA = "1024TiB";
 

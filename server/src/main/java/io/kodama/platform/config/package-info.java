@@ -1,7 +1,8 @@
 /**
- * The configuration, as self-validating records. Each error states the key, the value and the
- * allowed range. Values come from the defaults, a YAML file, the environment and flags, in
- * increasing precedence ({@code SettingsCatalog}).
+ * Loads and validates the configuration. Values come from the defaults, a YAML file, the
+ * environment and flags, in increasing precedence. Each error states the key, the value and the
+ * allowed range. This package declares the settings that many packages share. Other packages
+ * declare theirs as a {@link io.kodama.platform.config.SettingsGroup}.
  */
 @NullMarked
 package io.kodama.platform.config;

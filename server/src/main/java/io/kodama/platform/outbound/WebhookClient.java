@@ -62,7 +62,8 @@ public final class WebhookClient implements AutoCloseable {
     try {
       if (!isAllowed(target, deadline)) {
         return new Result.Failed(
-            "this server may not call %s: see push.private-networks".formatted(target.getHost()));
+            "this server may not call %s: see outbound.allowed-networks"
+                .formatted(target.getHost()));
       }
       HttpRequest request =
           StandardWebhook.request(target, StandardWebhook.key(secret), id, clock.instant(), body);

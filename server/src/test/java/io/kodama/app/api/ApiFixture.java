@@ -3,6 +3,7 @@ package io.kodama.app.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.Features;
+import io.kodama.app.SettingsCatalog;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.ServerStatus;
 import io.kodama.core.auth.AccessTokens;
@@ -18,6 +19,7 @@ import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.feature.Adapters;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.core.live.LiveEventBus;
@@ -42,6 +44,7 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.core.worker.Worker;
+import io.kodama.core.worker.WorkerConfig;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.attachments.FileLinkSigner;
@@ -67,6 +70,7 @@ import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.feature.signin.AccountService;
 import io.kodama.feature.signin.AccountService.RegistrationResult;
 import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.feature.signin.session.CredentialRegistry;
@@ -80,14 +84,10 @@ import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.UploadPartStore;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.AllowedOrigins;
-import io.kodama.platform.config.ConfigSources;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.config.IpNetwork;
-import io.kodama.platform.config.OpenIdProviderConfig;
 import io.kodama.platform.config.PresenceConfig;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.config.TeamOverrides;
-import io.kodama.platform.config.WorkerConfig;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
@@ -409,7 +409,7 @@ public final class ApiFixture {
 
     CoreStores stores = CoreStores.on(database, ids);
     return new CoreServices(
-        new ConfigSources().flags(SETTINGS).load(),
+        SettingsCatalog.sources().flags(SETTINGS).load(),
         stores,
         new MemoryAdapters(
             options.log,

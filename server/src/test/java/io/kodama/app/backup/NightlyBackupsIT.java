@@ -109,7 +109,8 @@ class NightlyBackupsIT {
                 "backup.at", "03:30",
                 "backup.keep", "2d",
                 "backup.dir", folder.resolve("backups").toString()));
-    try (NightlyBackups backups = backups(config, new FolderBackupStorage(config.backup().dir()))) {
+    try (NightlyBackups backups =
+        backups(config, new FolderBackupStorage(config.get(BackupSettings.GROUP).dir()))) {
 
       runIfDue(backups);
       assertThat(backupFiles()).containsExactly("kodama-2026-05-04T04-00.tar.gz");

@@ -2,7 +2,7 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.ConfigSources;
+import io.kodama.app.SettingsCatalog;
 import io.kodama.platform.config.HttpConfig;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -23,7 +23,7 @@ class CommandLinksTest {
   })
   void shouldUseTheBestKnownAddress(String settings, String address, boolean isPublic) {
     HttpConfig http =
-        new ConfigSources()
+        SettingsCatalog.sources()
             .flags(
                 Arrays.stream(settings.split(" "))
                     .map(setting -> setting.split("=", 2))

@@ -2,10 +2,10 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.config.S3Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

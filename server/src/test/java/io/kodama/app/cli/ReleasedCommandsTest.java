@@ -2,7 +2,7 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.SettingsCatalog;
+import io.kodama.app.SettingsCatalog;
 import io.kodama.releases.CompatibilityList;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.IngestConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileStore;
@@ -85,7 +86,8 @@ final class TestTeam implements AutoCloseable {
     stores =
         DatabaseStartup.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
     blobStore = BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files();
-    ThumbnailGenerator previews = new ThumbnailGenerator(config.heifDecoders());
+    ThumbnailGenerator previews =
+        new ThumbnailGenerator(config.get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     StorageQuotas quotas =
         new StorageQuotas(

@@ -286,7 +286,7 @@ class BotsIT {
       String url = "http://127.0.0.2:%d/".formatted(inside.getAddress().getPort());
       assertThat(root.patch(bot, Map.of("url", url)).status()).isEqualTo(200);
 
-      assertFailed(runCommand(ann), "push.private-networks");
+      assertFailed(runCommand(ann), "outbound.allowed-networks");
       assertThat(requests).isEmpty();
     } finally {
       inside.stop(0);

@@ -3,6 +3,7 @@ package io.kodama.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.kodama.app.SettingsCatalog;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,8 @@ class ConfigFileTest {
 
   @Test
   void shouldUseDefaultForEmptyValueAndWarnAboutTilde() throws IOException {
-    ConfigSources sources = new ConfigSources().file(yaml("http: {port: , host: ~}\nredis:\n"));
+    ConfigSources sources =
+        SettingsCatalog.sources().file(yaml("http: {port: , host: ~}\nredis:\n"));
 
     assertThat(sources.load().http().port()).isEqualTo(8080);
     assertThat(sources.load().http().host()).isEqualTo("0.0.0.0");
@@ -64,7 +66,7 @@ class ConfigFileTest {
   @Test
   void shouldUseLastDuplicateAndReportBothLines() throws IOException {
     Path file = yaml("http:\n  port: 9000\nlog:\n  format: json\nhttp:\n  port: 9001\n");
-    ConfigSources sources = new ConfigSources().file(file);
+    ConfigSources sources = SettingsCatalog.sources().file(file);
 
     assertThat(sources.load().http().port()).isEqualTo(9001);
     assertThat(sources.warnings())
@@ -118,7 +120,7 @@ class ConfigFileTest {
       String text = mark + "# こだま\r\nhttp:\r\n  port: 9000\r\n";
       Path file = Files.write(folder.resolve("f.yaml"), text.getBytes(Charset.forName(charset)));
 
-      assertThat(new ConfigSources().file(file).load().http().port()).isEqualTo(9000);
+      assertThat(SettingsCatalog.sources().file(file).load().http().port()).isEqualTo(9000);
     }
   }
 
@@ -188,7 +190,7 @@ class ConfigFileTest {
   @Test
   void shouldWarnWhenFileSetsNothing() throws IOException {
     Path file = yaml("# http:\n#   port: 9000\n");
-    ConfigSources sources = new ConfigSources().file(file);
+    ConfigSources sources = SettingsCatalog.sources().file(file);
     sources.load();
 
     assertThat(sources.warnings())
@@ -244,7 +246,7 @@ class ConfigFileTest {
         bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       }
       ConfigSources sources =
-          new ConfigSources().file(Files.write(folder.resolve("any.yaml"), bytes));
+          SettingsCatalog.sources().file(Files.write(folder.resolve("any.yaml"), bytes));
       try {
         assertThat(sources.load()).as("%s", text).isNotNull();
       } catch (ConfigException e) {
@@ -275,7 +277,7 @@ class ConfigFileTest {
   }
 
   private Config load(String text) throws IOException {
-    return new ConfigSources().file(yaml(text)).load();
+    return SettingsCatalog.sources().file(yaml(text)).load();
   }
 
   private List<String> problems(String text) throws IOException {
@@ -284,7 +286,8 @@ class ConfigFileTest {
 
   private static List<String> problems(Path file) {
     ConfigException failure =
-        catchThrowableOfType(ConfigException.class, () -> new ConfigSources().file(file).load());
+        catchThrowableOfType(
+            ConfigException.class, () -> SettingsCatalog.sources().file(file).load());
     return failure.problems();
   }
 

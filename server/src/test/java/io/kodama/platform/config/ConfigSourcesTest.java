@@ -3,6 +3,9 @@ package io.kodama.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.app.SettingsCatalog;
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +22,7 @@ class ConfigSourcesTest {
 
   @Test
   void shouldLoadWithDefaultsOnly() {
-    Config config = new ConfigSources().load();
+    Config config = SettingsCatalog.sources().load();
 
     assertThat(config.composition()).isEqualTo(Composition.EMBEDDED);
     assertThat(config.http().port()).isEqualTo(8080);
@@ -32,7 +35,7 @@ class ConfigSourcesTest {
     Path file = yaml("http:\n  port: 1111\n  host: 127.0.0.1\ngateway:\n  drain: 5s\n");
 
     Config config =
-        new ConfigSources()
+        SettingsCatalog.sources()
             .file(file)
             .environment(Map.of("KODAMA_HTTP_PORT", "2222", "KODAMA_GATEWAY_DRAIN", "7s"))
             .flags(Map.of("http.port", "3333"))
@@ -57,7 +60,7 @@ class ConfigSourcesTest {
             "roles",
             "api, worker");
 
-    Config config = new ConfigSources().file(file).flags(rest).load();
+    Config config = SettingsCatalog.sources().file(file).flags(rest).load();
 
     assertThat(config.rabbitUrls()).containsExactly("amqp://a", "amqp://b");
     assertThat(config.roles()).containsExactlyInAnyOrder(ServerRole.API, ServerRole.WORKER);
@@ -68,7 +71,7 @@ class ConfigSourcesTest {
     Path secret = Files.writeString(folder.resolve("secret"), "p@ss word\n");
 
     Config config =
-        new ConfigSources()
+        SettingsCatalog.sources()
             .environment(
                 Map.of(
                     "KODAMA_COMPOSITION", "cluster",
@@ -91,14 +94,14 @@ class ConfigSourcesTest {
   void shouldReportMissingSecretFile() {
     Map<String, String> environment = Map.of("KODAMA_API_KEY_FILE", "/no/such/file");
 
-    assertThatThrownBy(() -> new ConfigSources().environment(environment).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().environment(environment).load())
         .hasMessage("KODAMA_API_KEY_FILE: there is no file /no/such/file");
   }
 
   @Test
   void shouldReportKeyValueSourceAndBoundsOfInvalidSettings() {
     ConfigSources sources =
-        new ConfigSources()
+        SettingsCatalog.sources()
             .environment(Map.of("KODAMA_HTTP_PORT", "99999"))
             .flags(Map.of("gateway.drain", "soon"));
 
@@ -113,7 +116,7 @@ class ConfigSourcesTest {
   void shouldRejectUnknownKeysAndSuggestNearest() throws IOException {
     Path file = yaml("port: 8080\n");
 
-    assertThatThrownBy(() -> new ConfigSources().file(file).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().file(file).load())
         .hasMessageContaining("port: there is no such setting")
         .hasMessageContaining("did you mean http.port or mail.port?");
   }
@@ -122,19 +125,20 @@ class ConfigSourcesTest {
   void shouldRequireMailHostForEmailDomains() {
     Map<String, String> domains = Map.of("team.email-domains", "@Example.com, example.org");
 
-    assertThatThrownBy(() -> new ConfigSources().flags(domains).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().flags(domains).load())
         .hasMessageContaining("team.email-domains: needs mail.host");
-    assertThat(new ConfigSources().flags(domains).loadTeam().emailDomains().orElseThrow())
+    assertThat(SettingsCatalog.sources().flags(domains).loadTeam().emailDomains().orElseThrow())
         .containsExactly("example.com", "example.org");
     assertThatThrownBy(
-            () -> new ConfigSources().flags(Map.of("team.email-domains", "example")).loadTeam())
+            () ->
+                SettingsCatalog.sources().flags(Map.of("team.email-domains", "example")).loadTeam())
         .hasMessageContaining("team.email-domains");
   }
 
   @Test
   void shouldWarnOfUnknownVariablesOnly() {
     ConfigSources sources =
-        new ConfigSources().environment(Map.of("KODAMA_TYPO", "1", "HOME", "/root"));
+        SettingsCatalog.sources().environment(Map.of("KODAMA_TYPO", "1", "HOME", "/root"));
 
     assertThat(sources.warnings()).singleElement().asString().contains("KODAMA_TYPO");
     assertThat(sources.load().http().port()).isEqualTo(8080);
@@ -144,7 +148,7 @@ class ConfigSourcesTest {
   void shouldPreferSecretValueOverFileAndWarn() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "in-the-file");
     ConfigSources sources =
-        new ConfigSources()
+        SettingsCatalog.sources()
             .environment(
                 Map.of("KODAMA_API_KEY", "itself\r\n", "KODAMA_API_KEY_FILE", secret.toString()));
 
@@ -159,14 +163,17 @@ class ConfigSourcesTest {
     Files.write(secret, "\uFEFFsesame\r\n".getBytes(StandardCharsets.UTF_16LE));
 
     Config config =
-        new ConfigSources().environment(Map.of("KODAMA_API_KEY_FILE", secret.toString())).load();
+        SettingsCatalog.sources()
+            .environment(Map.of("KODAMA_API_KEY_FILE", secret.toString()))
+            .load();
 
     assertThat(config.auth().apiKey()).contains("sesame");
   }
 
   @Test
   void shouldWarnOfServicesThatAnEmbeddedServerDoesNotUse() {
-    ConfigSources sources = new ConfigSources().flags(Map.of("db.url", "jdbc:postgresql://h/d"));
+    ConfigSources sources =
+        SettingsCatalog.sources().flags(Map.of("db.url", "jdbc:postgresql://h/d"));
     sources.load();
 
     assertThat(sources.warnings())
@@ -179,9 +186,9 @@ class ConfigSourcesTest {
   void shouldExpandHomeDirectory() {
     Path home = Path.of(System.getProperty("user.home"));
 
-    assertThat(new ConfigSources().flags(Map.of("data.dir", "~/kodama")).load().dataDir())
+    assertThat(SettingsCatalog.sources().flags(Map.of("data.dir", "~/kodama")).load().dataDir())
         .isEqualTo(home.resolve("kodama"));
-    assertThatThrownBy(() -> new ConfigSources().flags(Map.of("data.dir", "~bob/x")).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().flags(Map.of("data.dir", "~bob/x")).load())
         .hasMessageEndingWith("write the whole path, which begins with /");
   }
 
@@ -189,7 +196,7 @@ class ConfigSourcesTest {
   void shouldReportMissingCertificateWithOtherErrors() {
     Map<String, String> flags = Map.of("http.tls-key", "key.pem", "roles", "", "http.port", "x");
 
-    assertThatThrownBy(() -> new ConfigSources().flags(flags).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().flags(flags).load())
         .hasMessageContaining("http.tls-certificate: it is missing")
         .hasMessageContaining("roles: at least one")
         .hasMessageContaining("http.port: 'x'");
@@ -199,14 +206,15 @@ class ConfigSourcesTest {
   void shouldSuppressErrorsCausedByInvalidValue() {
     Map<String, String> flags = Map.of("composition", "clutser", "roles", "api");
 
-    assertThatThrownBy(() -> new ConfigSources().flags(flags).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().flags(flags).load())
         .hasMessage(
             "composition: 'clutser' is not allowed (--composition); allowed: embedded or cluster");
   }
 
   @Test
   void shouldRequireDatabaseRedisAndRabbitForCluster() {
-    assertThatThrownBy(() -> new ConfigSources().flags(Map.of("composition", "cluster")).load())
+    assertThatThrownBy(
+            () -> SettingsCatalog.sources().flags(Map.of("composition", "cluster")).load())
         .hasMessageContaining("db.url")
         .hasMessageContaining("redis.url")
         .hasMessageContaining("rabbit.urls");
@@ -228,26 +236,27 @@ class ConfigSourcesTest {
         Map.of(
             "KODAMA_OPENID_COMPANY_CLIENT_SECRET", "hidden", "KODAMA_OPENID_GOOGLE_CLIENT_ID", "x");
 
-    Config config = new ConfigSources().file(file).environment(environment).load();
+    Config config = SettingsCatalog.sources().file(file).environment(environment).load();
 
-    OpenIdProviderConfig company = config.providers().getFirst();
+    OpenIdProviderConfig company = config.get(OpenIdProviderSettings.GROUP).getFirst();
     assertThat(company.name()).isEqualTo("company");
     assertThat(company.clientSecret()).isEqualTo("hidden");
     assertThat(company.toString()).doesNotContain("hidden");
     assertThat(company.rooms())
         .isEqualTo(Map.of("sales", List.of(7L, 8L), "/staff/a=b", List.of(9L)));
-    assertThat(config.providers().getLast().domains()).containsExactly("example.com");
-    assertThatThrownBy(() -> new ConfigSources().file(file).load())
+    assertThat(config.get(OpenIdProviderSettings.GROUP).getLast().domains())
+        .containsExactly("example.com");
+    assertThatThrownBy(() -> SettingsCatalog.sources().file(file).load())
         .hasMessageContaining("openid.google.client-id: it is missing");
     Map<String, String> mistyped = Map.of("openid.company.isuer", "x");
-    assertThatThrownBy(() -> new ConfigSources().file(file).flags(mistyped).load())
+    assertThatThrownBy(() -> SettingsCatalog.sources().file(file).flags(mistyped).load())
         .hasMessageContaining("openid.company.issuer?");
   }
 
   @Test
   void shouldNeverShowSecrets() {
     Config config =
-        new ConfigSources()
+        SettingsCatalog.sources()
             .flags(
                 Map.of(
                     "api-key",

@@ -2,9 +2,13 @@ package io.kodama.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.app.SettingsCatalog;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the table in docs/configuration.md matches the declared settings. */
@@ -31,7 +35,9 @@ class ConfigurationDocTest {
     StringBuilder table =
         new StringBuilder(
             "\n| key and flag | variable | default | allowed | what for |\n|---|---|---|---|---|\n");
-    for (Setting<?> s : SettingsCatalog.documented()) {
+    List<Setting<?>> settings = new ArrayList<>(SettingsCatalog.all());
+    settings.addAll(OpenIdProviderSettings.GROUP.settingsOf("ID"));
+    for (Setting<?> s : settings) {
       table.append(
           "| `%s` | `%s` | %s | %s%s | %s |\n"
               .formatted(

@@ -2,6 +2,7 @@ package io.kodama.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.app.SettingsCatalog;
 import io.kodama.releases.CompatibilityList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,7 +90,7 @@ class ReleasedSettingsTest {
 
   @Test
   void shouldRecognizeEveryEnvironmentVariable() {
-    ConfigSources sources = new ConfigSources();
+    ConfigSources sources = SettingsCatalog.sources();
     Map<String, String> environment =
         SettingsCatalog.all().stream()
             .collect(Collectors.toMap(Setting::variable, Setting::defaultText));

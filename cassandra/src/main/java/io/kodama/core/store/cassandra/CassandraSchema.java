@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.metadata.Metadata;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.schema.KeyspaceMetadata;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
-import io.kodama.platform.config.CassandraConfig;
+import io.kodama.core.store.CassandraConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

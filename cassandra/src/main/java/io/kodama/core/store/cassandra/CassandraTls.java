@@ -1,7 +1,7 @@
 package io.kodama.core.store.cassandra;
 
 import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
-import io.kodama.platform.config.CassandraConfig;
+import io.kodama.core.store.CassandraConfig;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.tls.TrustedCertificates;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static io.kodama.core.store.cassandra.CassandraRemoteMessageStoreIT.messa
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.core.store.CassandraConfig;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.local.CassandraNode;
@@ -11,7 +12,6 @@ import io.kodama.local.ClusterComponent;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.FileTree;
 import io.kodama.testing.Program;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.core.store.CassandraConfig;
 import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.local.CassandraNode;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;

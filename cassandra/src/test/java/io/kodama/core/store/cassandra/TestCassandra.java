@@ -3,9 +3,9 @@ package io.kodama.core.store.cassandra;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.LocalhostCertificate;
+import io.kodama.core.store.CassandraConfig;
 import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.local.CassandraNode;
-import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.kodama.core.gateway.live;
 
 import io.kodama.core.gateway.live.LivePermissions.PermissionResult;
+import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.store.RoomStore;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.LiveConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.LogThrottle;
 import io.kodama.platform.runtime.PeriodicTask;

@@ -1,10 +1,10 @@
 package io.kodama.core.gateway.live;
 
+import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainedValues;
 import io.kodama.core.protocol.LiveEventFrames;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.LiveConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

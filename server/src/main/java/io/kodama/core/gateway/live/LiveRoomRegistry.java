@@ -1,9 +1,9 @@
 package io.kodama.core.gateway.live;
 
+import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.LiveConfig;
 import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.time.InstantSource;

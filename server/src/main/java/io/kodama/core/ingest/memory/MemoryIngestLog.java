@@ -1,12 +1,12 @@
 package io.kodama.core.ingest.memory;
 
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.RoomPartitioner;
 import io.kodama.model.Draft;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.kodama.core.ingest.memory;
 
 import io.kodama.core.ingest.IngestBatch;
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftRejection;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.charset.StandardCharsets;

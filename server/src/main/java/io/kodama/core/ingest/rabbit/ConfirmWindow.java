@@ -1,7 +1,7 @@
 package io.kodama.core.ingest.rabbit;
 
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.Receipt;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.runtime.Backoff;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;

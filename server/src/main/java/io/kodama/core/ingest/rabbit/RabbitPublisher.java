@@ -1,9 +1,9 @@
 package io.kodama.core.ingest.rabbit;
 
 import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.UnusableBrokerException;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.Backoff;
 import io.kodama.platform.runtime.LogThrottle;

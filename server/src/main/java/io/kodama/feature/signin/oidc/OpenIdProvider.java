@@ -29,7 +29,6 @@ import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.auth.SignInTickets.Purpose;
-import io.kodama.platform.config.OpenIdProviderConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.kodama.feature.signin.oidc;
 
 import io.kodama.core.auth.SignInTickets;
-import io.kodama.platform.config.OpenIdProviderConfig;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import io.kodama.core.auth.AccountRules;
 import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
 import io.kodama.model.CodePoints;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.OpenIdProviderConfig;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

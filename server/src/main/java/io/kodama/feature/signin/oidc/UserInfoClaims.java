@@ -7,7 +7,6 @@ import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.claims.UserInfo;
-import io.kodama.platform.config.OpenIdProviderConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;

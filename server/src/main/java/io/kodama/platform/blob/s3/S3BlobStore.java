@@ -6,7 +6,6 @@ import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.DiskSyncQueue;
 import io.kodama.platform.blob.TempFileDirectory;
 import io.kodama.platform.blob.UploadPartStore;
-import io.kodama.platform.config.S3Config;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.InputStream;

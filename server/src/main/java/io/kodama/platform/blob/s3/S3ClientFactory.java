@@ -1,7 +1,6 @@
 package io.kodama.platform.blob.s3;
 
-import io.kodama.platform.config.S3Config;
-import io.kodama.platform.config.S3Config.Checksums;
+import io.kodama.platform.blob.s3.S3Config.Checksums;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;

@@ -1,8 +1,7 @@
 package io.kodama.platform.blob.s3;
 
+import io.kodama.platform.blob.s3.S3Config.CredentialSource;
 import io.kodama.platform.config.ConfigException;
-import io.kodama.platform.config.S3Config;
-import io.kodama.platform.config.S3Config.CredentialSource;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

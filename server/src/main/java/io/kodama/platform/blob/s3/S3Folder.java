@@ -1,6 +1,5 @@
 package io.kodama.platform.blob.s3;
 
-import io.kodama.platform.config.S3Config;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.kodama.platform.blob.s3;
 
-import io.kodama.platform.config.S3Config;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.kodama.platform.mail.smtp;
 
-import io.kodama.platform.config.MailConfig;
 import io.kodama.platform.mail.Email;
+import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;

@@ -12,7 +12,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
-import io.kodama.platform.config.MailConfig;
+import io.kodama.platform.mail.MailConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

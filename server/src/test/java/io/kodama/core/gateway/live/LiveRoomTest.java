@@ -5,7 +5,7 @@ import static io.kodama.core.live.TestLiveEvents.event;
 import static io.kodama.core.live.TestLiveEvents.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.platform.config.LiveConfig;
+import io.kodama.core.live.LiveConfig;
 import io.kodama.platform.config.Rate;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;

@@ -4,13 +4,13 @@ import static io.kodama.core.ingest.TestDrafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.ingest.IngestBatch;
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.IngestContractTest;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.model.DraftRejection;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.Metrics;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -3,9 +3,9 @@ package io.kodama.core.ingest.rabbit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.SeededProperty;
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.rabbit.ConfirmWindow.Frame;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.ByteBuffer;
 import java.time.Duration;

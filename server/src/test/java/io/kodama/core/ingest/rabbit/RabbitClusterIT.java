@@ -2,9 +2,9 @@ package io.kodama.core.ingest.rabbit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.local.Epmd;
 import io.kodama.local.RabbitNode;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;

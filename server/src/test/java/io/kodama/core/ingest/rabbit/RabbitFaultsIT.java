@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.ingest.IngestBatch;
+import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.TestDrafts;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;

@@ -65,7 +65,7 @@ class OutgoingWebhookDispatcherIT {
   @BeforeAll
   static void startServer(@TempDir Path folder) throws Exception {
     TestServers.initDataDirectory(folder);
-    Config config = TestServers.config(folder, Map.of("push.private-networks", "127.0.0.0/8"));
+    Config config = TestServers.config(folder, Map.of("outbound.allowed-networks", "127.0.0.0/8"));
     server = Server.start(config);
     installation = Installation.open(config);
   }
@@ -235,7 +235,7 @@ class OutgoingWebhookDispatcherIT {
       send("one");
 
       await().until(() -> webhook().has("error"));
-      assertThat(webhook().get("error").textValue()).contains("push.private-networks");
+      assertThat(webhook().get("error").textValue()).contains("outbound.allowed-networks");
       assertThat(received).isEmpty();
     }
   }

@@ -3,12 +3,13 @@ package io.kodama.platform.blob.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.app.SettingsCatalog;
+import io.kodama.app.backup.BackupSettings;
 import io.kodama.local.S3Server;
 import io.kodama.model.FileId;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
-import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -101,7 +102,7 @@ class S3RolesIT {
     flags.put("files.s3.prefix", UUID.randomUUID() + "/");
     flags.put("backup.s3.bucket", S3Server.BUCKET);
     flags.put("backup.s3.prefix", UUID.randomUUID() + "/");
-    return new ConfigSources().flags(flags).load();
+    return SettingsCatalog.sources().flags(flags).load();
   }
 
   private Config role(String source) {
@@ -109,7 +110,8 @@ class S3RolesIT {
   }
 
   private static S3BlobStore open(Config config) throws IOException {
-    return new S3BlobStore(config.s3().orElseThrow(), new Metrics(), InstantSource.system());
+    return new S3BlobStore(
+        config.get(S3Settings.GROUP).orElseThrow(), new Metrics(), InstantSource.system());
   }
 
   /** Stores a file, reads it back, and returns its presigned link. */
@@ -129,7 +131,8 @@ class S3RolesIT {
       throws IOException {
     Config config = role(source);
     try (S3BlobStore blobStore = open(config);
-        S3Folder backups = new S3Folder(config.backup().s3().orElseThrow(), new Metrics())) {
+        S3Folder backups =
+            new S3Folder(config.get(BackupSettings.GROUP).s3().orElseThrow(), new Metrics())) {
       roundTrip(blobStore);
       backups.put("backup.tar", Files.writeString(folder.resolve("backup.tar"), "backup"));
 

@@ -1,8 +1,7 @@
 package io.kodama.platform.blob.s3;
 
 import io.kodama.local.S3Server;
-import io.kodama.platform.config.S3Config;
-import io.kodama.platform.config.S3Config.Checksums;
+import io.kodama.platform.blob.s3.S3Config.Checksums;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

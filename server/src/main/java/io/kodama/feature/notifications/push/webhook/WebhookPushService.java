@@ -1,11 +1,11 @@
 package io.kodama.feature.notifications.push.webhook;
 
+import io.kodama.feature.notifications.push.PushConfig.Webhook;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.http.NotificationJson;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
-import io.kodama.platform.config.PushConfig.Webhook;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.outbound.StandardWebhook;

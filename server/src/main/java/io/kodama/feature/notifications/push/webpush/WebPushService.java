@@ -26,7 +26,7 @@ public final class WebPushService implements PushService {
   /** A failing or filtering DNS server can return wrong addresses, so the device is kept. */
   private static final String EGRESS_REMEDY =
       "a browser's push service is called at public addresses and with TLS only; if it is one of"
-          + " your own, add its address to push.private-networks";
+          + " your own, add its address to outbound.allowed-networks";
 
   private static final String IDENTITY_REMEDY =
       "push.contact must be an address where you can be reached; a browser that asked for"

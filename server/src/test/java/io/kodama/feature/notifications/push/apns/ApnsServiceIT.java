@@ -2,13 +2,13 @@ package io.kodama.feature.notifications.push.apns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.feature.notifications.push.PushConfig.Apns;
 import io.kodama.feature.notifications.push.http.FakePushServer;
 import io.kodama.feature.notifications.push.http.FakePushServer.Request;
 import io.kodama.feature.notifications.push.http.SampleNotifications;
 import io.kodama.feature.notifications.push.http.TestJwts;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
-import io.kodama.platform.config.PushConfig.Apns;
 import io.kodama.platform.outbound.PushOutcome;
 import java.nio.file.Files;
 import java.nio.file.Path;

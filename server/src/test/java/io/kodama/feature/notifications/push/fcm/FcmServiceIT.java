@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.feature.notifications.push.PushConfig.Fcm;
 import io.kodama.feature.notifications.push.http.FakePushServer;
 import io.kodama.feature.notifications.push.http.FakePushServer.Request;
 import io.kodama.feature.notifications.push.http.SampleNotifications;
@@ -11,7 +12,6 @@ import io.kodama.feature.notifications.push.http.TestJwts;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
-import io.kodama.platform.config.PushConfig.Fcm;
 import io.kodama.platform.outbound.PushOutcome;
 import java.io.IOException;
 import java.net.URLDecoder;

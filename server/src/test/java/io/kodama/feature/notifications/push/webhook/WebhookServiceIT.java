@@ -2,12 +2,12 @@ package io.kodama.feature.notifications.push.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.feature.notifications.push.PushConfig.Webhook;
 import io.kodama.feature.notifications.push.http.FakePushServer;
 import io.kodama.feature.notifications.push.http.FakePushServer.Request;
 import io.kodama.feature.notifications.push.http.SampleNotifications;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
-import io.kodama.platform.config.PushConfig.Webhook;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.outbound.StandardWebhook;
 import java.nio.charset.StandardCharsets;

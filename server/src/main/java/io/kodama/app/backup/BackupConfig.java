@@ -1,5 +1,6 @@
-package io.kodama.platform.config;
+package io.kodama.app.backup;
 
+import io.kodama.platform.blob.s3.S3Config;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;

@@ -1,4 +1,6 @@
-package io.kodama.platform.config;
+package io.kodama.core.live;
+
+import io.kodama.platform.config.Rate;
 
 /**
  * Limits for live events.

@@ -1,4 +1,4 @@
-package io.kodama.platform.config;
+package io.kodama.platform.mail;
 
 import static io.kodama.platform.config.SettingType.integer;
 import static io.kodama.platform.config.SettingType.matching;
@@ -6,6 +6,13 @@ import static io.kodama.platform.config.SettingType.oneOf;
 import static io.kodama.platform.config.SettingType.optional;
 import static io.kodama.platform.config.SettingType.text;
 
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.HttpSettings;
+import io.kodama.platform.config.Setting;
+import io.kodama.platform.config.SettingType;
+import io.kodama.platform.config.SettingValues;
+import io.kodama.platform.config.SettingsGroup;
 import java.net.IDN;
 import java.net.URI;
 import java.util.List;
@@ -13,57 +20,60 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Settings for outgoing email. */
-final class MailSettings {
+public final class MailSettings {
 
-  static final SettingsSection SECTION = new SettingsSection();
+  /** Empty if no mail server is configured. */
+  public static final SettingsGroup<Optional<MailConfig>> GROUP =
+      new SettingsGroup<>(MailSettings::read, MailSettings::validate);
 
-  static final Setting<String> HOST =
-      SECTION.add(
+  private static final Setting<String> HOST =
+      GROUP.add(
           "mail.host",
           "",
           matching("|[^\\s:/]+", "a name or an address"),
           "The mail server (SMTP) that takes links for new passwords and invitations; without it"
               + " there is no e-mail. It needs http.public-url.");
-  static final Setting<Integer> PORT =
-      SECTION.add("mail.port", "587", integer(1, 65535), "Its port: usually 587, or 465 with tls.");
-  static final Setting<MailConfig.Security> SECURITY =
-      SECTION.add(
+  private static final Setting<Integer> PORT =
+      GROUP.add("mail.port", "587", integer(1, 65535), "Its port: usually 587, or 465 with tls.");
+  private static final Setting<MailConfig.Security> SECURITY =
+      GROUP.add(
           "mail.security",
           "starttls",
           oneOf(MailConfig.Security.class),
           "How the connection is encrypted: starttls after a plain beginning, and never without;"
               + " tls from its first byte; none is for a mail server on this machine.");
-  static final Setting<String> USERNAME =
-      SECTION.add("mail.username", "", text(), "Who signs in there; nobody unless set.");
-  static final Setting<String> PASSWORD = SECTION.secret("mail.password", "", "Their password.");
-  static final Setting<String> FROM =
-      SECTION.add(
+  private static final Setting<String> USERNAME =
+      GROUP.add("mail.username", "", text(), "Who signs in there; nobody unless set.");
+  private static final Setting<String> PASSWORD =
+      GROUP.secret("mail.password", "", "Their password.");
+  private static final Setting<String> FROM =
+      GROUP.add(
           "mail.from",
           "",
           matching("|[^\\s@<>,;\"]+@[^\\s@<>,;\"]+", "an e-mail address"),
           "The address that letters come from; the team's name stands before it.");
 
-  static final Setting<String> EHLO_NAME =
-      SECTION.add(
+  private static final Setting<String> EHLO_NAME =
+      GROUP.add(
           "mail.ehlo-name",
           "",
           matching(
               "|[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|\\[(IPv6:)?[0-9A-Fa-f:.]{2,45}\\]",
               "such as chat.example.com"),
           "The host name sent in the SMTP EHLO command. Defaults to the host of http.public-url.");
-  static final Setting<Optional<URI>> TOKEN_URL =
-      SECTION.add(
+  private static final Setting<Optional<URI>> TOKEN_URL =
+      GROUP.add(
           "mail.oauth.token-url",
           "",
           optional(tokenUrl()),
           "The OAuth 2.0 token endpoint. When set, the server authenticates with XOAUTH2 instead"
               + " of a password, as mail.username or, if that is empty, as mail.from.");
-  static final Setting<String> CLIENT_ID =
-      SECTION.add("mail.oauth.client-id", "", text(), "The OAuth client (application) ID.");
-  static final Setting<String> CLIENT_SECRET =
-      SECTION.secret("mail.oauth.client-secret", "", "The OAuth client secret.");
-  static final Setting<String> SCOPE =
-      SECTION.add(
+  private static final Setting<String> CLIENT_ID =
+      GROUP.add("mail.oauth.client-id", "", text(), "The OAuth client (application) ID.");
+  private static final Setting<String> CLIENT_SECRET =
+      GROUP.secret("mail.oauth.client-secret", "", "The OAuth client secret.");
+  private static final Setting<String> SCOPE =
+      GROUP.add(
           "mail.oauth.scope",
           "https://outlook.office365.com/.default",
           text(),
@@ -91,7 +101,7 @@ final class MailSettings {
         });
   }
 
-  static Optional<MailConfig> read(SettingValues v) {
+  private static Optional<MailConfig> read(SettingValues v) {
     String host = v.get(HOST);
     if (host.isEmpty()) {
       return Optional.empty();
@@ -147,6 +157,20 @@ final class MailSettings {
       return IDN.toASCII(host, IDN.ALLOW_UNASSIGNED);
     } catch (IllegalArgumentException e) {
       throw new ConfigException("http.public-url: " + host + " is not a valid host name", e);
+    }
+  }
+
+  private static void validate(Config config, List<String> problems) {
+    Optional<MailConfig> mail = config.get(GROUP);
+    if (mail.isPresent() && mail.get().from().isEmpty()) {
+      problems.add("mail.from: mail.host needs an address that letters come from");
+    }
+    if (mail.isPresent() && config.http().publicUrl().isEmpty()) {
+      problems.add("http.public-url: mail.host needs it, for the links in letters");
+    }
+    if (mail.isEmpty()
+        && config.team().emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
+      problems.add("team.email-domains: needs mail.host, as addresses are proved by a letter");
     }
   }
 }

@@ -1,14 +1,18 @@
-package io.kodama.platform.config;
+package io.kodama.feature.signin.oidc;
 
 import static io.kodama.platform.config.SettingType.matching;
 import static io.kodama.platform.config.SettingType.stringList;
 import static io.kodama.platform.config.SettingType.text;
 
+import io.kodama.platform.config.RepeatedSettingsGroup;
+import io.kodama.platform.config.Setting;
+import io.kodama.platform.config.SettingType;
+import io.kodama.platform.config.SettingValues;
+import io.kodama.platform.config.SettingsGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,13 +21,14 @@ import java.util.regex.Pattern;
  * Settings for one identity provider. There can be several, each with its id in the keys: {@code
  * openid.company.issuer} and {@code openid.google.issuer}.
  */
-final class OpenIdProviderSettings {
+public final class OpenIdProviderSettings {
 
-  private static final Pattern KEY = Pattern.compile("openid\\.([a-z0-9]{1,20})\\..+");
-  private static final Pattern VARIABLE = Pattern.compile("KODAMA_OPENID_([A-Z0-9]{1,20})_.+");
+  public static final RepeatedSettingsGroup<OpenIdProviderConfig> GROUP =
+      new RepeatedSettingsGroup<>("openid", id -> new OpenIdProviderSettings(id).section);
+
   private static final Pattern GROUP_AND_ROOM = Pattern.compile("(.+)=(\\d{1,18})");
 
-  private final SettingsSection section = new SettingsSection();
+  private final SettingsGroup<OpenIdProviderConfig> section = new SettingsGroup<>(this::read);
   private final String id;
   private final Setting<String> name;
   private final Setting<String> issuer;
@@ -35,10 +40,7 @@ final class OpenIdProviderSettings {
   private final Setting<Map<String, List<Long>>> rooms;
   private final Setting<String> adminGroup;
 
-  /**
-   * @param id the provider's id
-   */
-  OpenIdProviderSettings(String id) {
+  private OpenIdProviderSettings(String id) {
     this.id = id;
     String prefix = "openid." + id + ".";
     name =
@@ -92,25 +94,7 @@ final class OpenIdProviderSettings {
         section.add(prefix + "admin-group", "", text(), "Whoever is in it administers the server.");
   }
 
-  /** Returns the provider id in a setting key, if any. */
-  static Optional<String> idInKey(String key) {
-    return firstGroup(KEY.matcher(key));
-  }
-
-  /** Returns the provider id in an environment variable name, if any. */
-  static Optional<String> idInVariable(String variable) {
-    return firstGroup(VARIABLE.matcher(variable)).map(id -> id.toLowerCase(Locale.ROOT));
-  }
-
-  private static Optional<String> firstGroup(Matcher matcher) {
-    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
-  }
-
-  List<Setting<?>> all() {
-    return section.settings();
-  }
-
-  OpenIdProviderConfig read(SettingValues v) {
+  private OpenIdProviderConfig read(SettingValues v) {
     for (Setting<String> needed : List.of(issuer, clientId)) {
       if (v.get(needed).isEmpty()) {
         v.reject(needed.key() + ": it is missing, and nobody can sign in there without it");

@@ -1,5 +1,6 @@
-package io.kodama.platform.config;
+package io.kodama.feature.notifications.push;
 
+import io.kodama.platform.config.IpNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.kodama.platform.config;
+package io.kodama.feature.signin.oidc;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.kodama.platform.config;
+package io.kodama.platform.blob.s3;
 
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.kodama.platform.config;
+package io.kodama.core.ingest;
 
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-package io.kodama.platform.config;
+package io.kodama.core.store;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,13 @@
-package io.kodama.platform.config;
+package io.kodama.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.app.SettingsCatalog;
+import io.kodama.core.worker.WorkerConfig;
+import io.kodama.core.worker.WorkerSettings;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.ConfigSources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +27,13 @@ class CassandraSettingsTest {
     for (int i = 0; i < more.length; i += 2) {
       settings.put(more[i], more[i + 1]);
     }
-    return new ConfigSources().flags(settings);
+    return SettingsCatalog.sources().flags(settings);
   }
 
   @Test
   void shouldDisableCassandraUnlessNodesAreSet() {
-    assertThat(cluster("cassandra.keyspace", "other").load().cassandra()).isEmpty();
+    assertThat(cluster("cassandra.keyspace", "other").load().get(CassandraSettings.GROUP))
+        .isEmpty();
   }
 
   @Test
@@ -35,7 +41,7 @@ class CassandraSettingsTest {
     CassandraConfig config =
         cluster("cassandra.nodes", "one, two:19042", "cassandra.replication", "asia:3, europe:2")
             .load()
-            .cassandra()
+            .get(CassandraSettings.GROUP)
             .orElseThrow();
 
     assertThat(config.nodes()).isEqualTo(List.of("one:9042", "two:19042"));
@@ -45,16 +51,18 @@ class CassandraSettingsTest {
 
   @Test
   void shouldUseLargerWorkerBatchesWhenWritingToCassandra() {
-    assertThat(cluster().load().worker().batchDrafts()).isEqualTo(500);
+    assertThat(cluster().load().get(WorkerSettings.GROUP).batchDrafts()).isEqualTo(500);
     assertThat(
             cluster("cassandra.nodes", "one", "cassandra.takes-new", "false")
                 .load()
-                .worker()
+                .get(WorkerSettings.GROUP)
                 .prefetchFrames())
         .isEqualTo(32);
 
     WorkerConfig worker =
-        cluster("cassandra.nodes", "one", "worker.prefetch-frames", "900").load().worker();
+        cluster("cassandra.nodes", "one", "worker.prefetch-frames", "900")
+            .load()
+            .get(WorkerSettings.GROUP);
 
     assertThat(worker.batchDrafts()).isEqualTo(4_000);
     assertThat(worker.prefetchFrames()).isEqualTo(900);
@@ -79,7 +87,7 @@ class CassandraSettingsTest {
     CassandraConfig config =
         cluster("cassandra.nodes", "one", "cassandra.password", "hidden")
             .load()
-            .cassandra()
+            .get(CassandraSettings.GROUP)
             .orElseThrow();
 
     assertThat(config.password()).isEqualTo("hidden");
@@ -89,9 +97,9 @@ class CassandraSettingsTest {
   /** An embedded server must remain a single self-contained process. */
   @Test
   void shouldWarnThatEmbeddedServerIgnoresCassandra() {
-    ConfigSources embedded = new ConfigSources().flags(Map.of("cassandra.nodes", "one"));
+    ConfigSources embedded = SettingsCatalog.sources().flags(Map.of("cassandra.nodes", "one"));
 
-    assertThat(embedded.load().cassandra()).isEmpty();
+    assertThat(embedded.load().get(CassandraSettings.GROUP)).isEmpty();
     assertThat(embedded.warnings())
         .anySatisfy(warning -> assertThat(warning).startsWith("cassandra.nodes is not used"));
   }
@@ -102,7 +110,7 @@ class CassandraSettingsTest {
             () ->
                 cluster("cassandra.nodes", "one", "cassandra.tls-authority", "ca.pem")
                     .load()
-                    .cassandra())
+                    .get(CassandraSettings.GROUP))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("cassandra.tls: true");
   }

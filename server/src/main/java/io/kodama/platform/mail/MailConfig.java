@@ -1,4 +1,4 @@
-package io.kodama.platform.config;
+package io.kodama.platform.mail;
 
 import java.net.URI;
 import java.util.Optional;

@@ -1,8 +1,10 @@
-package io.kodama.platform.config;
+package io.kodama.platform.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.app.SettingsCatalog;
+import io.kodama.platform.config.ConfigException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,7 @@ class MailSettingsTest {
               "mail.oauth.client-secret", "hush-hush"));
 
   private MailConfig load() {
-    return new ConfigSources().flags(settings).load().mail().orElseThrow();
+    return SettingsCatalog.sources().flags(settings).load().get(MailSettings.GROUP).orElseThrow();
   }
 
   @ParameterizedTest

@@ -1,0 +1,65 @@
+package io.kodama.app;
+
+import io.kodama.app.backup.BackupSettings;
+import io.kodama.core.ingest.IngestSettings;
+import io.kodama.core.live.LiveSettings;
+import io.kodama.core.store.CassandraSettings;
+import io.kodama.core.worker.WorkerSettings;
+import io.kodama.feature.attachments.AttachmentSettings;
+import io.kodama.feature.notifications.push.PushSettings;
+import io.kodama.feature.search.SearchSettings;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
+import io.kodama.platform.blob.s3.S3Settings;
+import io.kodama.platform.config.AuthSettings;
+import io.kodama.platform.config.ConfigSources;
+import io.kodama.platform.config.GatewaySettings;
+import io.kodama.platform.config.HttpSettings;
+import io.kodama.platform.config.LimitSettings;
+import io.kodama.platform.config.ProcessSettings;
+import io.kodama.platform.config.ServiceSettings;
+import io.kodama.platform.config.Setting;
+import io.kodama.platform.config.SettingsSection;
+import io.kodama.platform.config.TeamSettings;
+import io.kodama.platform.mail.MailSettings;
+import io.kodama.platform.outbound.OutboundSettings;
+import java.util.List;
+
+/** The list of all settings, in the order in which the documentation lists them. */
+public final class SettingsCatalog {
+
+  private static final List<SettingsSection> SECTIONS =
+      List.of(
+          ProcessSettings.SECTION,
+          AttachmentSettings.HEIF_DECODERS,
+          SearchSettings.GROUP,
+          AttachmentSettings.REMOVED_TTL,
+          ProcessSettings.TELEMETRY,
+          BackupSettings.GROUP,
+          S3Settings.GROUP,
+          HttpSettings.SECTION,
+          ServiceSettings.SECTION,
+          CassandraSettings.GROUP,
+          IngestSettings.GROUP,
+          WorkerSettings.GROUP,
+          GatewaySettings.SECTION,
+          LiveSettings.GROUP,
+          PushSettings.GROUP,
+          OutboundSettings.ALLOWED_NETWORKS,
+          AuthSettings.SECTION,
+          LimitSettings.SECTION,
+          MailSettings.GROUP,
+          TeamSettings.SECTION,
+          OpenIdProviderSettings.GROUP);
+
+  private SettingsCatalog() {}
+
+  /** Returns a loader for these settings that has only the defaults so far. */
+  public static ConfigSources sources() {
+    return new ConfigSources(SECTIONS);
+  }
+
+  /** Returns all settings except those of repeated groups. */
+  public static List<Setting<?>> all() {
+    return SECTIONS.stream().<Setting<?>>flatMap(section -> section.settings().stream()).toList();
+  }
+}

@@ -1,0 +1,36 @@
+package io.kodama.platform.outbound;
+
+import static io.kodama.platform.config.SettingType.networks;
+
+import io.kodama.platform.config.IpNetwork;
+import io.kodama.platform.config.Setting;
+import io.kodama.platform.config.SettingValues;
+import io.kodama.platform.config.SettingsGroup;
+import java.util.List;
+
+/** Settings for requests to URLs that users supply. */
+public final class OutboundSettings {
+
+  /** The private networks that the server may call. */
+  public static final SettingsGroup<List<IpNetwork>> ALLOWED_NETWORKS =
+      new SettingsGroup<>(OutboundSettings::read);
+
+  private static final Setting<List<IpNetwork>> NETWORKS =
+      ALLOWED_NETWORKS.add(
+          "outbound.allowed-networks",
+          "",
+          networks(),
+          "Private addresses that the server may call for push services, outgoing webhooks and bots, also without TLS. Users choose these URLs: without this rule, any user could make the server call machines behind your firewall.");
+  private static final Setting<List<IpNetwork>> DEPRECATED_ALIAS =
+      ALLOWED_NETWORKS.add(
+          "push.private-networks",
+          "",
+          networks(),
+          "Deprecated alias of outbound.allowed-networks. It is ignored if that is set, even to an empty list.");
+
+  private OutboundSettings() {}
+
+  private static List<IpNetwork> read(SettingValues v) {
+    return v.get(v.isSet(NETWORKS) ? NETWORKS : DEPRECATED_ALIAS);
+  }
+}
