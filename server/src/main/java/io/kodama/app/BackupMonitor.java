@@ -1,6 +1,7 @@
 package io.kodama.app;
 
 import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,10 @@ import java.util.stream.Stream;
  */
 final class BackupMonitor implements AutoCloseable {
 
+  /** Seconds since the epoch, or NaN if there is no backup. */
+  private static final Meter.Gauge NEWEST_BACKUP =
+      new Meter.Gauge("kodama.backup.timestamp.seconds", "When the newest backup was made");
+
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
   private final Callable<List<Instant>> times;
@@ -35,8 +40,8 @@ final class BackupMonitor implements AutoCloseable {
   }
 
   void start(Metrics metrics) {
-    metrics.registerBackupTime(
-        this, monitor -> monitor.newest.map(time -> time.toEpochMilli() / 1e3).orElse(Double.NaN));
+    metrics.register(
+        NEWEST_BACKUP, () -> newest.map(time -> time.toEpochMilli() / 1e3).orElse(Double.NaN));
     pollTask.start();
   }
 

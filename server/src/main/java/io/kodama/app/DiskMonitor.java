@@ -4,6 +4,7 @@ import io.kodama.platform.http.Readiness;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.DiskSpace.Level;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,11 @@ final class DiskMonitor implements AutoCloseable {
 
   /** The name of the {@link Readiness} check. */
   static final String CHECK_NAME = "disk";
+
+  private static final Meter.Gauge FREE_BYTES =
+      new Meter.Gauge("kodama.disk.free.bytes", "Free on the disk of the data folder");
+  private static final Meter.Gauge TOTAL_BYTES =
+      new Meter.Gauge("kodama.disk.total.bytes", "Size of the disk of the data folder");
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -45,8 +51,8 @@ final class DiskMonitor implements AutoCloseable {
   }
 
   void start(Metrics metrics, Readiness readiness) {
-    metrics.registerDisk(
-        this, monitor -> monitor.latest.freeBytes(), monitor -> monitor.latest.totalBytes());
+    metrics.register(FREE_BYTES, () -> latest.freeBytes());
+    metrics.register(TOTAL_BYTES, () -> latest.totalBytes());
     readiness.add(CHECK_NAME, () -> level != Level.FULL);
     poll();
     timer.scheduleWithFixedDelay(

@@ -8,8 +8,8 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.RemoteOperation;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,14 +20,32 @@ import java.util.function.Supplier;
 record InstrumentedRemoteStore(RemoteMessageStore store, Metrics metrics)
     implements RemoteMessageStore {
 
+  /** The type of a call to the external message store. */
+  private enum RemoteOperation {
+    WRITE,
+    READ,
+    /** A duplicate check. */
+    FIND,
+    /** A call of any type that failed. */
+    IN_VAIN
+  }
+
+  /** The time of a call includes its retries. */
+  private static final Meter.Timers CALLS =
+      new Meter.Timers(
+          "kodama.remote.store",
+          "Questions to the remote store",
+          "question",
+          RemoteOperation.class);
+
   private <T> T measure(RemoteOperation operation, Supplier<T> call) {
     long start = System.nanoTime();
     try {
       T result = call.get();
-      metrics.recordCall(operation, Duration.ofNanos(System.nanoTime() - start));
+      metrics.record(CALLS, operation, Duration.ofNanos(System.nanoTime() - start));
       return result;
     } catch (StoreUnavailableException e) {
-      metrics.recordCall(RemoteOperation.IN_VAIN, Duration.ofNanos(System.nanoTime() - start));
+      metrics.record(CALLS, RemoteOperation.IN_VAIN, Duration.ofNanos(System.nanoTime() - start));
       throw e;
     }
   }

@@ -7,6 +7,7 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.operations.MaintenanceStatus;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.tls.CertificateReloader;
 import java.nio.file.Path;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * non-blocking.
  */
 final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
+
+  private static final Meter.Gauge CERTIFICATE_EXPIRY =
+      new Meter.Gauge(
+          "kodama.certificate.end.timestamp.seconds", "Last moment of the port's own certificate");
 
   private final Config config;
   private final @Nullable CertificateReloader certificate;
@@ -47,8 +52,7 @@ final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
       backups.start(metrics);
     }
     if (certificate != null) {
-      metrics.registerCertificateExpiry(
-          certificate, renewal -> renewal.expiresAt().getEpochSecond());
+      metrics.register(CERTIFICATE_EXPIRY, () -> certificate.expiresAt().getEpochSecond());
     }
   }
 

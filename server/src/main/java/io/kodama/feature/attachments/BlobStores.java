@@ -102,7 +102,6 @@ public final class BlobStores {
   public static S3BlobStore openS3(
       S3Config settings, Metrics metrics, InstantSource clock, Lifecycle lifecycle)
       throws StartupException {
-    metrics.registerBlobStore();
     try {
       S3BlobStore blobStore = new S3BlobStore(settings, metrics, clock);
       lifecycle.onStop("the store of files", blobStore::close);

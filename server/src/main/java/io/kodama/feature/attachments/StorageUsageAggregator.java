@@ -3,6 +3,7 @@ package io.kodama.feature.attachments;
 import io.kodama.feature.attachments.StorageUsageStore.Usage;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -13,6 +14,14 @@ import org.jspecify.annotations.Nullable;
  * concurrently.
  */
 final class StorageUsageAggregator implements AutoCloseable {
+
+  private static final Meter.Gauge FILES =
+      new Meter.Gauge("kodama.files.stored", "Files that are kept, of the whole server");
+  private static final Meter.Gauge BYTES =
+      new Meter.Gauge("kodama.files.stored.bytes", "Their size, without smaller pictures");
+  private static final Meter.Gauge QUOTA =
+      new Meter.Gauge(
+          "kodama.files.quota.bytes", "How large they may be together; 0: as large as they like");
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -31,11 +40,9 @@ final class StorageUsageAggregator implements AutoCloseable {
   }
 
   void start(Metrics metrics) {
-    metrics.registerFileStorage(
-        this,
-        aggregator -> aggregator.total == null ? Double.NaN : aggregator.total.files(),
-        aggregator -> aggregator.total == null ? Double.NaN : aggregator.total.bytes(),
-        aggregator -> aggregator.quota);
+    metrics.register(FILES, () -> total == null ? Double.NaN : total.files());
+    metrics.register(BYTES, () -> total == null ? Double.NaN : total.bytes());
+    metrics.register(QUOTA, () -> quota);
     task.start();
   }
 

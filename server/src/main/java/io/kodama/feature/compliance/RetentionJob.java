@@ -3,6 +3,7 @@ package io.kodama.feature.compliance;
 import io.kodama.feature.compliance.RetentionStore.OverdueRoom;
 import io.kodama.model.RoomId;
 import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,11 @@ import java.util.function.IntSupplier;
  * writers. Runs on a dedicated virtual thread.
  */
 final class RetentionJob implements AutoCloseable {
+
+  private static final Meter.Gauge LAG =
+      new Meter.Gauge(
+          "kodama.retention.behind.seconds",
+          "How long ago the oldest expired message should have been deleted");
 
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
@@ -57,7 +63,7 @@ final class RetentionJob implements AutoCloseable {
     this.serverDays = serverDays;
     this.clock = clock;
     this.batchPause = batchPause;
-    metrics.registerRetentionLag(this, expiry -> expiry.lag().toMillis() / 1e3);
+    metrics.register(LAG, () -> lag().toMillis() / 1e3);
   }
 
   void start() {

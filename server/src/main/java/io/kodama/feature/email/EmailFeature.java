@@ -35,6 +35,7 @@ public final class EmailFeature implements Feature {
 
   @Override
   public void start() {
+    core.metrics().register(Mailer.EMAILS);
     if (core.hasRole(ServerRole.API) && core.config().get(MailSettings.GROUP).isPresent()) {
       Mailer mailer =
           mailer(new SmtpMailTransport(core.config().get(MailSettings.GROUP).get()), core.clock());

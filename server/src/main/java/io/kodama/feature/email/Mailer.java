@@ -13,8 +13,8 @@ import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.MailTransport.Outcome;
 import io.kodama.platform.runtime.PollingWorkerPool;
 import io.kodama.platform.runtime.RetryPolicy;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.EmailOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +28,18 @@ import org.slf4j.LoggerFactory;
  * on dedicated virtual threads.
  */
 public final class Mailer implements AutoCloseable {
+
+  /** The outcome of sending an email. */
+  private enum EmailOutcome {
+    SENT,
+    /** The mail server failed temporarily. */
+    POSTPONED,
+    /** The email is undeliverable. */
+    REFUSED
+  }
+
+  static final Meter.Counters EMAILS =
+      new Meter.Counters("kodama.mail.letters", "E-mails", "outcome", EmailOutcome.class);
 
   private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
 
@@ -103,7 +115,7 @@ public final class Mailer implements AutoCloseable {
     Instant now = clock.instant();
     switch (transport.send(email)) {
       case Outcome.Accepted() -> {
-        metrics.recordEmail(EmailOutcome.SENT);
+        metrics.increment(EmailOutcome.SENT);
         dependencies.outbox().delete(queued);
       }
       case Outcome.Rejected(String reason) -> giveUp(queued, email, reason);
@@ -111,7 +123,7 @@ public final class Mailer implements AutoCloseable {
         if (RETRY_POLICY.isExpired(Duration.between(queued.createdAt(), now))) {
           giveUp(queued, email, reason);
         } else {
-          metrics.recordEmail(EmailOutcome.POSTPONED);
+          metrics.increment(EmailOutcome.POSTPONED);
           LOG.warn("cannot send an email, retrying later: {}", reason);
           dependencies
               .outbox()
@@ -122,7 +134,7 @@ public final class Mailer implements AutoCloseable {
   }
 
   private void giveUp(QueuedEmail queued, Email email, String reason) {
-    metrics.recordEmail(EmailOutcome.REFUSED);
+    metrics.increment(EmailOutcome.REFUSED);
     LOG.warn("an email cannot be delivered: {}", reason);
     dependencies.outbox().markUndeliverable(queued, email.to(), reason, clock.instant());
   }

@@ -8,7 +8,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
 import io.kodama.model.PushKind;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.PushStage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -84,7 +83,7 @@ final class NotificationDispatcher {
             now);
         return false;
       }
-      metrics.recordPush(PushStage.QUEUED, kind, batch.size());
+      PushStage.QUEUED.record(metrics, kind, batch.size());
     }
     return true;
   }

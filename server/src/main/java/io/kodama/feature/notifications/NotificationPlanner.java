@@ -16,7 +16,6 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.PushStage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -224,7 +223,7 @@ final class NotificationPlanner {
           .apply(isConnected ? newMessages.matured() : newMessages.all())
           .ifPresent(
               summary -> {
-                metrics.recordPush(PushStage.DECIDED, device.kind());
+                PushStage.DECIDED.record(metrics, device.kind());
                 notifications.add(
                     new PendingNotification(
                         device.roomId(),

@@ -13,8 +13,8 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.PushStage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,11 @@ import org.slf4j.LoggerFactory;
  * those in quiet hours are postponed. Thread-safe; blocks.
  */
 final class NotificationSender {
+
+  /** From a notification's oldest message to the first attempt to send it. */
+  static final Meter.Histogram MESSAGE_TO_PUSH =
+      new Meter.Histogram(
+          "kodama.message.to.push", "From taking a message to asking a push service");
 
   private static final Logger LOG = LoggerFactory.getLogger(NotificationSender.class);
 
@@ -58,6 +64,7 @@ final class NotificationSender {
   private final Rules rules;
   private final InstantSource clock;
   private final Metrics metrics;
+  private final Consumer<Duration> messageToPush;
 
   /**
    * @param pause the minimum interval between two notifications for a room on one device
@@ -83,6 +90,7 @@ final class NotificationSender {
     this.rules = rules;
     this.clock = clock;
     this.metrics = metrics;
+    this.messageToPush = metrics.register(MESSAGE_TO_PUSH);
   }
 
   void send(List<Lease> batch) throws InterruptedException {
@@ -110,7 +118,7 @@ final class NotificationSender {
                   addressees)
               .or(() -> mentionedByEdit(pending, messages, addressees));
       if (digest.isEmpty()) {
-        metrics.recordPush(PushStage.DROPPED, service.kind());
+        PushStage.DROPPED.record(metrics, service.kind());
         settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));
       } else if (quietUntil.isPresent()) {
         settled.add(new LeaseResult(pending.lease(), 0, quietUntil.get(), LeaseResult.UNCHANGED));
@@ -235,10 +243,9 @@ final class NotificationSender {
             pending.subscription(),
             notification,
             () -> {
-              metrics.recordPush(PushStage.SENT, service.kind());
+              PushStage.SENT.record(metrics, service.kind());
               if (pending.attempts() == 0) {
-                metrics.recordMessageToPush(
-                    Duration.between(next.digest().since(), clock.instant()));
+                messageToPush.accept(Duration.between(next.digest().since(), clock.instant()));
               }
             });
     return outcomeHandler.settle(pending, result, now());

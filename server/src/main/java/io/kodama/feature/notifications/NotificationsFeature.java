@@ -37,6 +37,7 @@ public final class NotificationsFeature implements Feature {
 
   @Override
   public void start() throws StartupException {
+    core.metrics().register(NotificationSender.MESSAGE_TO_PUSH); // exposed by every process
     if (!core.hasRole(ServerRole.PUSH)) {
       return;
     }

@@ -7,7 +7,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Notificati
 import io.kodama.model.PushKind;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.PushStage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -63,12 +62,12 @@ final class PushOutcomeHandler {
     LeaseResult done = new LeaseResult(pending.lease(), pending.newestSeq(), now.plus(pause), 0);
     return switch (outcome) {
       case PushOutcome.Accepted() -> {
-        metrics.recordPush(PushStage.ACCEPTED, kind);
+        PushStage.ACCEPTED.record(metrics, kind);
         yield done;
       }
       case PushOutcome.Gone gone -> onDeviceGone(pending, gone, now);
       case PushOutcome.Rejected(String reason) -> {
-        metrics.recordPush(PushStage.REFUSED, kind);
+        PushStage.REFUSED.record(metrics, kind);
         LOG.atWarn()
             .addKeyValue("userId", pending.lease().userId())
             .addKeyValue("deviceId", pending.lease().deviceId())
@@ -98,7 +97,7 @@ final class PushOutcomeHandler {
       return postpone(
           pending, gone.reason(), PushOutcome.RetryLater.DEFAULT_INITIAL_DELAY, null, now);
     }
-    metrics.recordPush(PushStage.GONE, kind);
+    PushStage.GONE.record(metrics, kind);
     LOG.atInfo()
         .addKeyValue("userId", due.userId())
         .addKeyValue("deviceId", due.deviceId())
@@ -112,7 +111,7 @@ final class PushOutcomeHandler {
       Duration first,
       @Nullable Duration retryAfter,
       Instant now) {
-    metrics.recordPush(PushStage.POSTPONED, kind);
+    PushStage.POSTPONED.record(metrics, kind);
     LOG.debug("{} will be asked again: {}", kind, reason);
     return scheduleRetry(pending, first, retryAfter, now);
   }
@@ -125,7 +124,7 @@ final class PushOutcomeHandler {
 
   /** Logs each remedy once, since settings change only with a restart. */
   private void reportMisconfiguration(String reason, String remedy) {
-    metrics.recordPush(PushStage.MISCONFIGURED, kind);
+    PushStage.MISCONFIGURED.record(metrics, kind);
     if (loggedRemedies.add(remedy)) {
       LOG.error("notifications by {} do not arrive ({}): {}", kind, reason, remedy);
     }

@@ -3,6 +3,7 @@ package io.kodama.feature.search;
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +17,11 @@ import org.slf4j.LoggerFactory;
  * serves queries and stays up to date until the new one has caught up.
  */
 public final class SearchIndexManager implements AutoCloseable {
+
+  private static final Meter.Gauge MESSAGES =
+      new Meter.Gauge("kodama.search.messages", "Messages in the search index");
+  private static final Meter.Gauge BYTES =
+      new Meter.Gauge("kodama.search.bytes", "Size of the search index on the disk");
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexManager.class);
 
@@ -66,8 +72,8 @@ public final class SearchIndexManager implements AutoCloseable {
     SearchIndexManager manager =
         new SearchIndexManager(directory, store, startGeneration(directory, store, first));
     metrics.registerConsumerLag(Purpose.SEARCH, manager, all -> all.active.indexer().backlog());
-    metrics.registerSearchIndex(
-        manager, all -> all.active.index().messageCount(), all -> all.active.index().sizeInBytes());
+    metrics.register(MESSAGES, () -> manager.active.index().messageCount());
+    metrics.register(BYTES, () -> manager.active.index().sizeInBytes());
     manager.pollTask.start();
     return manager;
   }

@@ -4,8 +4,8 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database.Work;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.StandbyOutcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,6 +23,24 @@ import org.slf4j.LoggerFactory;
  * Thread-safe; calls block for at most {@link #TIMEOUT}.
  */
 final class Standby implements AutoCloseable {
+
+  /** The outcome of a query to a database standby. */
+  private enum StandbyOutcome {
+    ANSWERED,
+    /** The standby was behind the caller's known position, so the primary served the query. */
+    BEHIND,
+    /** The standby was unavailable, so the primary served the query. */
+    AWAY
+  }
+
+  private static final Meter.Counters READS =
+      new Meter.Counters(
+          "kodama.standby.reads",
+          "Questions to a standby; those that were not answered went to the primary",
+          "outcome",
+          StandbyOutcome.class);
+  private static final Meter.Gauge LAG =
+      new Meter.Gauge("kodama.standby.lag.seconds", "How far a standby is behind");
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
   private static final Sql GET_REPLAYED_POSITION = Sql.of(Standby.class, "get_replayed_position");
@@ -62,7 +80,8 @@ final class Standby implements AutoCloseable {
     this.pool = new HikariDataSource(poolConfig);
     this.primaryPosition = primaryPosition;
     this.metrics = metrics;
-    metrics.registerStandbyLag(lag, StandbyLag::seconds);
+    metrics.register(READS);
+    metrics.register(LAG, lag::seconds);
     this.probe = new ReadinessProbe(this::check);
   }
 
@@ -89,7 +108,7 @@ final class Standby implements AutoCloseable {
   }
 
   private <T> Optional<T> unavailable() {
-    metrics.recordCall(StandbyOutcome.AWAY);
+    metrics.increment(StandbyOutcome.AWAY);
     return Optional.empty();
   }
 
@@ -102,11 +121,11 @@ final class Standby implements AutoCloseable {
       if (hasReplayed(connection, position)) {
         T result = work.run(connection);
         if (isNewEnough.test(result)) {
-          metrics.recordCall(StandbyOutcome.ANSWERED);
+          metrics.increment(StandbyOutcome.ANSWERED);
           return Optional.of(result);
         }
       }
-      metrics.recordCall(StandbyOutcome.BEHIND);
+      metrics.increment(StandbyOutcome.BEHIND);
       return Optional.empty();
     } catch (SQLException e) {
       available = false;

@@ -15,18 +15,22 @@ import io.micrometer.core.instrument.distribution.CountAtBucket;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Defines and records all server metrics. Thread-safe; each call costs tens of nanoseconds and
- * never blocks. Names are Prometheus names without the suffix that the format adds. Tags come only
- * from enums and job names. Durations that span nodes use their wall clocks.
+ * The metrics registry and the meters of the message path. Other packages declare their own {@link
+ * Meter}s. Thread-safe; each call costs tens of nanoseconds and never blocks. Names are Prometheus
+ * names without the suffix that the format adds. Tags come only from enums and job names. Durations
+ * that span nodes use their wall clocks.
  */
 public final class Metrics implements AutoCloseable {
 
@@ -48,63 +52,6 @@ public final class Metrics implements AutoCloseable {
     POSSIBLE_LOSS
   }
 
-  /** The outcome of a query to a database standby. */
-  public enum StandbyOutcome {
-    ANSWERED,
-    /** The standby was behind the caller's known position, so the primary served the query. */
-    BEHIND,
-    /** The standby was unavailable, so the primary served the query. */
-    AWAY
-  }
-
-  /** The outcome of a call to the blob store. */
-  public enum BlobStoreOutcome {
-    ANSWERED,
-    /** The call timed out or was rejected. */
-    AWAY,
-    /** The call was not made because too many were already waiting. */
-    BUSY
-  }
-
-  /** The type of a call to the external message store. */
-  public enum RemoteOperation {
-    WRITE,
-    READ,
-    /** A duplicate check. */
-    FIND,
-    /** A call of any type that failed. */
-    IN_VAIN
-  }
-
-  /** The stage that a push notification has reached. */
-  public enum PushStage {
-    /** A user is to be notified. */
-    DECIDED,
-    QUEUED,
-    /** A request to the push service is being made. Counted for each attempt. */
-    SENT,
-    ACCEPTED,
-    /** The message was read, shown or muted before the notification was sent. */
-    DROPPED,
-    /** The push service failed temporarily. */
-    POSTPONED,
-    /** The push service rejected it permanently. */
-    REFUSED,
-    /** The device is no longer registered. */
-    GONE,
-    /** A server setting does not match the push service or the device. The log has the details. */
-    MISCONFIGURED
-  }
-
-  /** The outcome of sending an email. */
-  public enum EmailOutcome {
-    SENT,
-    /** The mail server failed temporarily. */
-    POSTPONED,
-    /** The email is undeliverable. */
-    REFUSED
-  }
-
   private static final String CONNECTIONS = "kodama.gateway.connections";
 
   private final PrometheusMeterRegistry registry =
@@ -123,13 +70,7 @@ public final class Metrics implements AutoCloseable {
       counter(
           "kodama.messages.parked",
           "Drafts parked in the dead-letter queue, and frames that nobody can read");
-  private final Map<RejectionReason, Counter> rejected = new EnumMap<>(RejectionReason.class);
-  private final Map<ReconciliationReason, Counter> reconciled =
-      new EnumMap<>(ReconciliationReason.class);
-  private final Map<StandbyOutcome, Counter> standbyReads = new EnumMap<>(StandbyOutcome.class);
-  private final Map<BlobStoreOutcome, Counter> blobStoreCalls =
-      new EnumMap<>(BlobStoreOutcome.class);
-  private final Map<EmailOutcome, Counter> emails = new EnumMap<>(EmailOutcome.class);
+  private final Map<Enum<?>, Counter> countersByLabel = new ConcurrentHashMap<>();
   private final Counter slowCloses =
       counter(
           "kodama.gateway.slow.closes", "Connections closed because their client read too slowly");
@@ -139,8 +80,6 @@ public final class Metrics implements AutoCloseable {
       timer("kodama.ack.to.commit", "From taking a draft to its commit");
   private final Timer commitToDelivery =
       timer("kodama.commit.to.delivery", "From commit to the recipients' outboxes");
-  private final Timer messageToPush =
-      timer("kodama.message.to.push", "From taking a message to asking a push service");
   private final Timer commit = timer("kodama.worker.commit", "One batch's transaction");
   private final Timer historyPage =
       timer("kodama.history.page", "Finding a page of a room's messages");
@@ -163,21 +102,18 @@ public final class Metrics implements AutoCloseable {
    */
   public Metrics(MessageTracer traces) {
     this.traces = traces;
-    for (RejectionReason reason : RejectionReason.values()) {
-      rejected.put(
-          reason,
-          taggedCounter(
-              "kodama.messages.refused", "Frames and requests refused", "reason", reason));
-    }
-    for (ReconciliationReason reason : ReconciliationReason.values()) {
-      reconciled.put(
-          reason,
-          taggedCounter(
-              "kodama.gateway.reconciliations", "Comparisons with the store", "reason", reason));
-    }
-    for (EmailOutcome outcome : EmailOutcome.values()) {
-      emails.put(outcome, taggedCounter("kodama.mail.letters", "E-mails", "outcome", outcome));
-    }
+    register(
+        new Meter.Counters(
+            "kodama.messages.refused",
+            "Frames and requests refused",
+            "reason",
+            RejectionReason.class));
+    register(
+        new Meter.Counters(
+            "kodama.gateway.reconciliations",
+            "Comparisons with the store",
+            "reason",
+            ReconciliationReason.class));
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
@@ -193,17 +129,60 @@ public final class Metrics implements AutoCloseable {
     return traces;
   }
 
+  /** Registers a gauge, whose value is read on the thread that serves a scrape. */
+  public void register(Meter.Gauge gauge, DoubleSupplier value) {
+    gauge(gauge.name(), gauge.description(), value, DoubleSupplier::getAsDouble);
+  }
+
+  /** Registers a counter for each constant of the enum. */
+  public void register(Meter.Counters counters) {
+    for (Enum<?> value : counters.values().getEnumConstants()) {
+      countersByLabel.put(
+          value,
+          Counter.builder(counters.name())
+              .description(counters.description())
+              .tag(counters.label(), tagValue(value))
+              .register(registry));
+    }
+  }
+
+  /** Registers a histogram and returns the action that records a duration in it. */
+  public Consumer<Duration> register(Meter.Histogram histogram) {
+    Timer timer = timer(histogram.name(), histogram.description());
+    return time -> timer.record(nonNegative(time));
+  }
+
+  /** Increments the counter of a label. Does nothing unless its enum has been registered. */
+  public void increment(Enum<?> label) {
+    Counter counter = countersByLabel.get(label);
+    if (counter != null) {
+      counter.increment();
+    }
+  }
+
+  /** Increments a counter that appears with its first use. */
+  public void increment(String name, String description, Map<String, Enum<?>> labels, int amount) {
+    Counter.Builder counter = Counter.builder(name).description(description);
+    labels.forEach((label, value) -> counter.tag(label, tagValue(value)));
+    counter.register(registry).increment(amount);
+  }
+
+  /** Records a duration in a timer that appears with its first use. */
+  public void record(Meter.Timers timers, Enum<?> label, Duration time) {
+    Timer.builder(timers.name())
+        .description(timers.description())
+        .tag(timers.label(), tagValue(label))
+        .register(registry)
+        .record(time);
+  }
+
   public void recordAccepted(Duration ingestToAckTime) {
     accepted.increment();
     ingestToAck.record(ingestToAckTime);
   }
 
-  public void recordEmail(EmailOutcome outcome) {
-    Objects.requireNonNull(emails.get(outcome)).increment();
-  }
-
   public void recordRejected(RejectionReason reason) {
-    Objects.requireNonNull(rejected.get(reason)).increment();
+    increment(reason);
   }
 
   /** Records a committed batch. */
@@ -261,74 +240,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   public void recordReconciliation(ReconciliationReason reason) {
-    Objects.requireNonNull(reconciled.get(reason)).increment();
-  }
-
-  /** Counts a query to a database standby. */
-  public void recordCall(StandbyOutcome outcome) {
-    Objects.requireNonNull(standbyReads.get(outcome)).increment();
-  }
-
-  /**
-   * Counts a call to the blob store. Does nothing before {@link #registerBlobStore} has been
-   * called.
-   */
-  public void recordCall(BlobStoreOutcome outcome) {
-    Counter counter = blobStoreCalls.get(outcome);
-    if (counter != null) {
-      counter.increment();
-    }
-  }
-
-  /** Records a call to the external message store, including its retries. */
-  public void recordCall(RemoteOperation operation, Duration time) {
-    Timer.builder("kodama.remote.store")
-        .description("Questions to the remote store")
-        .tags(Tags.of("question", tagValue(operation)))
-        .register(registry)
-        .record(time);
-  }
-
-  /** Registers the counters for blob store calls. */
-  public void registerBlobStore() {
-    for (BlobStoreOutcome outcome : BlobStoreOutcome.values()) {
-      blobStoreCalls.put(
-          outcome,
-          taggedCounter(
-              "kodama.files.calls", "Questions to the store of files", "outcome", outcome));
-    }
-  }
-
-  /** Registers the standby's read counters and its replication lag as seen by this process. */
-  public <T> void registerStandbyLag(T source, ToDoubleFunction<T> seconds) {
-    for (StandbyOutcome outcome : StandbyOutcome.values()) {
-      standbyReads.put(
-          outcome,
-          taggedCounter(
-              "kodama.standby.reads",
-              "Questions to a standby; those that were not answered went to the primary",
-              "outcome",
-              outcome));
-    }
-    gauge("kodama.standby.lag.seconds", "How far a standby is behind", source, seconds);
-  }
-
-  /** Counts a notification that reached a stage, by the kind of push service. */
-  public void recordPush(PushStage stage, Enum<?> kind) {
-    recordPush(stage, kind, 1);
-  }
-
-  public void recordPush(PushStage stage, Enum<?> kind, int notifications) {
-    Counter.builder("kodama.push.notifications")
-        .description("Notifications by how far they got")
-        .tags(Tags.of("hop", tagValue(stage), "kind", tagValue(kind)))
-        .register(registry)
-        .increment(notifications);
-  }
-
-  /** Records the time from a notification's oldest message to the first attempt to send it. */
-  public void recordMessageToPush(Duration time) {
-    messageToPush.record(nonNegative(time));
+    increment(reason);
   }
 
   /**
@@ -422,72 +334,14 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
-  /** Registers the message count and disk size of this process's search index. */
-  public <T> void registerSearchIndex(
-      T source, ToDoubleFunction<T> messages, ToDoubleFunction<T> bytes) {
-    gauge("kodama.search.messages", "Messages in the search index", source, messages);
-    gauge("kodama.search.bytes", "Size of the search index on the disk", source, bytes);
-  }
-
-  /** Registers how long the most overdue message has been expired, or 0 if none is overdue. */
-  public <T> void registerRetentionLag(T source, ToDoubleFunction<T> seconds) {
-    gauge(
-        "kodama.retention.behind.seconds",
-        "How long ago the oldest expired message should have been deleted",
-        source,
-        seconds);
-  }
-
-  /** Registers the free and total space of this process's data disk. */
-  public <T> void registerDisk(
-      T source, ToDoubleFunction<T> freeBytes, ToDoubleFunction<T> totalBytes) {
-    gauge("kodama.disk.free.bytes", "Free on the disk of the data folder", source, freeBytes);
-    gauge("kodama.disk.total.bytes", "Size of the disk of the data folder", source, totalBytes);
-  }
-
-  /**
-   * Registers the server-wide file count, their total size and the storage quota, which is 0 for
-   * unlimited.
-   */
-  public <T> void registerFileStorage(
-      T source,
-      ToDoubleFunction<T> number,
-      ToDoubleFunction<T> bytes,
-      ToDoubleFunction<T> quotaBytes) {
-    gauge("kodama.files.stored", "Files that are kept, of the whole server", source, number);
-    gauge("kodama.files.stored.bytes", "Their size, without smaller pictures", source, bytes);
-    gauge(
-        "kodama.files.quota.bytes",
-        "How large they may be together; 0: as large as they like",
-        source,
-        quotaBytes);
-  }
-
-  /**
-   * Registers the time of the newest backup in seconds since the epoch, or NaN if there is none.
-   */
-  public <T> void registerBackupTime(T source, ToDoubleFunction<T> createdAt) {
-    gauge("kodama.backup.timestamp.seconds", "When the newest backup was made", source, createdAt);
-  }
-
-  /** Registers the expiry time of the TLS certificate in seconds since the epoch. */
-  public <T> void registerCertificateExpiry(T source, ToDoubleFunction<T> expiresAt) {
-    gauge(
-        "kodama.certificate.end.timestamp.seconds",
-        "Last moment of the port's own certificate",
-        source,
-        expiresAt);
-  }
-
   /** Returns all counters and histograms since this process started. */
   public MetricsSnapshot snapshot() {
     Map<String, Long> reasons = new TreeMap<>();
-    rejected.forEach(
-        (reason, counter) -> {
-          if (counter.count() > 0) {
-            reasons.put(MetricsSnapshot.reasonTag(reason), (long) counter.count());
-          }
-        });
+    for (RejectionReason reason : RejectionReason.values()) {
+      if (count(reason) > 0) {
+        reasons.put(MetricsSnapshot.reasonTag(reason), count(reason));
+      }
+    }
     return new MetricsSnapshot(
         (long) accepted.count(),
         (long) stored.count(),
@@ -495,7 +349,7 @@ public final class Metrics implements AutoCloseable {
         (long) delivered.count(),
         (long) parked.count(),
         (long) slowCloses.count(),
-        (long) reconciled.values().stream().mapToDouble(Counter::count).sum(),
+        Arrays.stream(ReconciliationReason.values()).mapToLong(this::count).sum(),
         reasons,
         toBatchStats(batch),
         toBatchStats(frame),
@@ -503,6 +357,10 @@ public final class Metrics implements AutoCloseable {
         toHistogram(ackToCommit),
         toHistogram(commitToDelivery),
         toHistogram(commit));
+  }
+
+  private long count(Enum<?> label) {
+    return (long) Objects.requireNonNull(countersByLabel.get(label)).count();
   }
 
   /** Returns the current value of a gauge, or 0 if this process has no such gauge. */
@@ -560,13 +418,6 @@ public final class Metrics implements AutoCloseable {
 
   private Counter counter(String name, String description) {
     return Counter.builder(name).description(description).register(registry);
-  }
-
-  private Counter taggedCounter(String name, String description, String tag, Enum<?> value) {
-    return Counter.builder(name)
-        .description(description)
-        .tags(Tags.of(tag, tagValue(value)))
-        .register(registry);
   }
 
   private static String tagValue(Enum<?> value) {

@@ -41,6 +41,7 @@ public final class S3BlobStore implements BlobStore, AutoCloseable {
     this.tempFiles = new TempFileDirectory(config.drafts(), new DiskSyncQueue());
     S3Credentials credentials = new S3Credentials(config);
     this.client = S3ClientFactory.create(config, credentials);
+    metrics.register(S3RequestExecutor.CALLS);
     this.requests = new S3RequestExecutor(metrics);
     this.uploader = new S3Uploader(client, requests, config.bucket(), config.timeout());
     this.urlSigner =

@@ -1,7 +1,7 @@
 package io.kodama.platform.blob.s3;
 
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
-import io.kodama.platform.telemetry.Metrics.BlobStoreOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Semaphore;
@@ -16,6 +16,25 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  */
 final class S3RequestExecutor {
 
+  /** The outcome of a call to the blob store. */
+  private enum BlobStoreOutcome {
+    ANSWERED,
+    /** The call timed out or was rejected. */
+    AWAY,
+    /** The call was not made because too many were already waiting. */
+    BUSY
+  }
+
+  /**
+   * Registered by {@link S3BlobStore}, so a server that uses S3 only for backups counts nothing.
+   */
+  static final Meter.Counters CALLS =
+      new Meter.Counters(
+          "kodama.files.calls",
+          "Questions to the store of files",
+          "outcome",
+          BlobStoreOutcome.class);
+
   /** Maximum number of concurrent short requests: a quarter of the API's default request limit. */
   private static final int MAX_CONCURRENT_REQUESTS = 64;
 
@@ -29,7 +48,7 @@ final class S3RequestExecutor {
   /** Executes a short request within the concurrency limit. */
   <T> T execute(Supplier<T> request) throws IOException {
     if (!permits.tryAcquire()) {
-      metrics.recordCall(BlobStoreOutcome.BUSY);
+      metrics.increment(BlobStoreOutcome.BUSY);
       throw new IOException("too many wait for the store of files");
     }
     try {
@@ -43,19 +62,19 @@ final class S3RequestExecutor {
   <T> T executeUnlimited(Supplier<T> call) throws IOException {
     try {
       T response = call.get();
-      metrics.recordCall(BlobStoreOutcome.ANSWERED);
+      metrics.increment(BlobStoreOutcome.ANSWERED);
       return response;
     } catch (S3Exception e) {
       if (e.statusCode() == 404) {
-        metrics.recordCall(BlobStoreOutcome.ANSWERED);
+        metrics.increment(BlobStoreOutcome.ANSWERED);
         throw new NotFoundException(e);
       }
-      metrics.recordCall(BlobStoreOutcome.AWAY);
+      metrics.increment(BlobStoreOutcome.AWAY);
       throw e.statusCode() >= 400 && e.statusCode() < 500 && !e.isThrottlingException()
           ? new S3RejectedException(e)
           : new IOException("the store of files cannot answer", e);
     } catch (SdkException | UncheckedIOException e) {
-      metrics.recordCall(BlobStoreOutcome.AWAY);
+      metrics.increment(BlobStoreOutcome.AWAY);
       throw new IOException("the store of files does not answer", e);
     }
   }

@@ -1,0 +1,22 @@
+package io.kodama.platform.telemetry;
+
+/**
+ * The definition of a metric, for use with {@link Metrics}. Declare it as a constant in the class
+ * that records it, where {@code ReleasedMetricsTest} finds it. Label values are the lowercase names
+ * of an enum's constants.
+ */
+public sealed interface Meter {
+
+  record Gauge(String name, String description) implements Meter {}
+
+  /** A histogram of durations from 100 microseconds to 30 seconds. */
+  record Histogram(String name, String description) implements Meter {}
+
+  /** One counter for each constant of an enum, which no other counters may use. */
+  record Counters(String name, String description, String label, Class<? extends Enum<?>> values)
+      implements Meter {}
+
+  /** The count, sum and maximum of durations for each constant of an enum. */
+  record Timers(String name, String description, String label, Class<? extends Enum<?>> values)
+      implements Meter {}
+}
