@@ -4,6 +4,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.feature.attachments.BlobMigrator;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileStore;
+import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
@@ -94,7 +95,7 @@ public final class ClusterMigration {
   }
 
   private void migrateFiles(CoreStores stores) throws StartupException, IOException {
-    if (from.s3().isPresent() || new FileStore(stores.database()).count() == 0) {
+    if (from.get(S3Settings.GROUP).isPresent() || new FileStore(stores.database()).count() == 0) {
       return; // the files are in S3, where the cluster can read them, or there are none
     }
     try (Lifecycle lifecycle = new Lifecycle()) {

@@ -257,6 +257,8 @@ class ServerIT {
                       .contains("kodama_worker_partitions 8.0")
                       .contains("kodama_ingest_window_drafts")
                       .contains("kodama_ingest_queue_age_seconds")
+                      .contains("kodama_mail_letters_total{outcome=\"sent\"} 0.0")
+                      .contains("kodama_message_to_push_seconds_count")
                       .containsPattern("kodama_messages_stored_total [1-9]")
                       .containsPattern("kodama_messages_delivered_total [1-9]"));
     }

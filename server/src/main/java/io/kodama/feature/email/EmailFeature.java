@@ -8,6 +8,7 @@ import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.invitations.InviteValidator;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
@@ -35,10 +36,10 @@ public final class EmailFeature implements Feature {
 
   @Override
   public void start() {
-    core.metrics().register(Mailer.EMAILS);
-    if (core.hasRole(ServerRole.API) && core.config().get(MailSettings.GROUP).isPresent()) {
-      Mailer mailer =
-          mailer(new SmtpMailTransport(core.config().get(MailSettings.GROUP).get()), core.clock());
+    core.metrics().register(Mailer.EMAILS); // exposed by every process
+    Optional<MailConfig> mail = core.config().get(MailSettings.GROUP);
+    if (core.hasRole(ServerRole.API) && mail.isPresent()) {
+      Mailer mailer = mailer(new SmtpMailTransport(mail.get()), core.clock());
       core.lifecycle().onStop("the mailer", mailer::close);
       mailer.start();
     }

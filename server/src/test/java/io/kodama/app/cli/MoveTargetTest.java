@@ -3,6 +3,7 @@ package io.kodama.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.platform.blob.s3.S3Config;
+import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
@@ -50,7 +51,7 @@ class MoveTargetTest {
         .extracting(DbConfig::user, DbConfig::password)
         .containsExactly("kodama_owner", "sesame");
     assertThat(cluster.redisUrl()).isEqualTo("redis://cache");
-    assertThat(cluster.s3().map(S3Config::secretKey)).contains("sesame");
+    assertThat(cluster.get(S3Settings.GROUP).map(S3Config::secretKey)).contains("sesame");
   }
 
   @Test
@@ -69,6 +70,6 @@ class MoveTargetTest {
 
     assertThat(cluster.composition()).isEqualTo(Composition.CLUSTER);
     assertThat(cluster.filesDir()).contains(Path.of("/cluster/files"));
-    assertThat(cluster.s3().map(S3Config::secretKey)).contains("cluster");
+    assertThat(cluster.get(S3Settings.GROUP).map(S3Config::secretKey)).contains("cluster");
   }
 }

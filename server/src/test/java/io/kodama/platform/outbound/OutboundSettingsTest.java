@@ -66,9 +66,7 @@ class OutboundSettingsTest {
     Config config = sources.load();
     List<IpNetwork> allowed = config.get(OutboundSettings.ALLOWED_NETWORKS);
 
-    assertThat(allowed)
-        .usingRecursiveComparison()
-        .isEqualTo(Arrays.stream(expected).map(IpNetwork::parse).toList());
+    assertThat(allowed).isEqualTo(Arrays.stream(expected).map(IpNetwork::parse).toList());
     assertThat(config.get(PushSettings.GROUP).networks()).isEqualTo(allowed);
     assertThat(sources.warnings()).isEmpty();
   }
