@@ -59,7 +59,7 @@ class ArchitectureTest {
           entry("org.eclipse.angus..", Set.of("platform.mail.smtp")),
           entry("javax.sql..", Set.of("platform.db")),
           entry("com.zaxxer..", Set.of("platform.db")),
-          entry("org.flywaydb..", Set.of("platform.db")),
+          entry("org.flywaydb..", Set.of("platform.db..")),
           entry("org.postgresql..", Set.of("platform.db..", "core.store.postgres")),
           entry(
               "org.apache.commons..",
