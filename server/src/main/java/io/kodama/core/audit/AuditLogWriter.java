@@ -4,9 +4,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -19,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditLogWriter {
 
-  private static final Sql INSERT_AUDIT_ENTRIES =
-      Sql.of(AuditLogWriter.class, "insert_audit_entries");
+  private static final Sql INSERT_AUDIT_ENTRIES = Sql.of("insert_audit_entries");
 
   /**
    * These actions create a way to access the server, so they commit only if the actor's credential
@@ -70,15 +67,15 @@ public final class AuditLogWriter {
       CredentialRevocation.requireValid(connection, actor.credential());
     }
     UserId user = actor.userId();
-    try (Query statement = INSERT_AUDIT_ENTRIES.on(connection)) {
-      statement.set("now", now);
-      statement.setOrNull("user_id", user == null ? null : user.value());
-      statement.set("application", actor.application());
-      statement.set("action", SqlValues.toColumnValue(action));
-      statement.setTexts("targets", targets, target -> target);
-      statement.set("address", actor.address());
-      statement.set("detail", detail);
-      statement.update();
-    }
+    INSERT_AUDIT_ENTRIES
+        .on(connection)
+        .set("now", now)
+        .setOrNull("user_id", user == null ? null : user.value())
+        .set("application", actor.application())
+        .set("action", action)
+        .setTexts("targets", targets, target -> target)
+        .set("address", actor.address())
+        .set("detail", detail)
+        .update();
   }
 }

@@ -4,7 +4,6 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditStore {
 
-  private static final Sql LIST_AUDIT_ENTRIES = Sql.of(AuditStore.class, "list_audit_entries");
+  private static final Sql LIST_AUDIT_ENTRIES = Sql.of("list_audit_entries");
 
   /** Time bounds that include all entries. */
   private static final Instant MIN_TIME = Instant.EPOCH;
@@ -53,18 +52,18 @@ public final class AuditStore {
         database.read(
             "read the audit log",
             connection -> {
-              try (Query statement = LIST_AUDIT_ENTRIES.on(connection)) {
-                UserId user = filter.person();
-                Instant since = filter.since();
-                Instant until = filter.until();
-                statement.set("before", before);
-                statement.set("since", since == null ? MIN_TIME : since);
-                statement.set("until", until == null ? MAX_TIME : until);
-                statement.set("action", filter.action());
-                statement.setOrNull("person", user == null ? null : user.value());
-                statement.set("limit", limit + 1);
-                return statement.all(AuditStore::readEntry);
-              }
+              UserId user = filter.person();
+              Instant since = filter.since();
+              Instant until = filter.until();
+              return LIST_AUDIT_ENTRIES
+                  .on(connection)
+                  .set("before", before)
+                  .set("since", since == null ? MIN_TIME : since)
+                  .set("until", until == null ? MAX_TIME : until)
+                  .set("action", filter.action())
+                  .setOrNull("person", user == null ? null : user.value())
+                  .set("limit", limit + 1)
+                  .all(AuditStore::readEntry);
             }),
         limit,
         Entry::number);

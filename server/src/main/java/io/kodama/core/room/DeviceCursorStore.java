@@ -4,7 +4,6 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +11,8 @@ import java.util.Map;
 /** The delivery position that each device has acknowledged in each room. */
 public final class DeviceCursorStore {
 
-  private static final Sql LIST_DEVICE_CURSORS =
-      Sql.of(DeviceCursorStore.class, "list_device_cursors");
-  private static final Sql ADVANCE = Sql.of(DeviceCursorStore.class, "advance_cursors");
+  private static final Sql LIST_DEVICE_CURSORS = Sql.of("list_device_cursors");
+  private static final Sql ADVANCE = Sql.of("advance_cursors");
 
   private final ChatDatabase database;
 
@@ -27,16 +25,11 @@ public final class DeviceCursorStore {
    * is none.
    */
   public List<Cursor> list(UserId user, DeviceId device) {
-    return database.read(
-        "read cursors",
-        connection -> {
-          try (Query statement = LIST_DEVICE_CURSORS.on(connection)) {
-            statement.set("device_id", device.value());
-            statement.set("user_id", user.value());
-            return statement.all(
-                row -> new Cursor(new RoomId(row.getLong(1)), row.getLong(3), row.getLong(2)));
-          }
-        });
+    return database
+        .read(LIST_DEVICE_CURSORS)
+        .set("device_id", device.value())
+        .set("user_id", user)
+        .all(row -> new Cursor(new RoomId(row.getLong(1)), row.getLong(3), row.getLong(2)));
   }
 
   /**
@@ -47,17 +40,13 @@ public final class DeviceCursorStore {
     if (seqs.isEmpty()) {
       return;
     }
-    database.autocommit(
-        "advance cursors",
-        connection -> {
-          try (Query statement = ADVANCE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("device_id", device.value());
-            statement.setLongs("room_ids", seqs.entrySet(), e -> e.getKey().value());
-            statement.setLongs("seqs", seqs.entrySet(), Map.Entry::getValue);
-            return statement.update();
-          }
-        });
+    database
+        .query(ADVANCE)
+        .set("user_id", user)
+        .set("device_id", device.value())
+        .setLongs("room_ids", seqs.entrySet(), e -> e.getKey().value())
+        .setLongs("seqs", seqs.entrySet(), Map.Entry::getValue)
+        .update();
   }
 
   /**

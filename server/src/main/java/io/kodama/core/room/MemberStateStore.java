@@ -19,20 +19,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A mention is unread from when it is sent, or added by an edit, until it is marked as read
  * here. The read markers of rooms and threads do not affect it. A user's own messages never count.
+ *
+ * <p>Unread mentions are derived from the table of mentions and two columns of the member's row, so
+ * sending {@code @all} writes one row regardless of the room's size.
  */
 public final class MemberStateStore {
-
-  // Member state on PostgreSQL. Unread mentions are derived from the table of mentions and two
-  // columns of the member's row, so sending @all writes one row regardless of the room's
-  // size.
 
   /** The maximum number of unread mentions that are returned for one room. */
   public static final int MAX_MENTIONS = 100;
 
-  private static final Sql FIND_MEMBER_STATES =
-      Sql.of(MemberStateStore.class, "find_member_states");
-  private static final Sql LOCK = Sql.of(MemberStateStore.class, "lock_member");
-  private static final Sql UPDATE = Sql.of(MemberStateStore.class, "update_mentions");
+  private static final Sql FIND_MEMBER_STATES = Sql.of("find_member_states");
+  private static final Sql LOCK = Sql.of("lock_member");
+  private static final Sql UPDATE = Sql.of("update_mentions");
 
   private static final long NO_MESSAGE = Long.MAX_VALUE;
 
@@ -51,16 +49,12 @@ public final class MemberStateStore {
   /** Returns the user's state in each of these rooms of which the user is a member. */
   public Map<RoomId, MemberState> findStates(UserId user, Collection<RoomId> rooms) {
     List<Row> rows =
-        database.read(
-            "read the unread state of user " + user,
-            connection -> {
-              try (Query statement = FIND_MEMBER_STATES.on(connection)) {
-                statement.set("user_id", user.value());
-                statement.setLongs("room_ids", rooms, RoomId::value);
-                statement.set("limit", MAX_MENTIONS);
-                return statement.all(MemberStateStore::readRow);
-              }
-            });
+        database
+            .read(FIND_MEMBER_STATES)
+            .set("user_id", user)
+            .setLongs("room_ids", rooms, RoomId::value)
+            .set("limit", MAX_MENTIONS)
+            .all(MemberStateStore::readRow);
     Map<RoomId, MemberState> states = new HashMap<>();
     for (Row row : rows) {
       MemberState state =
@@ -107,18 +101,17 @@ public final class MemberStateStore {
     database.transact(
         "update the unread mentions in room " + room,
         connection -> {
-          try (Query lock = LOCK.on(connection);
-              Query update = UPDATE.on(connection)) {
-            for (Query statement : List.of(lock, update)) {
-              statement.set("room_id", room.value());
-              statement.set("user_id", user.value());
-            }
-            lock.run();
-            update.setLongs("read_seqs", readSeqs, seq -> seq);
-            update.set("read_all", readAll);
-            update.set("unread_from", unreadFrom);
-            return update.update();
+          Query lock = LOCK.on(connection);
+          Query update = UPDATE.on(connection);
+          for (Query statement : List.of(lock, update)) {
+            statement.set("room_id", room);
+            statement.set("user_id", user);
           }
+          lock.run();
+          update.setLongs("read_seqs", readSeqs, seq -> seq);
+          update.set("read_all", readAll);
+          update.set("unread_from", unreadFrom);
+          return update.update();
         });
   }
 

@@ -7,7 +7,6 @@ import io.kodama.core.user.UserStore;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -19,15 +18,14 @@ import java.util.Optional;
 /** Changes one user's membership in one room, in a transaction that holds the room's row lock. */
 public final class MembershipChange {
 
-  private static final Sql LOCK_ROOM = Sql.of(MembershipChange.class, "lock_room");
+  private static final Sql LOCK_ROOM = Sql.of("lock_room");
   private static final Sql FIND_USERS_BY_IDS = Sql.of(UserStore.class, "find_users_by_ids");
-  private static final Sql LOCK_MEMBERSHIP = Sql.of(MembershipChange.class, "lock_membership");
-  private static final Sql UPSERT_MEMBER = Sql.of(MembershipChange.class, "upsert_member");
-  private static final Sql SET_ROLE = Sql.of(MembershipChange.class, "set_role");
-  private static final Sql REMOVE_MEMBER = Sql.of(MembershipChange.class, "remove_member");
-  private static final Sql ADJUST_MEMBER_COUNT =
-      Sql.of(MembershipChange.class, "adjust_member_count");
-  private static final Sql PROMOTE_SUCCESSOR = Sql.of(MembershipChange.class, "promote_successor");
+  private static final Sql LOCK_MEMBERSHIP = Sql.of("lock_membership");
+  private static final Sql UPSERT_MEMBER = Sql.of("upsert_member");
+  private static final Sql SET_ROLE = Sql.of("set_role");
+  private static final Sql REMOVE_MEMBER = Sql.of("remove_member");
+  private static final Sql ADJUST_MEMBER_COUNT = Sql.of("adjust_member_count");
+  private static final Sql PROMOTE_SUCCESSOR = Sql.of("promote_successor");
 
   private final Connection connection;
   private final RoomId room;
@@ -39,10 +37,7 @@ public final class MembershipChange {
     this.connection = connection;
     this.room = room;
     this.user = user;
-    try (Query statement = LOCK_ROOM.on(connection)) {
-      statement.set("room_id", room.value());
-      roomExists = statement.one(row -> row.getLong(1)).isPresent();
-    }
+    roomExists = LOCK_ROOM.on(connection).set("room_id", room).exists();
   }
 
   private record MembershipRow(Role role, boolean left) {}
@@ -66,13 +61,13 @@ public final class MembershipChange {
     if (!roomExists || !userExists()) {
       return PutMemberResult.UNKNOWN_USER;
     }
-    try (Query statement = UPSERT_MEMBER.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      statement.set("role", SqlValues.toColumnValue(role));
-      statement.set("now", now);
-      statement.update();
-    }
+    UPSERT_MEMBER
+        .on(connection)
+        .set("room_id", room)
+        .set("user_id", user)
+        .set("role", role)
+        .set("now", now)
+        .update();
     adjustMemberCount(1);
     new RoomEventLog(connection, room).recordJoin(user, by, now);
     return PutMemberResult.ADDED;
@@ -83,12 +78,7 @@ public final class MembershipChange {
     if (membership.isEmpty() || membership.get().left()) {
       return new RemoveMemberResult.NotMember();
     }
-    try (Query statement = REMOVE_MEMBER.on(connection)) {
-      statement.set("now", now);
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    REMOVE_MEMBER.on(connection).set("now", now).set("room_id", room).set("user_id", user).update();
     adjustMemberCount(-1);
     new RoomEventLog(connection, room).recordLeave(user, by, now);
     return new RemoveMemberResult.Left(
@@ -96,10 +86,10 @@ public final class MembershipChange {
   }
 
   private Optional<UserId> passOwnership() throws SQLException {
-    try (Query statement = PROMOTE_SUCCESSOR.on(connection)) {
-      statement.set("room_id", room.value());
-      return statement.one(row -> new UserId(row.getLong(1)));
-    }
+    return PROMOTE_SUCCESSOR
+        .on(connection)
+        .set("room_id", room)
+        .one(row -> new UserId(row.getLong(1)));
   }
 
   private PutMemberResult changeRole(Role current, Role role) throws SQLException {
@@ -109,38 +99,31 @@ public final class MembershipChange {
     if (current == Role.OWNER) {
       return PutMemberResult.OWNS_IT;
     }
-    try (Query statement = SET_ROLE.on(connection)) {
-      statement.set("role", SqlValues.toColumnValue(role));
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    SET_ROLE.on(connection).set("role", role).set("room_id", room).set("user_id", user).update();
     return PutMemberResult.ROLE_CHANGED;
   }
 
   private Optional<MembershipRow> findMembership() throws SQLException {
-    try (Query statement = LOCK_MEMBERSHIP.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      return statement.one(
-          row ->
-              new MembershipRow(
-                  Rows.role(row.getString(1)), SqlValues.instantOrNull(row, 2) != null));
-    }
+    return LOCK_MEMBERSHIP
+        .on(connection)
+        .set("room_id", room)
+        .set("user_id", user)
+        .one(
+            row ->
+                new MembershipRow(
+                    Rows.role(row.getString(1)), SqlValues.instantOrNull(row, 2) != null));
   }
 
   private boolean userExists() throws SQLException {
-    try (Query statement = FIND_USERS_BY_IDS.on(connection)) {
-      statement.setLongs("user_ids", List.of(user), UserId::value);
-      return statement.one(UserStore::readUser).filter(found -> !found.isDeleted()).isPresent();
-    }
+    return FIND_USERS_BY_IDS
+        .on(connection)
+        .setLongs("user_ids", List.of(user), UserId::value)
+        .one(UserStore::readUser)
+        .filter(found -> !found.isDeleted())
+        .isPresent();
   }
 
   private void adjustMemberCount(int delta) throws SQLException {
-    try (Query statement = ADJUST_MEMBER_COUNT.on(connection)) {
-      statement.set("change", delta);
-      statement.set("room_id", room.value());
-      statement.update();
-    }
+    ADJUST_MEMBER_COUNT.on(connection).set("change", delta).set("room_id", room).update();
   }
 }

@@ -9,7 +9,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -37,11 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoomCreationBatch {
 
-  private static final Sql FILTER_EXISTING_USERS =
-      Sql.of(RoomCreationBatch.class, "filter_existing_users");
-  private static final Sql INSERT_ROOMS = Sql.of(RoomCreationBatch.class, "insert_rooms");
-  private static final Sql INSERT_MEMBERS = Sql.of(RoomCreationBatch.class, "insert_members");
-  private static final Sql FIND_DIRECT = Sql.of(RoomCreationBatch.class, "find_direct_rooms");
+  private static final Sql FILTER_EXISTING_USERS = Sql.of("filter_existing_users");
+  private static final Sql INSERT_ROOMS = Sql.of("insert_rooms");
+  private static final Sql INSERT_MEMBERS = Sql.of("insert_members");
+  private static final Sql FIND_DIRECT = Sql.of("find_direct_rooms");
 
   private final Connection connection;
 
@@ -137,45 +135,50 @@ final class RoomCreationBatch {
     if (pairs.isEmpty()) {
       return existing;
     }
-    try (Query statement = FIND_DIRECT.on(connection)) {
-      statement.setLongs("lower_ids", pairs, UserPair::low);
-      statement.setLongs("higher_ids", pairs, UserPair::high);
-      statement.all(
-          row -> existing.put(new UserPair(row.getLong(9), row.getLong(10)), Rows.room(row)));
-      return existing;
-    }
+    FIND_DIRECT
+        .on(connection)
+        .setLongs("lower_ids", pairs, UserPair::low)
+        .setLongs("higher_ids", pairs, UserPair::high)
+        .all(row -> existing.put(new UserPair(row.getLong(9), row.getLong(10)), Rows.room(row)));
+    return existing;
   }
 
   private Set<UserId> existingUsers(List<Plan> plans) throws SQLException {
     Set<UserId> requested = new HashSet<>();
     plans.forEach(plan -> requested.addAll(plan.members()));
-    try (Query statement = FILTER_EXISTING_USERS.on(connection)) {
-      statement.setLongs("user_ids", requested, UserId::value);
-      return new HashSet<>(statement.all(row -> new UserId(row.getLong(1))));
-    }
+    return new HashSet<>(
+        FILTER_EXISTING_USERS
+            .on(connection)
+            .setLongs("user_ids", requested, UserId::value)
+            .all(row -> new UserId(row.getLong(1))));
   }
 
   private Set<RoomId> insertRooms(List<Plan> plans) throws SQLException {
-    try (Query statement = INSERT_ROOMS.on(connection)) {
-      statement.setLongs("room_ids", plans, plan -> plan.id().value());
-      statement.setTexts("types", plans, p -> SqlValues.toColumnValue(p.requested().type()));
-      statement.setTexts("names", plans, plan -> plan.requested().name());
-      statement.setTexts(
-          "name_keys",
-          plans,
-          plan ->
-              plan.requested().name() == null ? null : SqlValues.nameKey(plan.requested().name()));
-      statement.setTexts(
-          "search_keys",
-          plans,
-          plan ->
-              plan.requested().name() == null ? null : NameSearchKey.of(plan.requested().name()));
-      statement.setLongs("lower_ids", plans, Plan::low);
-      statement.setLongs("higher_ids", plans, Plan::high);
-      statement.setLongs("members_counts", plans, plan -> (long) plan.members().size());
-      statement.setTimes("now", plans, plan -> plan.requested().now());
-      return new HashSet<>(statement.all(row -> new RoomId(row.getLong(1))));
-    }
+    return new HashSet<>(
+        INSERT_ROOMS
+            .on(connection)
+            .setLongs("room_ids", plans, plan -> plan.id().value())
+            .setTexts("types", plans, p -> SqlValues.toColumnValue(p.requested().type()))
+            .setTexts("names", plans, plan -> plan.requested().name())
+            .setTexts(
+                "name_keys",
+                plans,
+                plan ->
+                    plan.requested().name() == null
+                        ? null
+                        : SqlValues.nameKey(plan.requested().name()))
+            .setTexts(
+                "search_keys",
+                plans,
+                plan ->
+                    plan.requested().name() == null
+                        ? null
+                        : NameSearchKey.of(plan.requested().name()))
+            .setLongs("lower_ids", plans, Plan::low)
+            .setLongs("higher_ids", plans, Plan::high)
+            .setLongs("members_counts", plans, plan -> (long) plan.members().size())
+            .setTimes("now", plans, plan -> plan.requested().now())
+            .all(row -> new RoomId(row.getLong(1))));
   }
 
   private void insertMembers(List<Plan> plans) throws SQLException {
@@ -187,12 +190,12 @@ final class RoomCreationBatch {
         members.add(new NewMember(plan.id(), user, role, plan.requested().now()));
       }
     }
-    try (Query statement = INSERT_MEMBERS.on(connection)) {
-      statement.setLongs("room_ids", members, member -> member.room().value());
-      statement.setLongs("user_ids", members, member -> member.user().value());
-      statement.setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()));
-      statement.setTimes("now", members, NewMember::now);
-      statement.update();
-    }
+    INSERT_MEMBERS
+        .on(connection)
+        .setLongs("room_ids", members, member -> member.room().value())
+        .setLongs("user_ids", members, member -> member.user().value())
+        .setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()))
+        .setTimes("now", members, NewMember::now)
+        .update();
   }
 }

@@ -4,7 +4,6 @@ import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomEvent.Kind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoomEventLog {
 
-  private static final Sql INSERT_EVENT = Sql.of(RoomEventLog.class, "insert_event");
-  private static final Sql LIST_EVENTS = Sql.of(RoomEventLog.class, "list_events");
+  private static final Sql INSERT_EVENT = Sql.of("insert_event");
+  private static final Sql LIST_EVENTS = Sql.of("list_events");
 
   private final Connection connection;
   private final RoomId room;
@@ -46,27 +45,27 @@ final class RoomEventLog {
 
   private void add(Kind kind, UserId user, UserId by, @Nullable String name, Instant now)
       throws SQLException {
-    try (Query statement = INSERT_EVENT.on(connection)) {
-      statement.set("kind", SqlValues.toColumnValue(kind));
-      statement.set("user_id", user.value());
-      statement.set("by_user_id", by.value());
-      statement.set("name", name);
-      statement.set("now", now);
-      statement.set("room_id", room.value());
-      statement.set("kept", RoomEvent.MAX_RETAINED);
-      statement.update();
-    }
+    INSERT_EVENT
+        .on(connection)
+        .set("kind", kind)
+        .set("user_id", user)
+        .set("by_user_id", by)
+        .set("name", name)
+        .set("now", now)
+        .set("room_id", room)
+        .set("kept", RoomEvent.MAX_RETAINED)
+        .update();
   }
 
   /** Returns the newest events that follow a message in this range, newest first. */
   List<RoomEvent> list(long fromSeq, long toSeq, int limit) throws SQLException {
-    try (Query statement = LIST_EVENTS.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("from_seq", fromSeq);
-      statement.set("to_seq", toSeq);
-      statement.set("limit", limit);
-      return statement.all(RoomEventLog::readEvent);
-    }
+    return LIST_EVENTS
+        .on(connection)
+        .set("room_id", room)
+        .set("from_seq", fromSeq)
+        .set("to_seq", toSeq)
+        .set("limit", limit)
+        .all(RoomEventLog::readEvent);
   }
 
   private static RoomEvent readEvent(ResultSet row) throws SQLException {

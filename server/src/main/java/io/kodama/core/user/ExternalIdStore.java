@@ -1,12 +1,10 @@
 package io.kodama.core.user;
 
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,8 +16,8 @@ import java.util.Map.Entry;
  */
 public final class ExternalIdStore {
 
-  private static final Sql CLAIM = Sql.of(ExternalIdStore.class, "claim_external_ids");
-  private static final Sql FIND = Sql.of(ExternalIdStore.class, "find_external_ids");
+  private static final Sql CLAIM = Sql.of("claim_external_ids");
+  private static final Sql FIND = Sql.of("find_external_ids");
 
   private final ChatDatabase database;
 
@@ -37,13 +35,10 @@ public final class ExternalIdStore {
 
   static Map<String, Long> find(Connection connection, Kind kind, Collection<String> externalIds)
       throws SQLException {
-    Map<String, Long> found = new HashMap<>();
-    try (Query statement = FIND.on(connection)) {
-      statement.set("kind", toColumnValue(kind));
-      statement.setTexts("external_ids", externalIds, id -> id);
-      statement.all(row -> found.put(row.getString(1), row.getLong(2)));
-    }
-    return found;
+    return FIND.on(connection)
+        .set("kind", toColumnValue(kind))
+        .setTexts("external_ids", externalIds, id -> id)
+        .toMap(row -> row.getString(1), row -> row.getLong(2));
   }
 
   /**
@@ -66,12 +61,12 @@ public final class ExternalIdStore {
 
   static void insert(Connection connection, Kind kind, Map<String, Long> ids) throws SQLException {
     List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
-    try (Query statement = CLAIM.on(connection)) {
-      statement.set("kind", toColumnValue(kind));
-      statement.setTexts("external_ids", pairs, Entry::getKey);
-      statement.setLongs("ids", pairs, Entry::getValue);
-      statement.update();
-    }
+    CLAIM
+        .on(connection)
+        .set("kind", toColumnValue(kind))
+        .setTexts("external_ids", pairs, Entry::getKey)
+        .setLongs("ids", pairs, Entry::getValue)
+        .update();
   }
 
   private static String toColumnValue(Kind kind) {

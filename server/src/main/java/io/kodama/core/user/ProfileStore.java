@@ -7,7 +7,6 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.nio.ByteBuffer;
@@ -19,7 +18,6 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,14 +27,13 @@ import org.jspecify.annotations.Nullable;
 /** User profiles and avatars. Each write is one transaction. */
 public final class ProfileStore {
 
-  private static final Sql FIND_PROFILES = Sql.of(ProfileStore.class, "find_profiles");
-  private static final Sql LOCK = Sql.of(ProfileStore.class, "lock_profile");
-  private static final Sql UPSERT_PROFILE = Sql.of(ProfileStore.class, "upsert_profile");
-  private static final Sql DELETE_AVATAR = Sql.of(ProfileStore.class, "delete_avatar");
-  private static final Sql INSERT_AVATAR = Sql.of(ProfileStore.class, "insert_avatar");
-  private static final Sql FIND_AVATAR = Sql.of(ProfileStore.class, "find_avatar");
-  private static final Sql LIST_RECENT_PROFILE_CHANGES =
-      Sql.of(ProfileStore.class, "list_recent_profile_changes");
+  private static final Sql FIND_PROFILES = Sql.of("find_profiles");
+  private static final Sql LOCK = Sql.of("lock_profile");
+  private static final Sql UPSERT_PROFILE = Sql.of("upsert_profile");
+  private static final Sql DELETE_AVATAR = Sql.of("delete_avatar");
+  private static final Sql INSERT_AVATAR = Sql.of("insert_avatar");
+  private static final Sql FIND_AVATAR = Sql.of("find_avatar");
+  private static final Sql LIST_RECENT_PROFILE_CHANGES = Sql.of("list_recent_profile_changes");
   private static final int MAX_RECENT_CHANGES = 10_000;
 
   private final ChatDatabase database;
@@ -54,15 +51,13 @@ public final class ProfileStore {
 
   private static Map<UserId, Profile> findProfiles(Connection connection, Collection<UserId> users)
       throws SQLException {
-    try (Query statement = FIND_PROFILES.on(connection)) {
-      statement.setLongs("user_ids", users, UserId::value);
-      Map<UserId, Profile> profiles = new HashMap<>();
-      statement.all(row -> profiles.put(new UserId(row.getLong(1)), getProfile(row)));
-      return profiles;
-    }
+    return FIND_PROFILES
+        .on(connection)
+        .setLongs("user_ids", users, UserId::value)
+        .toMap(row -> new UserId(row.getLong(1)), row -> readProfile(row));
   }
 
-  private static Profile getProfile(ResultSet row) throws SQLException {
+  private static Profile readProfile(ResultSet row) throws SQLException {
     return new Profile(
         row.getString(2),
         readStatus(row),
@@ -170,26 +165,20 @@ public final class ProfileStore {
 
   private static void replaceAvatar(Connection connection, UserId user, @Nullable Avatar avatar)
       throws SQLException {
-    try (Query statement = DELETE_AVATAR.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    DELETE_AVATAR.on(connection).set("user_id", user).update();
     if (avatar != null) {
-      try (Query statement = INSERT_AVATAR.on(connection)) {
-        statement.set("picture_id", avatar.id());
-        statement.set("user_id", user.value());
-        statement.set("small", avatar.small());
-        statement.set("large", avatar.large());
-        statement.update();
-      }
+      INSERT_AVATAR
+          .on(connection)
+          .set("picture_id", avatar.id())
+          .set("user_id", user)
+          .set("small", avatar.small())
+          .set("large", avatar.large())
+          .update();
     }
   }
 
   private static boolean lock(Connection connection, UserId user) throws SQLException {
-    try (Query statement = LOCK.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.one(_ -> true).isPresent();
-    }
+    return LOCK.on(connection).set("user_id", user).exists();
   }
 
   private static Profile getProfile(Connection connection, UserId user) throws SQLException {
@@ -204,32 +193,28 @@ public final class ProfileStore {
       throws SQLException {
     Status status = profile.status();
     WorkingHours hours = profile.workingHours();
-    try (Query statement = UPSERT_PROFILE.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.set("reading", profile.reading());
-      statement.set("work_days", hours == null ? null : Rows.encodeDays(hours.days()));
-      statement.set("work_from", hours == null ? null : hours.from());
-      statement.set("work_to", hours == null ? null : hours.to());
-      statement.set("time_zone", hours == null ? null : hours.zone().getId());
-      statement.set("picture_id", profile.pictureId());
-      statement.set("status_emoji", status == null ? null : status.emoji());
-      statement.set("status_text", status == null ? null : status.text());
-      statement.set("status_until", status == null ? null : status.until());
-      statement.update();
-    }
+    UPSERT_PROFILE
+        .on(connection)
+        .set("user_id", user)
+        .set("reading", profile.reading())
+        .set("work_days", hours == null ? null : Rows.encodeDays(hours.days()))
+        .set("work_from", hours == null ? null : hours.from())
+        .set("work_to", hours == null ? null : hours.to())
+        .set("time_zone", hours == null ? null : hours.zone().getId())
+        .set("picture_id", profile.pictureId())
+        .set("status_emoji", status == null ? null : status.emoji())
+        .set("status_text", status == null ? null : status.text())
+        .set("status_until", status == null ? null : status.until())
+        .update();
   }
 
   /** Returns the bytes of an avatar that is currently in use. */
   public Optional<byte[]> findAvatar(String pictureId, boolean large) {
-    return database.autocommit(
-        "read a picture",
-        connection -> {
-          try (Query statement = FIND_AVATAR.on(connection)) {
-            statement.set("picture_id", pictureId);
-            statement.set("large", large);
-            return statement.one(row -> row.getBytes(1));
-          }
-        });
+    return database
+        .query(FIND_AVATAR)
+        .set("picture_id", pictureId)
+        .set("large", large)
+        .one(row -> row.getBytes(1));
   }
 
   /**
@@ -237,16 +222,11 @@ public final class ProfileStore {
    * change first. Uses the database's clock.
    */
   public List<ProfileChange> listRecentChanges(Duration time) {
-    return database.autocommit(
-        "list whose profile changed",
-        connection -> {
-          try (Query statement = LIST_RECENT_PROFILE_CHANGES.on(connection)) {
-            statement.set("millis", time.toMillis());
-            statement.set("limit", MAX_RECENT_CHANGES);
-            return statement.all(
-                row -> new ProfileChange(new UserId(row.getLong(1)), SqlValues.instant(row, 2)));
-          }
-        });
+    return database
+        .query(LIST_RECENT_PROFILE_CHANGES)
+        .set("millis", time.toMillis())
+        .set("limit", MAX_RECENT_CHANGES)
+        .all(row -> new ProfileChange(new UserId(row.getLong(1)), SqlValues.instant(row, 2)));
   }
 
   public Profile getProfile(UserId user) {

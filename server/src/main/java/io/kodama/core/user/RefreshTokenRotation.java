@@ -5,7 +5,6 @@ import io.kodama.core.user.TokenStore.RotationRequest;
 import io.kodama.core.user.TokenStore.RotationResult;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -24,15 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefreshTokenRotation {
 
-  private static final Sql INSERT_TOKEN =
-      Sql.of(RefreshTokenRotation.class, "insert_refresh_token");
-  private static final Sql LOCK_TOKEN = Sql.of(RefreshTokenRotation.class, "lock_refresh_token");
-  private static final Sql USE_TOKEN = Sql.of(RefreshTokenRotation.class, "use_refresh_token");
-  private static final Sql GET_LAST_REFRESH =
-      Sql.of(RefreshTokenRotation.class, "get_last_refresh");
-  private static final Sql REVOKE_FAMILY = Sql.of(RefreshTokenRotation.class, "revoke_family");
-  private static final Sql DELETE_EXPIRED =
-      Sql.of(RefreshTokenRotation.class, "delete_expired_tokens");
+  private static final Sql INSERT_TOKEN = Sql.of("insert_refresh_token");
+  private static final Sql LOCK_TOKEN = Sql.of("lock_refresh_token");
+  private static final Sql USE_TOKEN = Sql.of("use_refresh_token");
+  private static final Sql GET_LAST_REFRESH = Sql.of("get_last_refresh");
+  private static final Sql REVOKE_FAMILY = Sql.of("revoke_family");
+  private static final Sql DELETE_EXPIRED = Sql.of("delete_expired_tokens");
 
   private RefreshTokenRotation() {}
 
@@ -80,61 +76,51 @@ final class RefreshTokenRotation {
     if (!recent) {
       return false;
     }
-    try (Query statement = GET_LAST_REFRESH.on(connection)) {
-      statement.set("family_id", family);
-      return statement.one(row -> SqlValues.instant(row, 1)).filter(usedAt::equals).isPresent();
-    }
+    return GET_LAST_REFRESH
+        .on(connection)
+        .set("family_id", family)
+        .one(row -> SqlValues.instant(row, 1))
+        .filter(usedAt::equals)
+        .isPresent();
   }
 
   static void insert(Connection connection, TokenHash hash, long familyId, Instant expiresAt)
       throws SQLException {
-    try (Query statement = INSERT_TOKEN.on(connection)) {
-      statement.set("hash", hash.value());
-      statement.set("family_id", familyId);
-      statement.set("expires_at", expiresAt);
-      statement.update();
-    }
+    INSERT_TOKEN
+        .on(connection)
+        .set("hash", hash.value())
+        .set("family_id", familyId)
+        .set("expires_at", expiresAt)
+        .update();
   }
 
   private static Optional<LockedToken> lock(Connection connection, TokenHash hash)
       throws SQLException {
-    try (Query statement = LOCK_TOKEN.on(connection)) {
-      statement.set("hash", hash.value());
-      return statement.one(
-          row ->
-              new LockedToken(
-                  row.getLong(1),
-                  SqlValues.instant(row, 2),
-                  SqlValues.instantOrNull(row, 3),
-                  new UserId(row.getLong(4)),
-                  new DeviceId(row.getString(5)),
-                  SqlValues.instantOrNull(row, 6) != null));
-    }
+    return LOCK_TOKEN
+        .on(connection)
+        .set("hash", hash.value())
+        .one(
+            row ->
+                new LockedToken(
+                    row.getLong(1),
+                    SqlValues.instant(row, 2),
+                    SqlValues.instantOrNull(row, 3),
+                    new UserId(row.getLong(4)),
+                    new DeviceId(row.getString(5)),
+                    SqlValues.instantOrNull(row, 6) != null));
   }
 
   private static void markUsed(Connection connection, long family, Instant now)
       throws SQLException {
-    try (Query statement = USE_TOKEN.on(connection)) {
-      statement.set("now", now);
-      statement.set("family_id", family);
-      statement.update();
-    }
+    USE_TOKEN.on(connection).set("now", now).set("family_id", family).update();
   }
 
   private static void revoke(Connection connection, long family, Instant now) throws SQLException {
-    try (Query statement = REVOKE_FAMILY.on(connection)) {
-      statement.set("now", now);
-      statement.set("family_id", family);
-      statement.update();
-    }
+    REVOKE_FAMILY.on(connection).set("now", now).set("family_id", family).update();
   }
 
   private static void deleteExpired(Connection connection, long family, Instant now)
       throws SQLException {
-    try (Query statement = DELETE_EXPIRED.on(connection)) {
-      statement.set("family_id", family);
-      statement.set("now", now);
-      statement.update();
-    }
+    DELETE_EXPIRED.on(connection).set("family_id", family).set("now", now).update();
   }
 }

@@ -22,17 +22,16 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The server-wide settings that administrators can change. */
+/**
+ * The server-wide settings that administrators can change. They are stored in a single-row table.
+ */
 public final class TeamSettingsStore {
 
-  // Stores the server-wide settings in a single-row PostgreSQL table.
+  private static final Sql READ = Sql.of("read_settings");
+  private static final Sql LOCK = Sql.of("lock_settings");
+  private static final Sql UPDATE_SETTINGS = Sql.of("update_settings");
 
-  private static final Sql READ = Sql.of(TeamSettingsStore.class, "read_settings");
-  private static final Sql LOCK = Sql.of(TeamSettingsStore.class, "lock_settings");
-  private static final Sql UPDATE_SETTINGS = Sql.of(TeamSettingsStore.class, "update_settings");
-
-  private static final Sql REVOKE_SELF_REGISTRATIONS =
-      Sql.of(TeamSettingsStore.class, "revoke_self_registrations");
+  private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("revoke_self_registrations");
 
   private final ChatDatabase database;
 
@@ -65,9 +64,7 @@ public final class TeamSettingsStore {
   }
 
   private static TeamOverrides read(Connection connection, Sql sql) throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      return statement.one(TeamSettingsStore::readOverrides).orElse(TeamOverrides.NONE);
-    }
+    return sql.on(connection).one(TeamSettingsStore::readOverrides).orElse(TeamOverrides.NONE);
   }
 
   private static TeamOverrides readOverrides(ResultSet row) throws SQLException {
@@ -90,9 +87,7 @@ public final class TeamSettingsStore {
   }
 
   private static void revokeSelfRegistrations(Connection connection) throws SQLException {
-    try (Query statement = REVOKE_SELF_REGISTRATIONS.on(connection)) {
-      statement.update();
-    }
+    REVOKE_SELF_REGISTRATIONS.on(connection).update();
   }
 
   private static Optional<String> toEnumName(@Nullable String text) {
@@ -100,28 +95,30 @@ public final class TeamSettingsStore {
   }
 
   private static void write(Connection connection, TeamOverrides overrides) throws SQLException {
-    try (Query statement = UPDATE_SETTINGS.on(connection)) {
-      statement.set("name", overrides.name().orElse(null));
-      statement.set(
-          "registration", overrides.registration().map(SqlValues::toColumnValue).orElse(null));
-      statement.set("invites", overrides.invites().map(SqlValues::toColumnValue).orElse(null));
-      statement.set("emoji", overrides.emoji().map(SqlValues::toColumnValue).orElse(null));
-      statement.setOrNull(
-          "edit_window_s", overrides.editWindow().map(Duration::toSeconds).orElse(null));
-      statement.setOrNull("max_file_size", overrides.maxFileSize().orElse(null));
-      statement.setOrNull(
-          "retention_days", overrides.retentionDays().map(Integer::longValue).orElse(null));
-      statement.set(
-          "room_retention", overrides.roomRetention().map(SqlValues::toColumnValue).orElse(null));
-      statement.setOrNull("file_quota", overrides.fileQuota().orElse(null));
-      statement.setOrNull("file_quota_per_person", overrides.fileQuotaPerPerson().orElse(null));
-      Optional<List<String>> domains = overrides.emailDomains();
-      if (domains.isPresent()) {
-        statement.setTexts("email_domains", domains.get(), domain -> domain);
-      } else {
-        statement.set("email_domains", (String) null);
-      }
-      statement.update();
+    Optional<List<String>> domains = overrides.emailDomains();
+    Query statement =
+        UPDATE_SETTINGS
+            .on(connection)
+            .set("name", overrides.name().orElse(null))
+            .set(
+                "registration", overrides.registration().map(SqlValues::toColumnValue).orElse(null))
+            .set("invites", overrides.invites().map(SqlValues::toColumnValue).orElse(null))
+            .set("emoji", overrides.emoji().map(SqlValues::toColumnValue).orElse(null))
+            .setOrNull(
+                "edit_window_s", overrides.editWindow().map(Duration::toSeconds).orElse(null))
+            .setOrNull("max_file_size", overrides.maxFileSize().orElse(null))
+            .setOrNull(
+                "retention_days", overrides.retentionDays().map(Integer::longValue).orElse(null))
+            .set(
+                "room_retention",
+                overrides.roomRetention().map(SqlValues::toColumnValue).orElse(null))
+            .setOrNull("file_quota", overrides.fileQuota().orElse(null))
+            .setOrNull("file_quota_per_person", overrides.fileQuotaPerPerson().orElse(null));
+    if (domains.isPresent()) {
+      statement.setTexts("email_domains", domains.get(), domain -> domain);
+    } else {
+      statement.set("email_domains", (String) null);
     }
+    statement.update();
   }
 }

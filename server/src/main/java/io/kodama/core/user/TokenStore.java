@@ -10,7 +10,6 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -27,20 +26,19 @@ import org.jspecify.annotations.Nullable;
 /** Refresh tokens and API keys. Only their hashes are stored. */
 public final class TokenStore {
 
-  private static final Sql INSERT_SESSION = Sql.of(TokenStore.class, "insert_session");
-  private static final Sql REVOKE_FAMILY_BY_TOKEN =
-      Sql.of(TokenStore.class, "revoke_family_by_token");
-  private static final Sql LIST_SESSIONS = Sql.of(TokenStore.class, "list_sessions");
-  private static final Sql REVOKE_SESSION = Sql.of(TokenStore.class, "revoke_session");
-  private static final Sql GET_USER_EPOCH = Sql.of(TokenStore.class, "get_user_epoch");
-  private static final Sql SIGNED_IN_FROM = Sql.of(TokenStore.class, "has_signed_in_from");
-  private static final Sql SIGNED_IN_ON = Sql.of(TokenStore.class, "has_signed_in_on");
-  private static final Sql LIST_REVOKED_SINCE = Sql.of(TokenStore.class, "list_revoked_since");
-  private static final Sql CONSUME_TICKET = Sql.of(TokenStore.class, "consume_ticket");
-  private static final Sql INSERT_KEY = Sql.of(TokenStore.class, "insert_api_key");
-  private static final Sql FIND_KEY = Sql.of(TokenStore.class, "find_api_key");
-  private static final Sql LIST_KEYS = Sql.of(TokenStore.class, "list_api_keys");
-  private static final Sql REVOKE_KEY = Sql.of(TokenStore.class, "revoke_api_key");
+  private static final Sql INSERT_SESSION = Sql.of("insert_session");
+  private static final Sql REVOKE_FAMILY_BY_TOKEN = Sql.of("revoke_family_by_token");
+  private static final Sql LIST_SESSIONS = Sql.of("list_sessions");
+  private static final Sql REVOKE_SESSION = Sql.of("revoke_session");
+  private static final Sql GET_USER_EPOCH = Sql.of("get_user_epoch");
+  private static final Sql SIGNED_IN_FROM = Sql.of("has_signed_in_from");
+  private static final Sql SIGNED_IN_ON = Sql.of("has_signed_in_on");
+  private static final Sql LIST_REVOKED_SINCE = Sql.of("list_revoked_since");
+  private static final Sql CONSUME_TICKET = Sql.of("consume_ticket");
+  private static final Sql INSERT_KEY = Sql.of("insert_api_key");
+  private static final Sql FIND_KEY = Sql.of("find_api_key");
+  private static final Sql LIST_KEYS = Sql.of("list_api_keys");
+  private static final Sql REVOKE_KEY = Sql.of("revoke_api_key");
 
   private final ChatDatabase database;
 
@@ -56,17 +54,19 @@ public final class TokenStore {
     return database.transact(
         "start token family",
         connection -> {
-          try (Query statement = INSERT_SESSION.on(connection)) {
-            statement.set("family_id", session.id());
-            statement.set("user_id", session.userId().value());
-            statement.set("device_id", session.deviceId().value());
-            statement.set("client", session.client());
-            statement.set("network", session.network());
-            statement.set("epoch", session.epoch());
-            statement.set("now", now);
-            if (statement.update() == 0) {
-              return false;
-            }
+          boolean inserted =
+              INSERT_SESSION
+                  .on(connection)
+                  .set("family_id", session.id())
+                  .set("user_id", session.userId())
+                  .set("device_id", session.deviceId().value())
+                  .set("client", session.client())
+                  .set("network", session.network())
+                  .set("epoch", session.epoch())
+                  .set("now", now)
+                  .updateAny();
+          if (!inserted) {
+            return false;
           }
           RefreshTokenRotation.insert(
               connection, session.hash(), session.id(), session.expiresAt());
@@ -93,37 +93,29 @@ public final class TokenStore {
 
   /** Returns up to 200 active sessions of a user, most recently used first. */
   public List<Session> listSessions(UserId user, Instant now) {
-    return database.autocommit(
-        "list sign-ins",
-        connection -> {
-          try (Query statement = LIST_SESSIONS.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("now", now);
-            return statement.all(
-                row ->
-                    new Session(
-                        row.getLong(1),
-                        new DeviceId(row.getString(2)),
-                        row.getString(3),
-                        row.getString(4),
-                        SqlValues.instant(row, 5),
-                        SqlValues.instant(row, 6)));
-          }
-        });
+    return database
+        .query(LIST_SESSIONS)
+        .set("user_id", user)
+        .set("now", now)
+        .all(
+            row ->
+                new Session(
+                    row.getLong(1),
+                    new DeviceId(row.getString(2)),
+                    row.getString(3),
+                    row.getString(4),
+                    SqlValues.instant(row, 5),
+                    SqlValues.instant(row, 6)));
   }
 
   /** Revokes a session. Returns false if the user has no such active session. */
   public boolean revokeSession(UserId user, long sessionId, Instant now) {
-    return database.autocommit(
-        "revoke sign-in",
-        connection -> {
-          try (Query statement = REVOKE_SESSION.on(connection)) {
-            statement.set("now", now);
-            statement.set("user_id", user.value());
-            statement.set("family_id", sessionId);
-            return statement.update() > 0;
-          }
-        });
+    return database
+        .query(REVOKE_SESSION)
+        .set("now", now)
+        .set("user_id", user)
+        .set("family_id", sessionId)
+        .updateAny();
   }
 
   /** Returns the user's current {@link AccountStatus#epoch}, or 0 if the user does not exist. */
@@ -136,32 +128,25 @@ public final class TokenStore {
     if (user == null) {
       return 0;
     }
-    try (Query statement = GET_USER_EPOCH.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.one(row -> row.getLong(1)).orElse(0L);
-    }
+    return GET_USER_EPOCH.on(connection).set("user_id", user).one(row -> row.getLong(1)).orElse(0L);
   }
 
   /** Returns whether any retained session of the user was created from this network. */
   public boolean hasSignedInFrom(String username, String network) {
-    return hasSignedIn("look for a network", SIGNED_IN_FROM, username, network);
+    return hasSignedIn(SIGNED_IN_FROM, username, network);
   }
 
   /** Returns whether any retained session of the user was created on this device. */
   public boolean hasSignedInOn(String username, DeviceId device) {
-    return hasSignedIn("look for a device", SIGNED_IN_ON, username, device.value());
+    return hasSignedIn(SIGNED_IN_ON, username, device.value());
   }
 
-  private boolean hasSignedIn(String operation, Sql sql, String username, String origin) {
-    return database.autocommit(
-        operation,
-        connection -> {
-          try (Query statement = sql.on(connection)) {
-            statement.set("username", SqlValues.nameKey(username));
-            statement.set("place", origin);
-            return statement.one(row -> row.getBoolean(1)).orElseThrow();
-          }
-        });
+  private boolean hasSignedIn(Sql sql, String username, String origin) {
+    return database
+        .query(sql)
+        .set("username", SqlValues.nameKey(username))
+        .set("place", origin)
+        .single(row -> row.getBoolean(1));
   }
 
   /**
@@ -169,15 +154,10 @@ public final class TokenStore {
    * time.
    */
   public List<RevokedSession> listRevokedSince(Instant time) {
-    return database.autocommit(
-        "list revoked sign-ins",
-        connection -> {
-          try (Query statement = LIST_REVOKED_SINCE.on(connection)) {
-            statement.set("time", time);
-            return statement.all(
-                row -> new RevokedSession(row.getLong(1), SqlValues.instant(row, 2)));
-          }
-        });
+    return database
+        .query(LIST_REVOKED_SINCE)
+        .set("time", time)
+        .all(row -> new RevokedSession(row.getLong(1), SqlValues.instant(row, 2)));
   }
 
   /**
@@ -186,15 +166,11 @@ public final class TokenStore {
    * @param until when the ticket expires and its record can be deleted
    */
   public boolean consumeTicket(TokenHash ticket, Instant until) {
-    return database.autocommit(
-        "use a ticket",
-        connection -> {
-          try (Query statement = CONSUME_TICKET.on(connection)) {
-            statement.set("hash", ticket.value());
-            statement.set("until", until);
-            return statement.update() > 0;
-          }
-        });
+    return database
+        .query(CONSUME_TICKET)
+        .set("hash", ticket.value())
+        .set("until", until)
+        .updateAny();
   }
 
   /** Stores a new API key and audits that. Only the command line creates keys. */
@@ -202,13 +178,13 @@ public final class TokenStore {
     database.transact(
         "add API key",
         connection -> {
-          try (Query statement = INSERT_KEY.on(connection)) {
-            statement.set("hash", hash.value());
-            statement.set("name", name);
-            statement.setTexts("rights", rights, TokenStore::toColumnValue);
-            statement.set("now", now);
-            statement.update();
-          }
+          INSERT_KEY
+              .on(connection)
+              .set("hash", hash.value())
+              .set("name", name)
+              .setTexts("rights", rights, TokenStore::toColumnValue)
+              .set("now", now)
+              .update();
           new AuditLogWriter(connection, Actor.OPERATOR, now).add(Action.API_KEY_MADE, name);
           return true;
         });
@@ -216,17 +192,10 @@ public final class TokenStore {
 
   /** Returns the active API key with this hash. */
   public Optional<ApiKey> findApiKey(TokenHash hash) {
-    return database.autocommit(
-        "find API key",
-        connection -> {
-          try (Query statement = FIND_KEY.on(connection)) {
-            statement.set("hash", hash.value());
-            return statement.one(TokenStore::findApiKey);
-          }
-        });
+    return database.query(FIND_KEY).set("hash", hash.value()).one(TokenStore::readApiKey);
   }
 
-  private static ApiKey findApiKey(ResultSet row) throws SQLException {
+  private static ApiKey readApiKey(ResultSet row) throws SQLException {
     return new ApiKey(
         row.getLong(5),
         row.getString(1),
@@ -240,13 +209,7 @@ public final class TokenStore {
   }
 
   public List<ApiKey> listApiKeys() {
-    return database.autocommit(
-        "list API keys",
-        connection -> {
-          try (Query statement = LIST_KEYS.on(connection)) {
-            return statement.all(TokenStore::findApiKey);
-          }
-        });
+    return database.query(LIST_KEYS).all(TokenStore::readApiKey);
   }
 
   /** Revokes an API key by name. Returns false if no active key has that name. */
@@ -265,11 +228,7 @@ public final class TokenStore {
   private static boolean revoke(
       Connection connection, Sql sql, Instant now, String parameter, String text)
       throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      statement.set("now", now);
-      statement.set(parameter, text);
-      return statement.update() > 0;
-    }
+    return sql.on(connection).set("now", now).set(parameter, text).updateAny();
   }
 
   /**

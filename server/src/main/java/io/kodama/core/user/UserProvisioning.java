@@ -8,7 +8,6 @@ import io.kodama.core.user.ProvisioningResult.Request;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -30,9 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Creates users and assigns their external ids in one transaction: all of them or none. */
 final class UserProvisioning {
 
-  private static final Sql LOCK = Sql.of(UserProvisioning.class, "lock_user_ids");
-  private static final Sql FIND_UNASSIGNABLE_USERS =
-      Sql.of(UserProvisioning.class, "find_unassignable_users");
+  private static final Sql LOCK = Sql.of("lock_user_ids");
+  private static final Sql FIND_UNASSIGNABLE_USERS = Sql.of("find_unassignable_users");
 
   private final Connection connection;
   private final boolean rejectExisting;
@@ -79,9 +77,7 @@ final class UserProvisioning {
     if (externalIds.isEmpty()) {
       return;
     }
-    try (Query statement = LOCK.on(connection)) {
-      statement.run();
-    }
+    LOCK.on(connection).run();
     Map<String, Long> known = ExternalIdStore.find(connection, Kind.USER, externalIds);
     Map<Long, User> users =
         UserStore.findAll(connection, known.values().stream().map(UserId::new).toList()).stream()
@@ -103,14 +99,14 @@ final class UserProvisioning {
       return Map.of();
     }
     Map<String, User> byName = UserStore.insertAll(connection, byKey);
-    try (Query statement = FIND_UNASSIGNABLE_USERS.on(connection)) {
-      statement.setLongs("user_ids", byName.values(), user -> user.userId().value());
-      statement.all(
-          row ->
-              unavailable.put(
-                  new UserId(row.getLong(1)),
-                  row.getBoolean(2) ? Reason.PRIVILEGED : Reason.OTHER_EXTERNAL_ID));
-    }
+    FIND_UNASSIGNABLE_USERS
+        .on(connection)
+        .setLongs("user_ids", byName.values(), user -> user.userId().value())
+        .all(
+            row ->
+                unavailable.put(
+                    new UserId(row.getLong(1)),
+                    row.getBoolean(2) ? Reason.PRIVILEGED : Reason.OTHER_EXTERNAL_ID));
     return byName;
   }
 

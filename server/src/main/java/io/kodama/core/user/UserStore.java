@@ -11,7 +11,6 @@ import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.signin.session.CredentialStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -19,7 +18,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,26 +33,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UserStore {
 
-  private static final Sql INSERT = Sql.of(UserStore.class, "insert_user");
+  private static final Sql INSERT = Sql.of("insert_user");
 
-  private static final Sql INSERT_ALL = Sql.of(UserStore.class, "insert_users");
-  private static final Sql FIND_USERS_BY_NAMES = Sql.of(UserStore.class, "find_users_by_names");
-  private static final Sql FIND_USERS_BY_IDS = Sql.of(UserStore.class, "find_users_by_ids");
-  private static final Sql CREDENTIALS = Sql.of(UserStore.class, "find_credentials");
-  private static final Sql SEARCH_USERS_BY_PREFIX =
-      Sql.of(UserStore.class, "search_users_by_prefix");
-  private static final Sql SEARCH_USERS_BY_SUBSTRING =
-      Sql.of(UserStore.class, "search_users_by_substring");
-  private static final Sql FIND_NAME_READING = Sql.of(UserStore.class, "find_name_reading");
-  private static final Sql RENAME = Sql.of(UserStore.class, "rename_user");
-  private static final Sql SET_PASSWORD = Sql.of(UserStore.class, "set_password");
-  private static final Sql REPLACE_HASH = Sql.of(UserStore.class, "replace_password_hash");
-  private static final Sql DISABLE_USER = Sql.of(UserStore.class, "disable_user");
-  private static final Sql FIND_DISABLED_USERS = Sql.of(UserStore.class, "find_disabled_users");
-  private static final Sql LIST_STATUS_CHANGES = Sql.of(UserStore.class, "list_status_changes");
+  private static final Sql INSERT_ALL = Sql.of("insert_users");
+  private static final Sql FIND_USERS_BY_NAMES = Sql.of("find_users_by_names");
+  private static final Sql FIND_USERS_BY_IDS = Sql.of("find_users_by_ids");
+  private static final Sql CREDENTIALS = Sql.of("find_credentials");
+  private static final Sql SEARCH_USERS_BY_PREFIX = Sql.of("search_users_by_prefix");
+  private static final Sql SEARCH_USERS_BY_SUBSTRING = Sql.of("search_users_by_substring");
+  private static final Sql FIND_NAME_READING = Sql.of("find_name_reading");
+  private static final Sql RENAME = Sql.of("rename_user");
+  private static final Sql SET_PASSWORD = Sql.of("set_password");
+  private static final Sql REPLACE_HASH = Sql.of("replace_password_hash");
+  private static final Sql DISABLE_USER = Sql.of("disable_user");
+  private static final Sql FIND_DISABLED_USERS = Sql.of("find_disabled_users");
+  private static final Sql LIST_STATUS_CHANGES = Sql.of("list_status_changes");
   private static final Sql FIND_ACCOUNT_STATUSES =
       Sql.of(CredentialRevocation.class, "find_account_statuses");
-  private static final Sql PROMOTE_TO_ADMIN = Sql.of(UserStore.class, "promote_to_admin");
+  private static final Sql PROMOTE_TO_ADMIN = Sql.of("promote_to_admin");
 
   private final ChatDatabase database;
 
@@ -64,18 +60,18 @@ public final class UserStore {
 
   public static Optional<User> insert(
       Connection connection, NewUser user, boolean hasOtherSignInMethod) throws SQLException {
-    try (Query statement = INSERT.on(connection)) {
-      statement.set("user_id", user.userId().value());
-      statement.set("username", user.username());
-      statement.set("username_key", SqlValues.nameKey(user.username()));
-      statement.set("display_name", user.displayName());
-      statement.set("display_key", SqlValues.nameKey(user.displayName()));
-      statement.set("search_key", NameSearchKey.of(user.displayName(), user.username()));
-      statement.set("password_hash", user.passwordHash());
-      statement.set("may_be_admin", user.passwordHash() != null || hasOtherSignInMethod);
-      statement.set("now", user.now());
-      return statement.one(UserStore::readUser);
-    }
+    return INSERT
+        .on(connection)
+        .set("user_id", user.userId())
+        .set("username", user.username())
+        .set("username_key", SqlValues.nameKey(user.username()))
+        .set("display_name", user.displayName())
+        .set("display_key", SqlValues.nameKey(user.displayName()))
+        .set("search_key", NameSearchKey.of(user.displayName(), user.username()))
+        .set("password_hash", user.passwordHash())
+        .set("may_be_admin", user.passwordHash() != null || hasOtherSignInMethod)
+        .set("now", user.now())
+        .one(UserStore::readUser);
   }
 
   /**
@@ -115,23 +111,20 @@ public final class UserStore {
   static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
       throws SQLException {
     Collection<NewUser> users = byKey.values();
-    try (Query statement = INSERT_ALL.on(connection)) {
-      statement.set("now", users.iterator().next().now());
-      statement.setLongs("user_ids", users, u -> u.userId().value());
-      statement.setTexts("usernames", users, NewUser::username);
-      statement.setTexts("username_keys", users, u -> SqlValues.nameKey(u.username()));
-      statement.setTexts("display_names", users, NewUser::displayName);
-      statement.setTexts("display_keys", users, u -> SqlValues.nameKey(u.displayName()));
-      statement.setTexts(
-          "search_keys", users, u -> NameSearchKey.of(u.displayName(), u.username()));
-      statement.update();
-    }
-    try (Query statement = FIND_USERS_BY_NAMES.on(connection)) {
-      statement.setTexts("username_keys", byKey.keySet(), name -> name);
-      Map<String, User> found = new HashMap<>();
-      statement.all(row -> found.put(row.getString(6), UserStore.readUser(row)));
-      return found;
-    }
+    INSERT_ALL
+        .on(connection)
+        .set("now", users.iterator().next().now())
+        .setLongs("user_ids", users, u -> u.userId().value())
+        .setTexts("usernames", users, NewUser::username)
+        .setTexts("username_keys", users, u -> SqlValues.nameKey(u.username()))
+        .setTexts("display_names", users, NewUser::displayName)
+        .setTexts("display_keys", users, u -> SqlValues.nameKey(u.displayName()))
+        .setTexts("search_keys", users, u -> NameSearchKey.of(u.displayName(), u.username()))
+        .update();
+    return FIND_USERS_BY_NAMES
+        .on(connection)
+        .setTexts("username_keys", byKey.keySet(), name -> name)
+        .toMap(row -> row.getString(6), row -> UserStore.readUser(row));
   }
 
   public Optional<User> find(UserId id) {
@@ -143,22 +136,17 @@ public final class UserStore {
   }
 
   static List<User> findAll(Connection connection, Collection<UserId> ids) throws SQLException {
-    try (Query statement = FIND_USERS_BY_IDS.on(connection)) {
-      statement.setLongs("user_ids", ids, UserId::value);
-      return statement.all(UserStore::readUser);
-    }
+    return FIND_USERS_BY_IDS
+        .on(connection)
+        .setLongs("user_ids", ids, UserId::value)
+        .all(UserStore::readUser);
   }
 
   public Optional<Credentials> findCredentials(String username) {
-    return database.autocommit(
-        "find credentials",
-        connection -> {
-          try (Query statement = CREDENTIALS.on(connection)) {
-            statement.set("username", SqlValues.nameKey(username));
-            return statement.one(
-                row -> new Credentials(UserStore.readUser(row), row.getString(6), row.getLong(7)));
-          }
-        });
+    return database
+        .query(CREDENTIALS)
+        .set("username", SqlValues.nameKey(username))
+        .one(row -> new Credentials(UserStore.readUser(row), row.getString(6), row.getLong(7)));
   }
 
   /**
@@ -169,29 +157,21 @@ public final class UserStore {
   public List<User> search(String text, int limit) {
     String searchKey = NameSearchKey.normalizeQuery(text);
     List<User> prefixMatches =
-        database.read(
-            "search users",
-            connection -> {
-              try (Query statement = SEARCH_USERS_BY_PREFIX.on(connection)) {
-                statement.set("prefix", searchKey.isEmpty() ? "" : SqlValues.nameKey(text));
-                statement.set("beginning", searchKey.isEmpty() ? null : "\n" + searchKey);
-                statement.set("limit", limit);
-                return statement.all(UserStore::readUser);
-              }
-            });
+        database
+            .read(SEARCH_USERS_BY_PREFIX)
+            .set("prefix", searchKey.isEmpty() ? "" : SqlValues.nameKey(text))
+            .set("beginning", searchKey.isEmpty() ? null : "\n" + searchKey)
+            .set("limit", limit)
+            .all(UserStore::readUser);
     if (prefixMatches.size() == limit || searchKey.isEmpty()) {
       return prefixMatches;
     }
     List<User> substringMatches =
-        database.read(
-            "search users",
-            connection -> {
-              try (Query statement = SEARCH_USERS_BY_SUBSTRING.on(connection)) {
-                statement.set("part", searchKey);
-                statement.set("limit", limit);
-                return statement.all(UserStore::readUser);
-              }
-            });
+        database
+            .read(SEARCH_USERS_BY_SUBSTRING)
+            .set("part", searchKey)
+            .set("limit", limit)
+            .all(UserStore::readUser);
     return Stream.concat(prefixMatches.stream(), substringMatches.stream())
         .distinct()
         .limit(limit)
@@ -208,19 +188,15 @@ public final class UserStore {
     if (user.isEmpty()) {
       return user;
     }
-    Optional<String> reading;
-    try (Query statement = FIND_NAME_READING.on(connection)) {
-      statement.set("user_id", id.value());
-      reading = statement.one(row -> row.getString(1));
-    }
-    try (Query statement = RENAME.on(connection)) {
-      statement.set("display_name", displayName);
-      statement.set("display_key", SqlValues.nameKey(displayName));
-      statement.set(
-          "search_key", NameSearchKey.of(displayName, user.get().username(), reading.orElse("")));
-      statement.set("user_id", id.value());
-      return statement.one(UserStore::readUser);
-    }
+    Optional<String> reading =
+        FIND_NAME_READING.on(connection).set("user_id", id).one(row -> row.getString(1));
+    return RENAME
+        .on(connection)
+        .set("display_name", displayName)
+        .set("display_key", SqlValues.nameKey(displayName))
+        .set("search_key", NameSearchKey.of(displayName, user.get().username(), reading.orElse("")))
+        .set("user_id", id)
+        .one(UserStore::readUser);
   }
 
   /**
@@ -228,14 +204,7 @@ public final class UserStore {
    * database's clock. All tokens of a deactivated user are invalid, regardless of their claims.
    */
   public List<AccountStatus> listStatusChangesSince(Instant time) {
-    return database.autocommit(
-        "list whose standing changed",
-        connection -> {
-          try (Query statement = LIST_STATUS_CHANGES.on(connection)) {
-            statement.set("time", time);
-            return statement.all(Rows::accountStatus);
-          }
-        });
+    return database.query(LIST_STATUS_CHANGES).set("time", time).all(Rows::accountStatus);
   }
 
   /**
@@ -249,10 +218,10 @@ public final class UserStore {
 
   public static List<AccountStatus> findStatuses(Connection connection, Collection<UserId> ids)
       throws SQLException {
-    try (Query statement = FIND_ACCOUNT_STATUSES.on(connection)) {
-      statement.setLongs("user_ids", ids, UserId::value);
-      return statement.all(Rows::accountStatus);
-    }
+    return FIND_ACCOUNT_STATUSES
+        .on(connection)
+        .setLongs("user_ids", ids, UserId::value)
+        .all(Rows::accountStatus);
   }
 
   /**
@@ -270,25 +239,21 @@ public final class UserStore {
       Connection connection, UserId id, String passwordHash, Credential kept, Instant now)
       throws SQLException {
     CredentialRevocation.revokeAll(connection, id, kept, now);
-    try (Query statement = SET_PASSWORD.on(connection)) {
-      statement.set("password_hash", passwordHash);
-      statement.set("user_id", id.value());
-      return statement.update();
-    }
+    return SET_PASSWORD
+        .on(connection)
+        .set("password_hash", passwordHash)
+        .set("user_id", id)
+        .update();
   }
 
   /** Replaces a hash with another hash of the same password, unless it was changed concurrently. */
   public void replaceHash(UserId id, String oldHash, String newHash) {
-    database.autocommit(
-        "replace a password's hash",
-        connection -> {
-          try (Query statement = REPLACE_HASH.on(connection)) {
-            statement.set("password_hash", newHash);
-            statement.set("user_id", id.value());
-            statement.set("replaced", oldHash);
-            return statement.update();
-          }
-        });
+    database
+        .query(REPLACE_HASH)
+        .set("password_hash", newHash)
+        .set("user_id", id)
+        .set("replaced", oldHash)
+        .update();
   }
 
   /**
@@ -300,24 +265,17 @@ public final class UserStore {
         "switch off user",
         connection -> {
           CredentialRevocation.revokeAll(connection, id, Credential.NONE, now);
-          try (Query statement = DISABLE_USER.on(connection)) {
-            statement.set("user_id", id.value());
-            statement.run();
-            return true;
-          }
+          DISABLE_USER.on(connection).set("user_id", id).run();
+          return true;
         });
   }
 
   /** Returns the users with these usernames whose accounts are disabled. */
   public List<User> findDisabled(Collection<String> usernames) {
-    return database.autocommit(
-        "find users switched off",
-        connection -> {
-          try (Query statement = FIND_DISABLED_USERS.on(connection)) {
-            statement.setTexts("username_keys", usernames, SqlValues::nameKey);
-            return statement.all(UserStore::readUser);
-          }
-        });
+    return database
+        .query(FIND_DISABLED_USERS)
+        .setTexts("username_keys", usernames, SqlValues::nameKey)
+        .all(UserStore::readUser);
   }
 
   private record PromotedUser(UserId id, String key, String username, boolean wasAdmin) {}
@@ -348,16 +306,16 @@ public final class UserStore {
 
   private static List<PromotedUser> promoteToAdmin(
       Connection connection, Collection<String> usernames) throws SQLException {
-    try (Query statement = PROMOTE_TO_ADMIN.on(connection)) {
-      statement.setTexts("username_keys", usernames, SqlValues::nameKey);
-      return statement.all(
-          row ->
-              new PromotedUser(
-                  new UserId(row.getLong(4)),
-                  row.getString(1),
-                  row.getString(2),
-                  row.getBoolean(3)));
-    }
+    return PROMOTE_TO_ADMIN
+        .on(connection)
+        .setTexts("username_keys", usernames, SqlValues::nameKey)
+        .all(
+            row ->
+                new PromotedUser(
+                    new UserId(row.getLong(4)),
+                    row.getString(1),
+                    row.getString(2),
+                    row.getBoolean(3)));
   }
 
   /**

@@ -8,7 +8,6 @@ import io.kodama.model.FileId;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -27,18 +26,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileStore {
 
-  private static final Sql INSERT_FILE = Sql.of(FileStore.class, "insert_file");
-  private static final Sql REGISTER_PENDING_FILE = Sql.of(FileStore.class, "register_pending_file");
-  private static final Sql FIND = Sql.of(FileStore.class, "find_file");
-  private static final Sql FIND_VISIBLE_FILES = Sql.of(FileStore.class, "find_visible_files");
-  private static final Sql DELETE_FILE = Sql.of(FileStore.class, "delete_file");
-  private static final Sql LIST_ROOM_FILES = Sql.of(FileStore.class, "list_room_files");
-  private static final Sql LIST_ALL_FILES = Sql.of(FileStore.class, "list_all_files");
-  private static final Sql COUNT = Sql.of(FileStore.class, "count_files");
-  private static final Sql DELETE_UNATTACHED_FILES =
-      Sql.of(FileStore.class, "delete_unattached_files");
-  private static final Sql LIST_DELETED_FILES = Sql.of(FileStore.class, "list_deleted_files");
-  private static final Sql MARK_FILES_PURGED = Sql.of(FileStore.class, "mark_files_purged");
+  private static final Sql INSERT_FILE = Sql.of("insert_file");
+  private static final Sql REGISTER_PENDING_FILE = Sql.of("register_pending_file");
+  private static final Sql FIND = Sql.of("find_file");
+  private static final Sql FIND_VISIBLE_FILES = Sql.of("find_visible_files");
+  private static final Sql DELETE_FILE = Sql.of("delete_file");
+  private static final Sql LIST_ROOM_FILES = Sql.of("list_room_files");
+  private static final Sql LIST_ALL_FILES = Sql.of("list_all_files");
+  private static final Sql COUNT = Sql.of("count_files");
+  private static final Sql DELETE_UNATTACHED_FILES = Sql.of("delete_unattached_files");
+  private static final Sql LIST_DELETED_FILES = Sql.of("list_deleted_files");
+  private static final Sql MARK_FILES_PURGED = Sql.of("mark_files_purged");
 
   private final ChatDatabase database;
 
@@ -51,14 +49,7 @@ public final class FileStore {
    * added within a day.
    */
   public void registerPending(FileId file) {
-    database.autocommit(
-        "expect file " + file,
-        connection -> {
-          try (Query statement = REGISTER_PENDING_FILE.on(connection)) {
-            statement.set("file_id", file.value());
-            return statement.update();
-          }
-        });
+    database.query(REGISTER_PENDING_FILE).set("file_id", file).update();
   }
 
   /**
@@ -70,25 +61,21 @@ public final class FileStore {
     Attachment file = added.file();
     Dimensions shape = file.shape();
     int rows =
-        database.autocommit(
-            "add file " + file.fileId(),
-            connection -> {
-              try (Query statement = INSERT_FILE.on(connection)) {
-                statement.set("file_id", file.fileId().value());
-                statement.set("room_id", added.room().value());
-                statement.set("user_id", added.sender().value());
-                statement.set("name", file.name());
-                statement.set("content_type", file.contentType());
-                statement.set("size", file.size());
-                statement.set("sum", added.sha256());
-                statement.setOrNull("width", shape == null ? null : (long) shape.width());
-                statement.setOrNull("height", shape == null ? null : (long) shape.height());
-                statement.setOrNull("duration_ms", file.durationMs());
-                statement.setLongs("previews", file.previews(), Integer::longValue);
-                statement.set("created_at", added.createdAt());
-                return statement.update();
-              }
-            });
+        database
+            .query(INSERT_FILE)
+            .set("file_id", file.fileId())
+            .set("room_id", added.room())
+            .set("user_id", added.sender())
+            .set("name", file.name())
+            .set("content_type", file.contentType())
+            .set("size", file.size())
+            .set("sum", added.sha256())
+            .setOrNull("width", shape == null ? null : (long) shape.width())
+            .setOrNull("height", shape == null ? null : (long) shape.height())
+            .setOrNull("duration_ms", file.durationMs())
+            .setLongs("previews", file.previews(), Integer::longValue)
+            .set("created_at", added.createdAt())
+            .update();
     if (rows == 0) {
       throw new IllegalStateException("file " + file.fileId() + " was not expected");
     }
@@ -96,54 +83,41 @@ public final class FileStore {
 
   /** Returns a file, or empty if it does not exist or the reader may not see it. */
   public Optional<DownloadableFile> find(FileId file, UserId reader) {
-    return database.autocommit(
-        "find file " + file,
-        connection -> {
-          try (Query statement = FIND.on(connection)) {
-            statement.set("file_id", file.value());
-            statement.set("user_id", reader.value());
-            return statement.one(
-                row ->
-                    new DownloadableFile(
-                        AttachmentColumns.read(row),
-                        ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1))
-                            .asReadOnlyBuffer()));
-          }
-        });
+    return database
+        .query(FIND)
+        .set("file_id", file)
+        .set("user_id", reader)
+        .one(
+            row ->
+                new DownloadableFile(
+                    AttachmentColumns.read(row),
+                    ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1))
+                        .asReadOnlyBuffer()));
   }
 
   /** Returns the given files that the reader may see. */
   public List<Attachment> findVisible(Collection<FileId> files, UserId reader) {
-    return database.autocommit(
-        "find files",
-        connection -> {
-          try (Query statement = FIND_VISIBLE_FILES.on(connection)) {
-            statement.setLongs("file_ids", files, FileId::value);
-            statement.set("user_id", reader.value());
-            return statement.all(AttachmentColumns::read);
-          }
-        });
+    return database
+        .query(FIND_VISIBLE_FILES)
+        .setLongs("file_ids", files, FileId::value)
+        .set("user_id", reader)
+        .all(AttachmentColumns::read);
   }
 
   /** Deletes a file that is not attached to a message. */
   public DeleteResult delete(FileId file, UserId user) {
-    return database.autocommit(
-        "remove file " + file,
-        connection -> {
-          try (Query statement = DELETE_FILE.on(connection)) {
-            statement.set("file_id", file.value());
-            statement.set("user_id", user.value());
-            return statement
-                .one(
-                    row -> {
-                      if (row.getLong(1) != user.value()) {
-                        return DeleteResult.NOT_OWN;
-                      }
-                      return row.getBoolean(2) ? DeleteResult.TAKEN : DeleteResult.DONE;
-                    })
-                .orElse(DeleteResult.NO_FILE);
-          }
-        });
+    return database
+        .query(DELETE_FILE)
+        .set("file_id", file)
+        .set("user_id", user)
+        .one(
+            row -> {
+              if (row.getLong(1) != user.value()) {
+                return DeleteResult.NOT_OWN;
+              }
+              return row.getBoolean(2) ? DeleteResult.TAKEN : DeleteResult.DONE;
+            })
+        .orElse(DeleteResult.NO_FILE);
   }
 
   /**
@@ -159,23 +133,19 @@ public final class FileStore {
     long beforeSeq = cursor == null ? Long.MAX_VALUE : parseCursorPart(last[0]);
     long beforeFile = cursor == null ? Long.MAX_VALUE : parseCursorPart(last[1]);
     List<RoomFile> rows =
-        database.autocommit(
-            "read the files of room " + room,
-            connection -> {
-              try (Query statement = LIST_ROOM_FILES.on(connection)) {
-                statement.set("room_id", room.value());
-                statement.set("before_seq", beforeSeq);
-                statement.set("before_file", beforeFile);
-                statement.set("limit", limit + 1);
-                return statement.all(
-                    row ->
-                        new RoomFile(
-                            AttachmentColumns.read(row),
-                            row.getLong(AttachmentColumns.COLUMN_COUNT + 1),
-                            new UserId(row.getLong(AttachmentColumns.COLUMN_COUNT + 2)),
-                            SqlValues.instant(row, AttachmentColumns.COLUMN_COUNT + 3)));
-              }
-            });
+        database
+            .query(LIST_ROOM_FILES)
+            .set("room_id", room)
+            .set("before_seq", beforeSeq)
+            .set("before_file", beforeFile)
+            .set("limit", limit + 1)
+            .all(
+                row ->
+                    new RoomFile(
+                        AttachmentColumns.read(row),
+                        row.getLong(AttachmentColumns.COLUMN_COUNT + 1),
+                        new UserId(row.getLong(AttachmentColumns.COLUMN_COUNT + 2)),
+                        SqlValues.instant(row, AttachmentColumns.COLUMN_COUNT + 3)));
     if (rows.size() <= limit) {
       return new Slice<>(rows, null);
     }
@@ -194,45 +164,31 @@ public final class FileStore {
    * @param after the last ID of the previous page; 0 for the first page
    */
   public List<StoredFile> listAll(long after, int limit) {
-    return database.autocommit(
-        "read all files",
-        connection -> {
-          try (Query statement = LIST_ALL_FILES.on(connection)) {
-            statement.set("after", after);
-            statement.set("limit", limit);
-            return statement.all(
-                row -> {
-                  byte[] sha256 = row.getBytes(AttachmentColumns.COLUMN_COUNT + 1);
-                  return new StoredFile(
-                      AttachmentColumns.read(row),
-                      sha256 == null ? null : ByteBuffer.wrap(sha256).asReadOnlyBuffer());
-                });
-          }
-        });
+    return database
+        .query(LIST_ALL_FILES)
+        .set("after", after)
+        .set("limit", limit)
+        .all(
+            row -> {
+              byte[] sha256 = row.getBytes(AttachmentColumns.COLUMN_COUNT + 1);
+              return new StoredFile(
+                  AttachmentColumns.read(row),
+                  sha256 == null ? null : ByteBuffer.wrap(sha256).asReadOnlyBuffer());
+            });
   }
 
   /** Returns the number of files that {@link #listAll} lists. */
   public long count() {
-    return database.autocommit(
-        "count files",
-        connection -> {
-          try (Query statement = COUNT.on(connection)) {
-            return statement.one(row -> row.getLong(1)).orElse(0L);
-          }
-        });
+    return database.query(COUNT).one(row -> row.getLong(1)).orElse(0L);
   }
 
   /** Deletes a batch of unattached files that were uploaded before a time. */
   public int deleteUnattached(Instant before, int limit) {
-    return database.autocommit(
-        "drop files that no message took up",
-        connection -> {
-          try (Query statement = DELETE_UNATTACHED_FILES.on(connection)) {
-            statement.set("before", before);
-            statement.set("limit", limit);
-            return statement.update();
-          }
-        });
+    return database
+        .query(DELETE_UNATTACHED_FILES)
+        .set("before", before)
+        .set("limit", limit)
+        .update();
   }
 
   /**
@@ -240,27 +196,16 @@ public final class FileStore {
    * stored.
    */
   public List<FileId> listDeleted(Duration since, int limit) {
-    return database.autocommit(
-        "look for removed files",
-        connection -> {
-          try (Query statement = LIST_DELETED_FILES.on(connection)) {
-            statement.set("millis", since.toMillis());
-            statement.set("limit", limit);
-            return statement.all(row -> new FileId(row.getLong(1)));
-          }
-        });
+    return database
+        .query(LIST_DELETED_FILES)
+        .set("millis", since.toMillis())
+        .set("limit", limit)
+        .all(row -> new FileId(row.getLong(1)));
   }
 
   /** Records that the content of these files has been deleted. */
   public void markPurged(Collection<FileId> files) {
-    database.autocommit(
-        "forget removed files",
-        connection -> {
-          try (Query statement = MARK_FILES_PURGED.on(connection)) {
-            statement.setLongs("file_ids", files, FileId::value);
-            return statement.update();
-          }
-        });
+    database.query(MARK_FILES_PURGED).setLongs("file_ids", files, FileId::value).update();
   }
 
   /**

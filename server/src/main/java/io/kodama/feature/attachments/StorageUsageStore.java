@@ -3,10 +3,8 @@ package io.kodama.feature.attachments;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -15,20 +13,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks file storage usage and enforces quotas. Files under a legal hold count; generated
  * thumbnails do not. Thread-safe; calls block.
+ *
+ * <p>Triggers record every added or deleted file.
  */
 public final class StorageUsageStore {
 
-  // Tracks storage usage in PostgreSQL, where triggers record every added or deleted file.
-
-  private static final Sql GET_USAGE = Sql.of(StorageUsageStore.class, "get_usage");
-  private static final Sql AGGREGATE_USAGE = Sql.of(StorageUsageStore.class, "aggregate_usage");
-  private static final Sql DELETE_EMPTY_USAGE =
-      Sql.of(StorageUsageStore.class, "delete_empty_usage");
-  private static final Sql DELETE_EXPIRED_RESERVATIONS =
-      Sql.of(StorageUsageStore.class, "delete_expired_reservations");
-  private static final Sql RESERVE_STORAGE = Sql.of(StorageUsageStore.class, "reserve_storage");
-  private static final Sql RELEASE_RESERVATION =
-      Sql.of(StorageUsageStore.class, "release_reservation");
+  private static final Sql GET_USAGE = Sql.of("get_usage");
+  private static final Sql AGGREGATE_USAGE = Sql.of("aggregate_usage");
+  private static final Sql DELETE_EMPTY_USAGE = Sql.of("delete_empty_usage");
+  private static final Sql DELETE_EXPIRED_RESERVATIONS = Sql.of("delete_expired_reservations");
+  private static final Sql RESERVE_STORAGE = Sql.of("reserve_storage");
+  private static final Sql RELEASE_RESERVATION = Sql.of("release_reservation");
   private static final int BATCH_SIZE = 10_000;
 
   private final ChatDatabase database;
@@ -46,17 +41,12 @@ public final class StorageUsageStore {
   }
 
   private Usage readUsage(String kind, long id) {
-    return database.autocommit(
-        "read how much room files take",
-        connection -> {
-          try (Query statement = GET_USAGE.on(connection)) {
-            statement.set("kind", kind);
-            statement.set("id", id);
-            return statement
-                .one(row -> new Usage(row.getLong(1), row.getLong(2)))
-                .orElseThrow(() -> new IllegalStateException("a sum has one row"));
-          }
-        });
+    return database
+        .query(GET_USAGE)
+        .set("kind", kind)
+        .set("id", id)
+        .one(row -> new Usage(row.getLong(1), row.getLong(2)))
+        .orElseThrow(() -> new IllegalStateException("a sum has one row"));
   }
 
   /**
@@ -65,22 +55,17 @@ public final class StorageUsageStore {
    */
   public ReservationResult reserve(
       FileId file, UserId sender, ReservationRequest request, Quota quota) {
-    return database.autocommit(
-        "hold room for file " + file,
-        connection -> {
-          try (Query statement = RESERVE_STORAGE.on(connection)) {
-            statement.set("file_id", file.value());
-            statement.set("user_id", sender.value());
-            statement.set("at_least", request.minBytes());
-            statement.set("at_most", request.maxBytes());
-            statement.set("seconds", request.timeToLive().toSeconds());
-            statement.set("quota", quota.server());
-            statement.set("quota_per_person", quota.user());
-            return statement
-                .one(row -> readReservation(row, quota))
-                .orElseThrow(() -> new IllegalStateException("the function answers once"));
-          }
-        });
+    return database
+        .query(RESERVE_STORAGE)
+        .set("file_id", file)
+        .set("user_id", sender)
+        .set("at_least", request.minBytes())
+        .set("at_most", request.maxBytes())
+        .set("seconds", request.timeToLive().toSeconds())
+        .set("quota", quota.server())
+        .set("quota_per_person", quota.user())
+        .one(row -> readReservation(row, quota))
+        .orElseThrow(() -> new IllegalStateException("the function answers once"));
   }
 
   /** If both quotas are exceeded, reports the one with less space remaining. */
@@ -102,14 +87,7 @@ public final class StorageUsageStore {
 
   /** Releases the reservation of an abandoned upload. */
   public void release(FileId file) {
-    database.autocommit(
-        "release the room of file " + file,
-        connection -> {
-          try (Query statement = RELEASE_RESERVATION.on(connection)) {
-            statement.set("file_id", file.value());
-            return statement.update();
-          }
-        });
+    database.query(RELEASE_RESERVATION).set("file_id", file).update();
   }
 
   /**
@@ -120,20 +98,11 @@ public final class StorageUsageStore {
     database.autocommit(
         "add up the room of files",
         connection -> {
-          try (Query statement = AGGREGATE_USAGE.on(connection)) {
-            statement.set("limit", BATCH_SIZE);
-            statement.update();
-          }
-          execute(connection, DELETE_EMPTY_USAGE);
-          execute(connection, DELETE_EXPIRED_RESERVATIONS);
+          AGGREGATE_USAGE.on(connection).set("limit", BATCH_SIZE).update();
+          DELETE_EMPTY_USAGE.on(connection).update();
+          DELETE_EXPIRED_RESERVATIONS.on(connection).update();
           return true;
         });
-  }
-
-  private static void execute(Connection connection, Sql sql) throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      statement.update();
-    }
   }
 
   /** The number of files and their total size. */

@@ -5,7 +5,6 @@ import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UploadId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
@@ -24,18 +23,16 @@ public final class UploadStore {
   /** The maximum number of uploads per user. Another one evicts the least recently used. */
   public static final int MAX_UPLOADS_PER_USER = 200;
 
-  private static final Sql INSERT_UPLOAD = Sql.of(UploadStore.class, "insert_upload");
-  private static final Sql EXPIRE_EXCESS_UPLOADS =
-      Sql.of(UploadStore.class, "expire_excess_uploads");
-  private static final Sql FIND = Sql.of(UploadStore.class, "find_upload");
-  private static final Sql SUM_UNFINISHED_BYTES = Sql.of(UploadStore.class, "sum_unfinished_bytes");
-  private static final Sql ACQUIRE_FENCING_TOKEN =
-      Sql.of(UploadStore.class, "acquire_fencing_token");
-  private static final Sql INSERT_PART = Sql.of(UploadStore.class, "insert_part");
-  private static final Sql LIST_PARTS = Sql.of(UploadStore.class, "list_parts");
-  private static final Sql COMPLETE = Sql.of(UploadStore.class, "complete_upload");
-  private static final Sql LIST_EXPIRED_UPLOADS = Sql.of(UploadStore.class, "list_expired_uploads");
-  private static final Sql DELETE_UPLOAD = Sql.of(UploadStore.class, "delete_upload");
+  private static final Sql INSERT_UPLOAD = Sql.of("insert_upload");
+  private static final Sql EXPIRE_EXCESS_UPLOADS = Sql.of("expire_excess_uploads");
+  private static final Sql FIND = Sql.of("find_upload");
+  private static final Sql SUM_UNFINISHED_BYTES = Sql.of("sum_unfinished_bytes");
+  private static final Sql ACQUIRE_FENCING_TOKEN = Sql.of("acquire_fencing_token");
+  private static final Sql INSERT_PART = Sql.of("insert_part");
+  private static final Sql LIST_PARTS = Sql.of("list_parts");
+  private static final Sql COMPLETE = Sql.of("complete_upload");
+  private static final Sql LIST_EXPIRED_UPLOADS = Sql.of("list_expired_uploads");
+  private static final Sql DELETE_UPLOAD = Sql.of("delete_upload");
 
   private final ChatDatabase database;
 
@@ -47,36 +44,32 @@ public final class UploadStore {
     database.autocommit(
         "add upload " + upload.uploadId(),
         connection -> {
-          try (Query statement = INSERT_UPLOAD.on(connection)) {
-            statement.set("upload_id", upload.uploadId().value());
-            statement.set("room_id", upload.room().value());
-            statement.set("user_id", upload.sender().value());
-            statement.set("length", upload.length());
-            statement.set("metadata", upload.metadata());
-            statement.set("expires_at", upload.expiresAt());
-            statement.update();
-          }
-          try (Query statement = EXPIRE_EXCESS_UPLOADS.on(connection)) {
-            statement.set("user_id", upload.sender().value());
-            statement.set("most", MAX_UPLOADS_PER_USER);
-            return statement.update();
-          }
+          INSERT_UPLOAD
+              .on(connection)
+              .set("upload_id", upload.uploadId().value())
+              .set("room_id", upload.room())
+              .set("user_id", upload.sender())
+              .set("length", upload.length())
+              .set("metadata", upload.metadata())
+              .set("expires_at", upload.expiresAt())
+              .update();
+          return EXPIRE_EXCESS_UPLOADS
+              .on(connection)
+              .set("user_id", upload.sender())
+              .set("most", MAX_UPLOADS_PER_USER)
+              .update();
         });
   }
 
   /** Finds an unexpired upload to a room. It is visible only to its uploader. */
   public Optional<Upload> find(UploadId upload, RoomId room, UserId sender, Instant now) {
-    return database.autocommit(
-        "find upload " + upload,
-        connection -> {
-          try (Query statement = FIND.on(connection)) {
-            statement.set("upload_id", upload.value());
-            statement.set("room_id", room.value());
-            statement.set("user_id", sender.value());
-            statement.set("now", now);
-            return statement.one(UploadStore::readUpload);
-          }
-        });
+    return database
+        .query(FIND)
+        .set("upload_id", upload.value())
+        .set("room_id", room)
+        .set("user_id", sender)
+        .set("now", now)
+        .one(UploadStore::readUpload);
   }
 
   private static Upload readUpload(ResultSet row) throws SQLException {
@@ -94,27 +87,21 @@ public final class UploadStore {
 
   /** Returns the number of bytes that a user's incomplete uploads occupy. */
   public long unfinishedBytes(UserId sender, Instant now) {
-    return database.autocommit(
-        "add up the uploads of user " + sender,
-        connection -> {
-          try (Query statement = SUM_UNFINISHED_BYTES.on(connection)) {
-            statement.set("user_id", sender.value());
-            statement.set("now", now);
-            return statement.one(row -> row.getLong(1)).orElse(0L);
-          }
-        });
+    return database
+        .query(SUM_UNFINISHED_BYTES)
+        .set("user_id", sender)
+        .set("now", now)
+        .one(row -> row.getLong(1))
+        .orElse(0L);
   }
 
   /** Fences off earlier requests and returns the fencing token that is required to add parts. */
   public long acquireFencingToken(UploadId upload) {
-    return database.autocommit(
-        "take the turn of upload " + upload,
-        connection -> {
-          try (Query statement = ACQUIRE_FENCING_TOKEN.on(connection)) {
-            statement.set("upload_id", upload.value());
-            return statement.one(row -> row.getLong(1)).orElse(0L);
-          }
-        });
+    return database
+        .query(ACQUIRE_FENCING_TOKEN)
+        .set("upload_id", upload.value())
+        .one(row -> row.getLong(1))
+        .orElse(0L);
   }
 
   /**
@@ -126,31 +113,21 @@ public final class UploadStore {
    */
   public boolean addPart(
       UploadId upload, long fencingToken, long part, long from, long size, Instant expiresAt) {
-    return database.autocommit(
-        "add to upload " + upload,
-        connection -> {
-          try (Query statement = INSERT_PART.on(connection)) {
-            statement.set("upload_id", upload.value());
-            statement.set("turn", fencingToken);
-            statement.set("part", part);
-            statement.set("from", from);
-            statement.set("size", size);
-            statement.set("expires_at", expiresAt);
-            return statement.update() == 1;
-          }
-        });
+    return database
+            .query(INSERT_PART)
+            .set("upload_id", upload.value())
+            .set("turn", fencingToken)
+            .set("part", part)
+            .set("from", from)
+            .set("size", size)
+            .set("expires_at", expiresAt)
+            .update()
+        == 1;
   }
 
   /** Returns the numbers of an upload's parts, in file order. */
   public List<Long> listParts(UploadId upload) {
-    return database.autocommit(
-        "read the parts of upload " + upload,
-        connection -> {
-          try (Query statement = LIST_PARTS.on(connection)) {
-            statement.set("upload_id", upload.value());
-            return statement.all(row -> row.getLong(1));
-          }
-        });
+    return database.query(LIST_PARTS).set("upload_id", upload.value()).all(row -> row.getLong(1));
   }
 
   /**
@@ -159,41 +136,27 @@ public final class UploadStore {
    * @return false if the upload has expired or already produced another file
    */
   public boolean complete(UploadId upload, FileId file, Instant expiresAt) {
-    return database.autocommit(
-        "complete upload " + upload,
-        connection -> {
-          try (Query statement = COMPLETE.on(connection)) {
-            statement.set("upload_id", upload.value());
-            statement.set("file_id", file.value());
-            statement.set("expires_at", expiresAt);
-            return statement.update() == 1;
-          }
-        });
+    return database
+            .query(COMPLETE)
+            .set("upload_id", upload.value())
+            .set("file_id", file)
+            .set("expires_at", expiresAt)
+            .update()
+        == 1;
   }
 
   /** Returns expired uploads whose parts still need to be deleted. */
   public List<UploadId> listExpired(Instant now, int limit) {
-    return database.autocommit(
-        "look for uploads that are over",
-        connection -> {
-          try (Query statement = LIST_EXPIRED_UPLOADS.on(connection)) {
-            statement.set("now", now);
-            statement.set("limit", limit);
-            return statement.all(row -> new UploadId(row.getLong(1)));
-          }
-        });
+    return database
+        .query(LIST_EXPIRED_UPLOADS)
+        .set("now", now)
+        .set("limit", limit)
+        .all(row -> new UploadId(row.getLong(1)));
   }
 
   /** Deletes an upload whose parts have been deleted. */
   public void delete(UploadId upload) {
-    database.autocommit(
-        "remove upload " + upload,
-        connection -> {
-          try (Query statement = DELETE_UPLOAD.on(connection)) {
-            statement.set("upload_id", upload.value());
-            return statement.update();
-          }
-        });
+    database.query(DELETE_UPLOAD).set("upload_id", upload.value()).update();
   }
 
   /**

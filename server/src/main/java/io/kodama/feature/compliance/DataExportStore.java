@@ -28,26 +28,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a user's personal data, or the data under a legal hold, for export. Results come in chunks
- * of bounded size. The last chunk has no {@link Chunk#next}.
+ * of bounded size. The last chunk has no {@link Chunk#next}. Each chunk is a separate query, so
+ * that no query runs long.
  */
 public final class DataExportStore {
-
-  // Reads export data from PostgreSQL. Each chunk is a separate query, so that no query runs long.
 
   /** The cursor of the first chunk. */
   public static final long START = 0;
 
-  private static final Sql FIND_USER_EMAIL = Sql.of(DataExportStore.class, "find_user_email");
-  private static final Sql LIST_USER_MEMBERSHIPS =
-      Sql.of(DataExportStore.class, "list_user_memberships");
-  private static final Sql LIST_MESSAGES_FOR_EXPORT =
-      Sql.of(DataExportStore.class, "list_messages_for_export");
-  private static final Sql LIST_USER_REACTIONS =
-      Sql.of(DataExportStore.class, "list_user_reactions");
-  private static final Sql LIST_ROOM_AUTHORS = Sql.of(DataExportStore.class, "list_room_authors");
-  private static final Sql FIND_HELD_USER = Sql.of(DataExportStore.class, "find_held_user");
-  private static final Sql LIST_HELD_VERSIONS = Sql.of(DataExportStore.class, "list_held_versions");
-  private static final Sql LIST_HELD_FILES = Sql.of(DataExportStore.class, "list_held_files");
+  private static final Sql FIND_USER_EMAIL = Sql.of("find_user_email");
+  private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("list_user_memberships");
+  private static final Sql LIST_MESSAGES_FOR_EXPORT = Sql.of("list_messages_for_export");
+  private static final Sql LIST_USER_REACTIONS = Sql.of("list_user_reactions");
+  private static final Sql LIST_ROOM_AUTHORS = Sql.of("list_room_authors");
+  private static final Sql FIND_HELD_USER = Sql.of("find_held_user");
+  private static final Sql LIST_HELD_VERSIONS = Sql.of("list_held_versions");
+  private static final Sql LIST_HELD_FILES = Sql.of("list_held_files");
 
   /** The number of items per chunk. */
   private static final int CHUNK_SIZE = 500;
@@ -67,34 +63,25 @@ public final class DataExportStore {
   /** Returns a user's email address. */
   public Optional<String> findEmail(UserId user) {
     return database
-        .autocommit(
-            "read the address of user " + user,
-            connection -> {
-              try (Query statement = FIND_USER_EMAIL.on(connection)) {
-                statement.set("user_id", user.value());
-                return statement.one(row -> Optional.ofNullable(row.getString(1)));
-              }
-            })
+        .query(FIND_USER_EMAIL)
+        .set("user_id", user)
+        .one(row -> Optional.ofNullable(row.getString(1)))
         .flatMap(address -> address);
   }
 
   /** Returns the user's current and past room memberships. */
   public List<MembershipPeriod> listMemberships(UserId user) {
-    return database.autocommit(
-        "list rooms of user " + user,
-        connection -> {
-          try (Query statement = LIST_USER_MEMBERSHIPS.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.all(
-                row ->
-                    new MembershipPeriod(
-                        Rows.room(row),
-                        row.getString(12),
-                        Rows.role(row.getString(9)),
-                        SqlValues.instant(row, 10),
-                        SqlValues.instantOrNull(row, 11)));
-          }
-        });
+    return database
+        .query(LIST_USER_MEMBERSHIPS)
+        .set("user_id", user)
+        .all(
+            row ->
+                new MembershipPeriod(
+                    Rows.room(row),
+                    row.getString(12),
+                    Rows.role(row.getString(9)),
+                    SqlValues.instant(row, 10),
+                    SqlValues.instantOrNull(row, 11)));
   }
 
   /**
@@ -109,18 +96,14 @@ public final class DataExportStore {
     }
     long upTo = from + SCAN_WINDOW;
     List<Message> found =
-        database.autocommit(
-            "read messages of room " + room.roomId(),
-            connection -> {
-              try (Query statement = LIST_MESSAGES_FOR_EXPORT.on(connection)) {
-                statement.set("room_id", room.roomId().value());
-                statement.set("after", from);
-                statement.set("up_to", upTo);
-                statement.setOrNull("user_id", author == null ? null : author.value());
-                statement.set("limit", CHUNK_SIZE);
-                return statement.all(Rows::messageWithDetails);
-              }
-            });
+        database
+            .query(LIST_MESSAGES_FOR_EXPORT)
+            .set("room_id", room.roomId())
+            .set("after", from)
+            .set("up_to", upTo)
+            .setOrNull("user_id", author == null ? null : author.value())
+            .set("limit", CHUNK_SIZE)
+            .all(Rows::messageWithDetails);
     long reached = found.size() == CHUNK_SIZE ? found.getLast().seq() : upTo;
     return new Chunk<>(found, reached < room.lastSeq() ? reached : null);
   }
@@ -150,17 +133,13 @@ public final class DataExportStore {
     }
     long upTo = from + SCAN_WINDOW;
     List<UserReaction> found =
-        database.autocommit(
-            "read reactions of user " + user,
-            connection -> {
-              try (Query statement = LIST_USER_REACTIONS.on(connection)) {
-                statement.set("room_id", room.roomId().value());
-                statement.set("after", from);
-                statement.set("up_to", upTo);
-                statement.set("user_id", user.value());
-                return statement.all(row -> new UserReaction(row.getLong(1), row.getString(2)));
-              }
-            });
+        database
+            .query(LIST_USER_REACTIONS)
+            .set("room_id", room.roomId())
+            .set("after", from)
+            .set("up_to", upTo)
+            .set("user_id", user)
+            .all(row -> new UserReaction(row.getLong(1), row.getString(2)));
     return new Chunk<>(found, upTo < room.lastSeq() ? upTo : null);
   }
 
@@ -191,17 +170,15 @@ public final class DataExportStore {
             connection -> {
               UserId user = hold.userId();
               RoomId room = hold.roomId();
-              try (Query statement =
-                  (user == null ? LIST_ROOM_AUTHORS : FIND_HELD_USER).on(connection)) {
-                if (user != null) {
-                  statement.set("user_id", user.value());
-                } else if (room != null) {
-                  statement.set("room_id", room.value());
-                  statement.set("after", from);
-                  statement.set("limit", CHUNK_SIZE);
-                }
-                return statement.all(DataExportStore::readAuthor);
+              Query statement = (user == null ? LIST_ROOM_AUTHORS : FIND_HELD_USER).on(connection);
+              if (user != null) {
+                statement.set("user_id", user);
+              } else if (room != null) {
+                statement.set("room_id", room);
+                statement.set("after", from);
+                statement.set("limit", CHUNK_SIZE);
               }
+              return statement.all(DataExportStore::readAuthor);
             });
     return toChunk(found, author -> author.userId().value());
   }
@@ -228,17 +205,13 @@ public final class DataExportStore {
   private <T> List<T> queryHeld(Sql sql, LegalHold hold, long from, Query.RowMapper<T> item) {
     RoomId room = hold.roomId();
     UserId user = hold.userId();
-    return database.autocommit(
-        "read what is held",
-        connection -> {
-          try (Query statement = sql.on(connection)) {
-            statement.set("after", from);
-            statement.setOrNull("room_id", room == null ? null : room.value());
-            statement.setOrNull("user_id", user == null ? null : user.value());
-            statement.set("limit", CHUNK_SIZE);
-            return statement.all(item);
-          }
-        });
+    return database
+        .query(sql)
+        .set("after", from)
+        .setOrNull("room_id", room == null ? null : room.value())
+        .setOrNull("user_id", user == null ? null : user.value())
+        .set("limit", CHUNK_SIZE)
+        .all(item);
   }
 
   private static MessageVersion readVersion(ResultSet row) throws SQLException {

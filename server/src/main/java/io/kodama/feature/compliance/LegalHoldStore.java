@@ -6,7 +6,6 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -20,25 +19,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Legal holds on a room or on a user's messages. Holds are invisible to users. Held messages can be
  * edited, deleted and expired as usual, but their previous content is retained for export by
- * administrators until the last applicable hold is released.
+ * administrators until the last applicable hold is released. Triggers preserve the held data,
+ * regardless of which statement or server would remove it.
  */
 public final class LegalHoldStore {
 
-  // Legal holds in PostgreSQL. Triggers preserve the held data, regardless of which statement or
-  // server would remove it.
-
-  private static final Sql FIND_ROOM_NAME = Sql.of(LegalHoldStore.class, "find_room_name");
-  private static final Sql FIND_USER_NAME = Sql.of(LegalHoldStore.class, "find_user_name");
-  private static final Sql INSERT_HOLD = Sql.of(LegalHoldStore.class, "insert_hold");
-  private static final Sql LIST = Sql.of(LegalHoldStore.class, "list_holds");
-  private static final Sql FIND = Sql.of(LegalHoldStore.class, "find_hold");
-  private static final Sql RELEASE = Sql.of(LegalHoldStore.class, "release_hold");
-  private static final Sql LOCK_NEXT_RELEASED_HOLD =
-      Sql.of(LegalHoldStore.class, "lock_next_released_hold");
-  private static final Sql DELETE_HELD_MESSAGES =
-      Sql.of(LegalHoldStore.class, "delete_held_messages");
-  private static final Sql DELETE_HELD_FILES = Sql.of(LegalHoldStore.class, "delete_held_files");
-  private static final Sql DELETE_HOLD = Sql.of(LegalHoldStore.class, "delete_hold");
+  private static final Sql FIND_ROOM_NAME = Sql.of("find_room_name");
+  private static final Sql FIND_USER_NAME = Sql.of("find_user_name");
+  private static final Sql INSERT_HOLD = Sql.of("insert_hold");
+  private static final Sql LIST = Sql.of("list_holds");
+  private static final Sql FIND = Sql.of("find_hold");
+  private static final Sql RELEASE = Sql.of("release_hold");
+  private static final Sql LOCK_NEXT_RELEASED_HOLD = Sql.of("lock_next_released_hold");
+  private static final Sql DELETE_HELD_MESSAGES = Sql.of("delete_held_messages");
+  private static final Sql DELETE_HELD_FILES = Sql.of("delete_held_files");
+  private static final Sql DELETE_HOLD = Sql.of("delete_hold");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int BATCH_SIZE = 2_000;
@@ -54,11 +49,8 @@ public final class LegalHoldStore {
     return database.transact(
         "hold room " + room,
         connection -> {
-          Optional<String> name;
-          try (Query statement = FIND_ROOM_NAME.on(connection)) {
-            statement.set("room_id", room.value());
-            name = statement.one(row -> row.getString(1));
-          }
+          Optional<String> name =
+              FIND_ROOM_NAME.on(connection).set("room_id", room).one(row -> row.getString(1));
           return name.isEmpty()
               ? Optional.empty()
               : Optional.of(add(connection, room, null, name.get(), reason, by, now));
@@ -70,11 +62,8 @@ public final class LegalHoldStore {
     return database.transact(
         "hold what user " + user + " writes",
         connection -> {
-          Optional<String> name;
-          try (Query statement = FIND_USER_NAME.on(connection)) {
-            statement.set("user_id", user.value());
-            name = statement.one(row -> row.getString(1));
-          }
+          Optional<String> name =
+              FIND_USER_NAME.on(connection).set("user_id", user).one(row -> row.getString(1));
           return name.isEmpty()
               ? Optional.empty()
               : Optional.of(add(connection, null, user, name.get(), reason, by, now));
@@ -90,15 +79,15 @@ public final class LegalHoldStore {
       Actor by,
       Instant now)
       throws SQLException {
-    LegalHold hold;
-    try (Query statement = INSERT_HOLD.on(connection)) {
-      statement.setOrNull("room_id", room == null ? null : room.value());
-      statement.setOrNull("user_id", user == null ? null : user.value());
-      statement.set("name", name);
-      statement.set("reason", reason);
-      statement.set("now", now);
-      hold = statement.one(LegalHoldStore::create).orElseThrow();
-    }
+    LegalHold hold =
+        INSERT_HOLD
+            .on(connection)
+            .setOrNull("room_id", room == null ? null : room.value())
+            .setOrNull("user_id", user == null ? null : user.value())
+            .set("name", name)
+            .set("reason", reason)
+            .set("now", now)
+            .single(LegalHoldStore::readHold);
     new AuditLogWriter(connection, by, now).add(Action.HOLD_MADE, auditTarget(hold), reason);
     return hold;
   }
@@ -107,7 +96,7 @@ public final class LegalHoldStore {
     return String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
   }
 
-  private static LegalHold create(ResultSet row) throws SQLException {
+  private static LegalHold readHold(ResultSet row) throws SQLException {
     Long room = SqlValues.longOrNull(row, 2);
     Long user = SqlValues.longOrNull(row, 3);
     return new LegalHold(
@@ -121,13 +110,7 @@ public final class LegalHoldStore {
 
   /** Returns the active holds, newest first. */
   public List<LegalHold> list() {
-    return database.autocommit(
-        "list holds",
-        connection -> {
-          try (Query statement = LIST.on(connection)) {
-            return statement.all(LegalHoldStore::create);
-          }
-        });
+    return database.query(LIST).all(LegalHoldStore::readHold);
   }
 
   public Optional<LegalHold> find(long holdId) {
@@ -135,10 +118,7 @@ public final class LegalHoldStore {
   }
 
   private static Optional<LegalHold> find(Connection connection, long holdId) throws SQLException {
-    try (Query statement = FIND.on(connection)) {
-      statement.set("hold_id", holdId);
-      return statement.one(LegalHoldStore::create);
-    }
+    return FIND.on(connection).set("hold_id", holdId).one(LegalHoldStore::readHold);
   }
 
   /**
@@ -151,12 +131,7 @@ public final class LegalHoldStore {
         "release hold " + holdId,
         connection -> {
           Optional<LegalHold> hold = find(connection, holdId);
-          int released;
-          try (Query statement = RELEASE.on(connection)) {
-            statement.set("hold_id", holdId);
-            statement.set("now", now);
-            released = statement.update();
-          }
+          int released = RELEASE.on(connection).set("hold_id", holdId).set("now", now).update();
           if (hold.isEmpty() || released == 0) {
             return false;
           }
@@ -173,36 +148,33 @@ public final class LegalHoldStore {
    * remain.
    */
   public static boolean sweep(Connection connection) throws SQLException {
-    Optional<ReleasedHold> next;
-    try (Query statement = LOCK_NEXT_RELEASED_HOLD.on(connection)) {
-      next =
-          statement.one(
-              row ->
-                  new ReleasedHold(
-                      row.getLong(1), SqlValues.longOrNull(row, 2), SqlValues.longOrNull(row, 3)));
-    }
+    Optional<ReleasedHold> next =
+        LOCK_NEXT_RELEASED_HOLD
+            .on(connection)
+            .one(
+                row ->
+                    new ReleasedHold(
+                        row.getLong(1),
+                        SqlValues.longOrNull(row, 2),
+                        SqlValues.longOrNull(row, 3)));
     if (next.isEmpty()) {
       return false;
     }
     int messages = deleteBatch(DELETE_HELD_MESSAGES, next.get(), connection);
     int files = deleteBatch(DELETE_HELD_FILES, next.get(), connection);
     if (Math.max(messages, files) < BATCH_SIZE) {
-      try (Query statement = DELETE_HOLD.on(connection)) {
-        statement.set("hold_id", next.get().holdId());
-        statement.update();
-      }
+      DELETE_HOLD.on(connection).set("hold_id", next.get().holdId()).update();
     }
     return true;
   }
 
   private static int deleteBatch(Sql sql, ReleasedHold hold, Connection connection)
       throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      statement.setOrNull("room_id", hold.room());
-      statement.setOrNull("user_id", hold.user());
-      statement.set("limit", BATCH_SIZE);
-      return statement.update();
-    }
+    return sql.on(connection)
+        .setOrNull("room_id", hold.room())
+        .setOrNull("user_id", hold.user())
+        .set("limit", BATCH_SIZE)
+        .update();
   }
 
   /**

@@ -27,24 +27,15 @@ import java.util.OptionalInt;
 /** The PostgreSQL implementation of {@link RetentionStore}. */
 public final class PostgresRetentionStore implements RetentionStore {
 
-  private static final Sql FIND_RETENTION_DAYS =
-      Sql.of(PostgresRetentionStore.class, "find_retention_days");
-  private static final Sql UPSERT_RETENTION_DAYS =
-      Sql.of(PostgresRetentionStore.class, "upsert_retention_days");
-  private static final Sql DELETE_RETENTION_DAYS =
-      Sql.of(PostgresRetentionStore.class, "delete_retention_days");
-  private static final Sql LIST_OVERDUE_ROOMS =
-      Sql.of(PostgresRetentionStore.class, "list_overdue_rooms");
-  private static final Sql TRY_RETENTION_LOCK =
-      Sql.of(PostgresRetentionStore.class, "try_retention_lock");
-  private static final Sql LIST_OLDEST_MESSAGES =
-      Sql.of(PostgresRetentionStore.class, "list_oldest_messages");
-  private static final Sql FIND_ROOM_EXPIRY =
-      Sql.of(PostgresRetentionStore.class, "find_room_expiry");
-  private static final Sql UPDATE_OLDEST_AT =
-      Sql.of(PostgresRetentionStore.class, "update_oldest_at");
-  private static final Sql ADVANCE_EXPIRED_SEQ =
-      Sql.of(PostgresRetentionStore.class, "advance_expired_seq");
+  private static final Sql FIND_RETENTION_DAYS = Sql.of("find_retention_days");
+  private static final Sql UPSERT_RETENTION_DAYS = Sql.of("upsert_retention_days");
+  private static final Sql DELETE_RETENTION_DAYS = Sql.of("delete_retention_days");
+  private static final Sql LIST_OVERDUE_ROOMS = Sql.of("list_overdue_rooms");
+  private static final Sql TRY_RETENTION_LOCK = Sql.of("try_retention_lock");
+  private static final Sql LIST_OLDEST_MESSAGES = Sql.of("list_oldest_messages");
+  private static final Sql FIND_ROOM_EXPIRY = Sql.of("find_room_expiry");
+  private static final Sql UPDATE_OLDEST_AT = Sql.of("update_oldest_at");
+  private static final Sql ADVANCE_EXPIRED_SEQ = Sql.of("advance_expired_seq");
 
   /** Small enough that writers in the room wait a few hundredths of a second at most. */
   private static final int BATCH_SIZE = 200;
@@ -64,10 +55,11 @@ public final class PostgresRetentionStore implements RetentionStore {
 
   private static OptionalInt findRetentionDays(Connection connection, RoomId room)
       throws SQLException {
-    try (Query statement = FIND_RETENTION_DAYS.on(connection)) {
-      statement.set("room_id", room.value());
-      return statement.one(row -> OptionalInt.of(row.getInt(1))).orElse(OptionalInt.empty());
-    }
+    return FIND_RETENTION_DAYS
+        .on(connection)
+        .set("room_id", room)
+        .one(row -> OptionalInt.of(row.getInt(1)))
+        .orElse(OptionalInt.empty());
   }
 
   @Override
@@ -78,14 +70,14 @@ public final class PostgresRetentionStore implements RetentionStore {
           if (findRetentionDays(connection, room).equals(days)) {
             return false;
           }
-          try (Query statement =
-              (days.isPresent() ? UPSERT_RETENTION_DAYS : DELETE_RETENTION_DAYS).on(connection)) {
-            statement.set("room_id", room.value());
-            if (days.isPresent()) {
-              statement.set("days", days.getAsInt());
-            }
-            statement.update();
+          Query statement =
+              (days.isPresent() ? UPSERT_RETENTION_DAYS : DELETE_RETENTION_DAYS)
+                  .on(connection)
+                  .set("room_id", room);
+          if (days.isPresent()) {
+            statement.set("days", days.getAsInt());
           }
+          statement.update();
           String detail = days.isPresent() ? "days: " + days.getAsInt() : "as the server's";
           new AuditLogWriter(connection, by, now)
               .add(Action.RETENTION_CHANGED, room.toString(), detail);
@@ -95,17 +87,12 @@ public final class PostgresRetentionStore implements RetentionStore {
 
   @Override
   public List<OverdueRoom> listOverdue(int serverDays, Instant now, int limit) {
-    return database.autocommit(
-        "look for messages that should be gone",
-        connection -> {
-          try (Query statement = LIST_OVERDUE_ROOMS.on(connection)) {
-            statement.set("days", serverDays);
-            statement.set("now", now);
-            statement.set("limit", limit);
-            return statement.all(
-                row -> new OverdueRoom(new RoomId(row.getLong(1)), SqlValues.instant(row, 2)));
-          }
-        });
+    return database
+        .query(LIST_OVERDUE_ROOMS)
+        .set("days", serverDays)
+        .set("now", now)
+        .set("limit", limit)
+        .all(row -> new OverdueRoom(new RoomId(row.getLong(1)), SqlValues.instant(row, 2)));
   }
 
   /** One of the oldest unprocessed messages of a room. */
@@ -116,10 +103,8 @@ public final class PostgresRetentionStore implements RetentionStore {
     return database.transact(
         "delete expired messages of room " + room,
         connection -> {
-          try (Query statement = TRY_RETENTION_LOCK.on(connection)) {
-            if (!statement.one(row -> row.getBoolean(1)).orElse(false)) {
-              return ExpiryResult.TAKEN;
-            }
+          if (!TRY_RETENTION_LOCK.on(connection).one(row -> row.getBoolean(1)).orElse(false)) {
+            return ExpiryResult.TAKEN;
           }
           RemoteTier remote = database.remoteInTransaction();
           List<ExpiryCandidate> oldest =
@@ -150,19 +135,19 @@ public final class PostgresRetentionStore implements RetentionStore {
 
   private static List<ExpiryCandidate> readOldest(
       Connection connection, RoomId room, int serverDays, Instant now) throws SQLException {
-    try (Query statement = LIST_OLDEST_MESSAGES.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("days", serverDays);
-      statement.set("now", now);
-      statement.set("limit", BATCH_SIZE);
-      return statement.all(
-          row ->
-              new ExpiryCandidate(
-                  row.getLong(1),
-                  new UserId(row.getLong(2)),
-                  row.getBoolean(3),
-                  row.getBoolean(4)));
-    }
+    return LIST_OLDEST_MESSAGES
+        .on(connection)
+        .set("room_id", room)
+        .set("days", serverDays)
+        .set("now", now)
+        .set("limit", BATCH_SIZE)
+        .all(
+            row ->
+                new ExpiryCandidate(
+                    row.getLong(1),
+                    new UserId(row.getLong(2)),
+                    row.getBoolean(3),
+                    row.getBoolean(4)));
   }
 
   /**
@@ -174,12 +159,12 @@ public final class PostgresRetentionStore implements RetentionStore {
       RemoteTier remote, Connection connection, RoomId room, int serverDays, Instant now)
       throws SQLException {
     RemoteMessageLoader.lockRooms(connection, List.of(room));
-    Optional<Expiry> found;
-    try (Query statement = FIND_ROOM_EXPIRY.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("days", serverDays);
-      found = statement.one(row -> new Expiry(row.getLong(1), row.getInt(2)));
-    }
+    Optional<Expiry> found =
+        FIND_ROOM_EXPIRY
+            .on(connection)
+            .set("room_id", room)
+            .set("days", serverDays)
+            .one(row -> new Expiry(row.getLong(1), row.getInt(2)));
     if (found.isEmpty()) {
       return List.of();
     }
@@ -200,12 +185,13 @@ public final class PostgresRetentionStore implements RetentionStore {
                         expiry.isExpired(message, now)))
             .toList();
     long expired = oldest.stream().takeWhile(ExpiryCandidate::expired).count();
-    try (Query statement = UPDATE_OLDEST_AT.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set(
-          "oldest_at", expired == messages.size() ? null : messages.get((int) expired).timestamp());
-      statement.update();
-    }
+    UPDATE_OLDEST_AT
+        .on(connection)
+        .set("room_id", room)
+        .set(
+            "oldest_at",
+            expired == messages.size() ? null : messages.get((int) expired).timestamp())
+        .update();
     return oldest;
   }
 
@@ -223,10 +209,6 @@ public final class PostgresRetentionStore implements RetentionStore {
 
   private static void advanceExpiredSeq(Connection connection, RoomId room, long seq)
       throws SQLException {
-    try (Query statement = ADVANCE_EXPIRED_SEQ.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("seq", seq);
-      statement.update();
-    }
+    ADVANCE_EXPIRED_SEQ.on(connection).set("room_id", room).set("seq", seq).update();
   }
 }

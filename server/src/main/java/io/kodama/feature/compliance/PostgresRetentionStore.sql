@@ -34,7 +34,7 @@ WHERE oldest.accepted_at < :now::timestamptz - r.days * interval '24 hours'
 ORDER BY since LIMIT :limit
 
 -- name: try_retention_lock
--- Holds the lock until the transaction ends. Returns false if another server has it.
+-- One lock for all rooms, held until the transaction ends. Returns false if another server has it.
 SELECT pg_try_advisory_xact_lock(7205759403792793622)
 
 -- name: list_oldest_messages

@@ -48,7 +48,7 @@ public interface RetentionStore {
     MORE,
     /** The room has no expired messages left. */
     DONE,
-    /** Another server is processing the room. */
+    /** Another server holds the retention lock, which covers all rooms. */
     TAKEN
   }
 

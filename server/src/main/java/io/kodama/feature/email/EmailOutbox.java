@@ -8,7 +8,6 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.invitations.InviteStore;
 import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -37,19 +36,16 @@ public final class EmailOutbox {
   /** Password reset emails that unauthenticated requests can cause for one account in any hour. */
   public static final int MAX_RESETS_PER_HOUR = 3;
 
-  private static final Sql ENQUEUE_EMAIL = Sql.of(EmailOutbox.class, "enqueue_email");
-  private static final Sql ENQUEUE_INVITE_EMAILS =
-      Sql.of(EmailOutbox.class, "enqueue_invite_emails");
-  private static final Sql LEASE_NEXT_EMAIL = Sql.of(EmailOutbox.class, "lease_next_email");
-  private static final Sql FIND_RESET_RECIPIENTS =
-      Sql.of(EmailOutbox.class, "find_reset_recipients");
-  private static final Sql INSERT_SELF_REGISTRATION =
-      Sql.of(EmailOutbox.class, "insert_self_registration");
-  private static final Sql FIND_RECIPIENT = Sql.of(EmailOutbox.class, "find_recipient");
-  private static final Sql RESCHEDULE_EMAIL = Sql.of(EmailOutbox.class, "reschedule_email");
-  private static final Sql DELETE_EMAIL = Sql.of(EmailOutbox.class, "delete_email");
-  private static final Sql MARK_UNDELIVERABLE = Sql.of(EmailOutbox.class, "mark_undeliverable");
-  private static final Sql FIND_USER_LANGUAGE = Sql.of(EmailOutbox.class, "find_user_language");
+  private static final Sql ENQUEUE_EMAIL = Sql.of("enqueue_email");
+  private static final Sql ENQUEUE_INVITE_EMAILS = Sql.of("enqueue_invite_emails");
+  private static final Sql LEASE_NEXT_EMAIL = Sql.of("lease_next_email");
+  private static final Sql FIND_RESET_RECIPIENTS = Sql.of("find_reset_recipients");
+  private static final Sql INSERT_SELF_REGISTRATION = Sql.of("insert_self_registration");
+  private static final Sql FIND_RECIPIENT = Sql.of("find_recipient");
+  private static final Sql RESCHEDULE_EMAIL = Sql.of("reschedule_email");
+  private static final Sql DELETE_EMAIL = Sql.of("delete_email");
+  private static final Sql MARK_UNDELIVERABLE = Sql.of("mark_undeliverable");
+  private static final Sql FIND_USER_LANGUAGE = Sql.of("find_user_language");
 
   /**
    * The maximum number of accounts with the same address that get an email for one password reset
@@ -99,11 +95,8 @@ public final class EmailOutbox {
     return database.transact(
         "add letter",
         connection -> {
-          Optional<String> deviceLanguage;
-          try (Query statement = FIND_USER_LANGUAGE.on(connection)) {
-            statement.set("user_id", user.value());
-            deviceLanguage = statement.one(row -> row.getString(1));
-          }
+          Optional<String> deviceLanguage =
+              FIND_USER_LANGUAGE.on(connection).set("user_id", user).one(row -> row.getString(1));
           return enqueue(
               connection, new Purpose.PasswordReset(user), deviceLanguage.orElse(language), now);
         });
@@ -148,14 +141,16 @@ public final class EmailOutbox {
         return new EnqueueResult.TooManyActive();
       }
     }
-    try (Query statement = ENQUEUE_INVITE_EMAILS.on(connection)) {
-      statement.setLongs("code_ids", invites, Invite::id);
-      statement.set("language", language);
-      statement.set("now", now);
-      statement.set("most", MAX_QUEUE_SIZE);
-      if (statement.update() == 0) {
-        return new EnqueueResult.QueueFull();
-      }
+    boolean updated =
+        ENQUEUE_INVITE_EMAILS
+            .on(connection)
+            .setLongs("code_ids", invites, Invite::id)
+            .set("language", language)
+            .set("now", now)
+            .set("most", MAX_QUEUE_SIZE)
+            .updateAny();
+    if (!updated) {
+      return new EnqueueResult.QueueFull();
     }
     AuditLogWriter audit = new AuditLogWriter(connection, by, now);
     for (Invite invite : invites) {
@@ -173,17 +168,17 @@ public final class EmailOutbox {
   private static boolean enqueue(
       Connection connection, Purpose purpose, String language, Instant now, int capacity)
       throws SQLException {
-    try (Query statement = ENQUEUE_EMAIL.on(connection)) {
-      statement.set("kind", kind(purpose));
-      statement.set("typed", userInput(purpose));
-      statement.setOrNull(
-          "user_id", purpose instanceof Purpose.PasswordReset(UserId user) ? user.value() : null);
-      statement.setOrNull("code_id", purpose instanceof Purpose.Invite(long id) ? id : null);
-      statement.set("language", language);
-      statement.set("now", now);
-      statement.set("most", capacity);
-      return statement.update() > 0;
-    }
+    return ENQUEUE_EMAIL
+        .on(connection)
+        .set("kind", kind(purpose))
+        .set("typed", userInput(purpose))
+        .setOrNull(
+            "user_id", purpose instanceof Purpose.PasswordReset(UserId user) ? user.value() : null)
+        .setOrNull("code_id", purpose instanceof Purpose.Invite(long id) ? id : null)
+        .set("language", language)
+        .set("now", now)
+        .set("most", capacity)
+        .updateAny();
   }
 
   private static @Nullable String userInput(Purpose purpose) {
@@ -208,15 +203,11 @@ public final class EmailOutbox {
    * case the caller crashes.
    */
   public Optional<QueuedEmail> leaseNext(Instant now, Duration lease) {
-    return database.autocommit(
-        "take letter",
-        connection -> {
-          try (Query statement = LEASE_NEXT_EMAIL.on(connection)) {
-            statement.set("now", now);
-            statement.set("until", now.plus(lease));
-            return statement.one(EmailOutbox::readQueuedEmail);
-          }
-        });
+    return database
+        .query(LEASE_NEXT_EMAIL)
+        .set("now", now)
+        .set("until", now.plus(lease))
+        .one(EmailOutbox::readQueuedEmail);
   }
 
   private static QueuedEmail readQueuedEmail(ResultSet row) throws SQLException {
@@ -263,12 +254,12 @@ public final class EmailOutbox {
   private static boolean enqueueResets(
       Connection connection, String usernameOrEmail, String language, Instant now)
       throws SQLException {
-    List<UserId> users;
-    try (Query statement = FIND_RESET_RECIPIENTS.on(connection)) {
-      statement.set("key", SqlValues.nameKey(usernameOrEmail));
-      statement.set("most", MAX_ACCOUNTS_PER_REQUEST);
-      users = statement.all(row -> new UserId(row.getLong(1)));
-    }
+    List<UserId> users =
+        FIND_RESET_RECIPIENTS
+            .on(connection)
+            .set("key", SqlValues.nameKey(usernameOrEmail))
+            .set("most", MAX_ACCOUNTS_PER_REQUEST)
+            .all(row -> new UserId(row.getLong(1)));
     for (UserId user : users) {
       if (EmailRateLimit.RESETS.charge(connection, user, 1, now).isEmpty()) {
         // The request was already accepted, so a full queue must not drop it.
@@ -281,13 +272,13 @@ public final class EmailOutbox {
   private static void inviteForSelfRegistration(
       Connection connection, String email, String language, Instant now, Instant expires)
       throws SQLException {
-    try (Query statement = INSERT_SELF_REGISTRATION.on(connection)) {
-      statement.set("email", email);
-      statement.set("language", language);
-      statement.set("now", now);
-      statement.set("expires_at", expires);
-      statement.update();
-    }
+    INSERT_SELF_REGISTRATION
+        .on(connection)
+        .set("email", email)
+        .set("language", language)
+        .set("now", now)
+        .set("expires_at", expires)
+        .update();
   }
 
   /**
@@ -295,27 +286,14 @@ public final class EmailOutbox {
    * no address.
    */
   public Optional<Recipient> findRecipient(UserId user) {
-    return database.autocommit(
-        "find who gets a letter",
-        connection -> {
-          try (Query statement = FIND_RECIPIENT.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.one(
-                row -> new Recipient(row.getString(1), row.getString(2), row.getString(3)));
-          }
-        });
+    return database
+        .query(FIND_RECIPIENT)
+        .set("user_id", user)
+        .one(row -> new Recipient(row.getString(1), row.getString(2), row.getString(3)));
   }
 
   public void reschedule(QueuedEmail email, Instant due) {
-    database.autocommit(
-        "postpone letter",
-        connection -> {
-          try (Query statement = RESCHEDULE_EMAIL.on(connection)) {
-            statement.set("due", due);
-            statement.set("letter_id", email.id());
-            return statement.update();
-          }
-        });
+    database.query(RESCHEDULE_EMAIL).set("due", due).set("letter_id", email.id()).update();
   }
 
   /** Deletes an email that was sent or has no recipient. */
@@ -324,10 +302,7 @@ public final class EmailOutbox {
   }
 
   private static boolean delete(Connection connection, QueuedEmail email) throws SQLException {
-    try (Query statement = DELETE_EMAIL.on(connection)) {
-      statement.set("letter_id", email.id());
-      return statement.update() > 0;
-    }
+    return DELETE_EMAIL.on(connection).set("letter_id", email.id()).updateAny();
   }
 
   /** Records a permanent delivery failure in the audit log and on the email's invitation. */
@@ -340,11 +315,7 @@ public final class EmailOutbox {
             target = user.toString();
           }
           if (email.purpose() instanceof Purpose.Invite(long id)) {
-            try (Query statement = MARK_UNDELIVERABLE.on(connection)) {
-              statement.set("reason", reason);
-              statement.set("code_id", id);
-              statement.update();
-            }
+            MARK_UNDELIVERABLE.on(connection).set("reason", reason).set("code_id", id).update();
           }
           new AuditLogWriter(connection, MAIL_ACTOR, now).add(Action.MAIL_REFUSED, target, reason);
           return delete(connection, email);

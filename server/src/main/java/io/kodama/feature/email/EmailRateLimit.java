@@ -1,7 +1,6 @@
 package io.kodama.feature.email;
 
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -19,9 +18,9 @@ enum EmailRateLimit {
   INVITATIONS("invite", EmailOutbox.MAX_INVITATIONS_PER_DAY, Duration.ofDays(1)),
   RESETS("reset", EmailOutbox.MAX_RESETS_PER_HOUR, Duration.ofHours(1));
 
-  private static final Sql LOCK = Sql.of(EmailRateLimit.class, "lock_email_usage");
-  private static final Sql LIST_EMAIL_USAGE = Sql.of(EmailRateLimit.class, "list_email_usage");
-  private static final Sql INSERT_EMAIL_USAGE = Sql.of(EmailRateLimit.class, "insert_email_usage");
+  private static final Sql LOCK = Sql.of("lock_email_usage");
+  private static final Sql LIST_EMAIL_USAGE = Sql.of("list_email_usage");
+  private static final Sql INSERT_EMAIL_USAGE = Sql.of("insert_email_usage");
 
   private final String kind;
   private final int limit;
@@ -44,28 +43,25 @@ enum EmailRateLimit {
     if (count < 1 || count > limit) {
       throw new IllegalArgumentException("count must be 1 to " + limit + ": " + count);
     }
-    try (Query statement = LOCK.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.run();
-    }
-    List<Instant> expiries;
-    try (Query statement = LIST_EMAIL_USAGE.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.set("kind", kind);
-      statement.set("now", now);
-      expiries = statement.all(row -> SqlValues.instant(row, 1));
-    }
+    LOCK.on(connection).set("user_id", user).run();
+    List<Instant> expiries =
+        LIST_EMAIL_USAGE
+            .on(connection)
+            .set("user_id", user)
+            .set("kind", kind)
+            .set("now", now)
+            .all(row -> SqlValues.instant(row, 1));
     int excess = expiries.size() + count - limit;
     if (excess > 0) {
       return Optional.of(Duration.between(now, expiries.get(excess - 1)));
     }
-    try (Query statement = INSERT_EMAIL_USAGE.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.set("kind", kind);
-      statement.set("expires_at", now.plus(window));
-      statement.set("count", count);
-      statement.update();
-    }
+    INSERT_EMAIL_USAGE
+        .on(connection)
+        .set("user_id", user)
+        .set("kind", kind)
+        .set("expires_at", now.plus(window))
+        .set("count", count)
+        .update();
     return Optional.empty();
   }
 }

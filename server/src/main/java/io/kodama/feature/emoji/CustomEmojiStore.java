@@ -3,7 +3,6 @@ package io.kodama.feature.emoji;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -13,20 +12,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Custom emoji and their images. Each call is one transaction. */
+/**
+ * Custom emoji and their images. Each call is one transaction. Images are stored in PostgreSQL, so
+ * that every backup includes them.
+ */
 public final class CustomEmojiStore {
-
-  // Stores custom emoji and their images in PostgreSQL, so that every backup includes them.
 
   /** The maximum number of custom emoji. */
   public static final int MAX_EMOJI = 2_000;
 
-  private static final Sql LIST = Sql.of(CustomEmojiStore.class, "list_emoji");
-  private static final Sql FIND = Sql.of(CustomEmojiStore.class, "find_emoji");
-  private static final Sql COUNT = Sql.of(CustomEmojiStore.class, "count_emoji");
-  private static final Sql UPSERT_EMOJI = Sql.of(CustomEmojiStore.class, "upsert_emoji");
-  private static final Sql DELETE = Sql.of(CustomEmojiStore.class, "delete_emoji");
-  private static final Sql FIND_EMOJI_IMAGE = Sql.of(CustomEmojiStore.class, "find_emoji_image");
+  private static final Sql LIST = Sql.of("list_emoji");
+  private static final Sql FIND = Sql.of("find_emoji");
+  private static final Sql COUNT = Sql.of("count_emoji");
+  private static final Sql UPSERT_EMOJI = Sql.of("upsert_emoji");
+  private static final Sql DELETE = Sql.of("delete_emoji");
+  private static final Sql FIND_EMOJI_IMAGE = Sql.of("find_emoji_image");
 
   private final ChatDatabase database;
 
@@ -36,13 +36,7 @@ public final class CustomEmojiStore {
 
   /** Returns all custom emoji, ordered by name. */
   public List<Emoji> list() {
-    return database.autocommit(
-        "list emoji",
-        connection -> {
-          try (Query statement = LIST.on(connection)) {
-            return statement.all(CustomEmojiStore::readEmoji);
-          }
-        });
+    return database.query(LIST).all(CustomEmojiStore::readEmoji);
   }
 
   private static Emoji readEmoji(ResultSet row) throws SQLException {
@@ -54,10 +48,7 @@ public final class CustomEmojiStore {
   }
 
   private static Optional<Emoji> find(Connection connection, EmojiName name) throws SQLException {
-    try (Query statement = FIND.on(connection)) {
-      statement.set("name", name.text());
-      return statement.one(CustomEmojiStore::readEmoji);
-    }
+    return FIND.on(connection).set("name", name.text()).one(CustomEmojiStore::readEmoji);
   }
 
   /**
@@ -71,49 +62,35 @@ public final class CustomEmojiStore {
           if (find(connection, emoji.name()).isEmpty() && count(connection) >= MAX_EMOJI) {
             return false;
           }
-          try (Query statement = UPSERT_EMOJI.on(connection)) {
-            statement.set("name", emoji.name().text());
-            statement.set("picture_id", emoji.pictureId());
-            statement.set("content_type", image.contentType());
-            statement.set("picture", image.bytes());
-            statement.set("user_id", emoji.addedBy().value());
-            statement.set("now", now);
-            statement.update();
-          }
+          UPSERT_EMOJI
+              .on(connection)
+              .set("name", emoji.name().text())
+              .set("picture_id", emoji.pictureId())
+              .set("content_type", image.contentType())
+              .set("picture", image.bytes())
+              .set("user_id", emoji.addedBy())
+              .set("now", now)
+              .update();
           return true;
         });
   }
 
   private static long count(Connection connection) throws SQLException {
-    try (Query statement = COUNT.on(connection)) {
-      return statement.one(row -> row.getLong(1)).orElse(0L);
-    }
+    return COUNT.on(connection).one(row -> row.getLong(1)).orElse(0L);
   }
 
   /** Deletes an emoji, if it exists. */
   public void delete(EmojiName name) {
-    database.autocommit(
-        "remove an emoji",
-        connection -> {
-          try (Query statement = DELETE.on(connection)) {
-            statement.set("name", name.text());
-            return statement.update();
-          }
-        });
+    database.query(DELETE).set("name", name.text()).update();
   }
 
   public Optional<Image> findImage(String pictureId) {
-    return database.autocommit(
-        "read the picture of an emoji",
-        connection -> {
-          try (Query statement = FIND_EMOJI_IMAGE.on(connection)) {
-            statement.set("picture_id", pictureId);
-            return statement.one(
-                row ->
-                    new Image(
-                        ByteBuffer.wrap(row.getBytes(1)).asReadOnlyBuffer(), row.getString(2)));
-          }
-        });
+    return database
+        .query(FIND_EMOJI_IMAGE)
+        .set("picture_id", pictureId)
+        .one(
+            row ->
+                new Image(ByteBuffer.wrap(row.getBytes(1)).asReadOnlyBuffer(), row.getString(2)));
   }
 
   /**

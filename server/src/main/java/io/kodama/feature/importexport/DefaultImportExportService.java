@@ -2,13 +2,12 @@ package io.kodama.feature.importexport;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.feature.importexport.ExportRunStore.ExportRun;
+import io.kodama.feature.importexport.ImportRunStore.ImportRun;
+import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.Progress;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
-import io.kodama.feature.importexport.imports.ImportStore;
-import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
-import io.kodama.feature.importexport.imports.ImportStore.State;
 import io.kodama.model.RoomId;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.Config;
@@ -54,7 +53,7 @@ final class DefaultImportExportService implements ImportExportService {
     this.ids = ids;
     this.blobStore = blobStore;
     this.imports =
-        new ImportQueue(new ImportStore(stores.database())::saveRun, CLOCK, HEARTBEAT_INTERVAL);
+        new ImportQueue(new ImportRunStore(stores.database())::saveRun, CLOCK, HEARTBEAT_INTERVAL);
     this.exports = new ExportRunStore(stores.database());
     ScratchFolder.deleteAbandoned(TEMP_DIRECTORY);
   }
@@ -81,7 +80,7 @@ final class DefaultImportExportService implements ImportExportService {
 
   @Override
   public Optional<ImportRun> findImport(long id) {
-    return new ImportStore(stores.database()).findRun(id);
+    return new ImportRunStore(stores.database()).findRun(id);
   }
 
   @Override

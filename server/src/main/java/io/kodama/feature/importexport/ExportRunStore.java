@@ -1,8 +1,7 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.feature.importexport.imports.ImportStore.State;
-import io.kodama.platform.db.Query;
+import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.time.Duration;
@@ -13,9 +12,9 @@ import java.util.Optional;
 /** The state of server-wide exports, shared by all API servers and kept for a week. */
 final class ExportRunStore {
 
-  private static final Sql SAVE = Sql.of(ExportRunStore.class, "save_export_run");
-  private static final Sql FIND = Sql.of(ExportRunStore.class, "find_export_run");
-  private static final Sql CLAIM = Sql.of(ExportRunStore.class, "claim_export_run");
+  private static final Sql SAVE = Sql.of("save_export_run");
+  private static final Sql FIND = Sql.of("find_export_run");
+  private static final Sql CLAIM = Sql.of("claim_export_run");
   private static final Duration RETENTION = Duration.ofDays(7);
 
   private final ChatDatabase database;
@@ -26,41 +25,35 @@ final class ExportRunStore {
 
   /** Inserts or replaces an export. */
   void save(ExportRun run) {
-    database.write(
-        "save the state of export " + run.id(),
-        SAVE,
-        statement -> {
-          statement.set("export_id", run.id());
-          statement.set("format", run.format());
-          statement.set("state", SqlValues.toColumnValue(run.state()));
-          statement.set("claimed", run.claimed());
-          statement.set("rooms", run.rooms());
-          statement.set("all_rooms", run.allRooms());
-          statement.set("messages", run.messages());
-          statement.set("now", run.updatedAt());
-          statement.set("expired", run.updatedAt().minus(RETENTION));
-        });
+    database
+        .write(SAVE)
+        .set("export_id", run.id())
+        .set("format", run.format())
+        .set("state", run.state())
+        .set("claimed", run.claimed())
+        .set("rooms", run.rooms())
+        .set("all_rooms", run.allRooms())
+        .set("messages", run.messages())
+        .set("now", run.updatedAt())
+        .set("expired", run.updatedAt().minus(RETENTION))
+        .update();
   }
 
   Optional<ExportRun> find(long id) {
-    return database.autocommit(
-        "read the state of export " + id,
-        connection -> {
-          try (Query statement = FIND.on(connection)) {
-            statement.set("export_id", id);
-            return statement.one(
-                row ->
-                    new ExportRun(
-                        id,
-                        row.getString(1),
-                        State.valueOf(row.getString(2).toUpperCase(Locale.ROOT)),
-                        row.getBoolean(3),
-                        row.getInt(4),
-                        row.getInt(5),
-                        row.getLong(6),
-                        SqlValues.instant(row, 7)));
-          }
-        });
+    return database
+        .query(FIND)
+        .set("export_id", id)
+        .one(
+            row ->
+                new ExportRun(
+                    id,
+                    row.getString(1),
+                    State.valueOf(row.getString(2).toUpperCase(Locale.ROOT)),
+                    row.getBoolean(3),
+                    row.getInt(4),
+                    row.getInt(5),
+                    row.getLong(6),
+                    SqlValues.instant(row, 7)));
   }
 
   /**
@@ -69,14 +62,7 @@ final class ExportRunStore {
    * @return false if the export is unknown or already claimed
    */
   boolean claim(long id, Instant now) {
-    int claimed =
-        database.write(
-            "claim export " + id,
-            CLAIM,
-            statement -> {
-              statement.set("export_id", id);
-              statement.set("now", now);
-            });
+    int claimed = database.write(CLAIM).set("export_id", id).set("now", now).update();
     return claimed == 1;
   }
 

@@ -1,7 +1,6 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.feature.importexport.imports.ImportStore;
-import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.model.RoomId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +31,7 @@ public interface ImportExportService {
     private static final long serialVersionUID = 1L;
   }
 
-  Optional<ImportStore.ImportRun> findImport(long id);
+  Optional<ImportRunStore.ImportRun> findImport(long id);
 
   /** The export formats. */
   enum ExportFormat {

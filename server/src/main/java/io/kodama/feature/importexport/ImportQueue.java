@@ -1,7 +1,7 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
-import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.feature.importexport.ImportRunStore.ImportRun;
+import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;

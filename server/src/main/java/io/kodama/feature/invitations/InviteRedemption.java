@@ -8,7 +8,6 @@ import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.feature.invitations.InviteStore.InvitedRoom;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -26,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InviteRedemption {
 
-  private static final Sql FIND = Sql.of(InviteRedemption.class, "find_invite");
-  private static final Sql LOCK = Sql.of(InviteRedemption.class, "lock_invite");
-  private static final Sql LIST_INVITE_ROOMS = Sql.of(InviteRedemption.class, "list_invite_rooms");
-  private static final Sql HAS_USED_INVITE = Sql.of(InviteRedemption.class, "has_used_invite");
-  private static final Sql RECORD_INVITE_USE = Sql.of(InviteRedemption.class, "record_invite_use");
+  private static final Sql FIND = Sql.of("find_invite");
+  private static final Sql LOCK = Sql.of("lock_invite");
+  private static final Sql LIST_INVITE_ROOMS = Sql.of("list_invite_rooms");
+  private static final Sql HAS_USED_INVITE = Sql.of("has_used_invite");
+  private static final Sql RECORD_INVITE_USE = Sql.of("record_invite_use");
 
   private final Connection connection;
   private final Row row;
@@ -79,12 +78,7 @@ public final class InviteRedemption {
 
   private static Optional<InviteRedemption> find(
       Connection connection, Sql sql, TokenHash code, Instant now) throws SQLException {
-    Optional<Row> found;
-    try (Query statement = sql.on(connection)) {
-      statement.set("hash", code.value());
-      statement.set("now", now);
-      found = statement.one(Row::of);
-    }
+    Optional<Row> found = sql.on(connection).set("hash", code.value()).set("now", now).one(Row::of);
     boolean revoked =
         found.isPresent()
             && CredentialRevocation.isRevoked(connection, Credential.parse(found.get().issuer()));
@@ -125,19 +119,19 @@ public final class InviteRedemption {
   }
 
   boolean wasUsedBy(UserId user) throws SQLException {
-    try (Query statement = HAS_USED_INVITE.on(connection)) {
-      statement.set("code_id", row.id());
-      statement.set("user_id", user.value());
-      return statement.one(found -> found.getBoolean(1)).orElseThrow();
-    }
+    return HAS_USED_INVITE
+        .on(connection)
+        .set("code_id", row.id())
+        .set("user_id", user)
+        .single(found -> found.getBoolean(1));
   }
 
   /** Returns the rooms to which the inviter may still add members. */
   List<InvitedRoom> rooms() throws SQLException {
-    try (Query statement = LIST_INVITE_ROOMS.on(connection)) {
-      statement.set("code_id", row.id());
-      return statement.all(room -> new InvitedRoom(new RoomId(room.getLong(1)), room.getString(2)));
-    }
+    return LIST_INVITE_ROOMS
+        .on(connection)
+        .set("code_id", row.id())
+        .all(room -> new InvitedRoom(new RoomId(room.getLong(1)), room.getString(2)));
   }
 
   /** Adds the user to the rooms. Returns those of which the user was not a member before. */
@@ -155,10 +149,6 @@ public final class InviteRedemption {
 
   /** Records one use. */
   public void recordUse(UserId user) throws SQLException {
-    try (Query statement = RECORD_INVITE_USE.on(connection)) {
-      statement.set("code_id", row.id());
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    RECORD_INVITE_USE.on(connection).set("code_id", row.id()).set("user_id", user).update();
   }
 }

@@ -7,7 +7,6 @@ import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -25,10 +24,10 @@ public final class InviteStore {
   /** The maximum number of active invitations per user. */
   public static final int MAX_ACTIVE_PER_USER = 1_000;
 
-  private static final Sql INSERT = Sql.of(InviteStore.class, "insert_invite");
-  private static final Sql LIST = Sql.of(InviteStore.class, "list_invites");
-  private static final Sql REPLACE_INVITE_CODE = Sql.of(InviteStore.class, "replace_invite_code");
-  private static final Sql REVOKE_INVITE = Sql.of(InviteStore.class, "revoke_invite");
+  private static final Sql INSERT = Sql.of("insert_invite");
+  private static final Sql LIST = Sql.of("list_invites");
+  private static final Sql REPLACE_INVITE_CODE = Sql.of("replace_invite_code");
+  private static final Sql REVOKE_INVITE = Sql.of("revoke_invite");
 
   private final ChatDatabase database;
 
@@ -55,20 +54,19 @@ public final class InviteStore {
   public static boolean insert(Connection connection, Invite invite, TokenHash code, Actor by)
       throws SQLException {
     Integer uses = invite.usesLeft();
-    try (Query statement = INSERT.on(connection)) {
-      statement.set("code_id", invite.id());
-      statement.set("hash", code.value());
-      statement.set("user_id", invite.userId().value());
-      statement.setLongs("room_ids", invite.roomIds(), RoomId::value);
-      statement.setOrNull("uses_left", uses == null ? null : uses.longValue());
-      statement.set("email", invite.email());
-      statement.set("now", invite.createdAt());
-      statement.set("expires_at", invite.expiresAt());
-      statement.set(
-          "issuer", by.userId() == null ? null : by.credential().withOwner(null).encode());
-      statement.set("most", MAX_ACTIVE_PER_USER);
-      return statement.update() > 0;
-    }
+    return INSERT
+        .on(connection)
+        .set("code_id", invite.id())
+        .set("hash", code.value())
+        .set("user_id", invite.userId())
+        .setLongs("room_ids", invite.roomIds(), RoomId::value)
+        .setOrNull("uses_left", uses == null ? null : uses.longValue())
+        .set("email", invite.email())
+        .set("now", invite.createdAt())
+        .set("expires_at", invite.expiresAt())
+        .set("issuer", by.userId() == null ? null : by.credential().withOwner(null).encode())
+        .set("most", MAX_ACTIVE_PER_USER)
+        .updateAny();
   }
 
   /**
@@ -77,16 +75,12 @@ public final class InviteStore {
    * @param inviter the inviter; null for all
    */
   public List<Invite> list(@Nullable UserId inviter, Instant now) {
-    return database.autocommit(
-        "list invitations",
-        connection -> {
-          try (Query statement = LIST.on(connection)) {
-            statement.set("now", now);
-            statement.set("of_user", inviter == null ? 0 : inviter.value());
-            statement.set("limit", MAX_ACTIVE_PER_USER);
-            return statement.all(InviteStore::readInvite);
-          }
-        });
+    return database
+        .query(LIST)
+        .set("now", now)
+        .set("of_user", inviter == null ? 0 : inviter.value())
+        .set("limit", MAX_ACTIVE_PER_USER)
+        .all(InviteStore::readInvite);
   }
 
   private static Invite readInvite(ResultSet row) throws SQLException {
@@ -106,18 +100,12 @@ public final class InviteStore {
    * Replaces the code of an email invitation. Returns empty if the invitation is no longer valid.
    */
   public Optional<Addressee> replaceCode(long id, TokenHash code, Instant now) {
-    return database.autocommit(
-        "renew an invitation's code",
-        connection -> {
-          try (Query statement = REPLACE_INVITE_CODE.on(connection)) {
-            statement.set("hash", code.value());
-            statement.set("code_id", id);
-            statement.set("now", now);
-            return statement.one(
-                row ->
-                    new Addressee(row.getString(1), row.getString(2), SqlValues.instant(row, 3)));
-          }
-        });
+    return database
+        .query(REPLACE_INVITE_CODE)
+        .set("hash", code.value())
+        .set("code_id", id)
+        .set("now", now)
+        .one(row -> new Addressee(row.getString(1), row.getString(2), SqlValues.instant(row, 3)));
   }
 
   /**
@@ -176,13 +164,13 @@ public final class InviteStore {
     return database.transact(
         "end invitation",
         connection -> {
-          Optional<Boolean> wasActive;
-          try (Query statement = REVOKE_INVITE.on(connection)) {
-            statement.set("now", now);
-            statement.set("code_id", id);
-            statement.set("of_user", inviter == null ? 0 : inviter.value());
-            wasActive = statement.one(row -> row.getBoolean(1));
-          }
+          Optional<Boolean> wasActive =
+              REVOKE_INVITE
+                  .on(connection)
+                  .set("now", now)
+                  .set("code_id", id)
+                  .set("of_user", inviter == null ? 0 : inviter.value())
+                  .one(row -> row.getBoolean(1));
           if (wasActive.orElse(false)) {
             new AuditLogWriter(connection, by, now).add(Action.INVITE_ENDED, Long.toString(id));
           }

@@ -7,7 +7,6 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
@@ -23,12 +22,11 @@ public final class McpTokenStore {
   /** The maximum number of tokens per user. */
   public static final int MAX_TOKENS_PER_USER = 20;
 
-  private static final Sql INSERT_MCP_TOKEN = Sql.of(McpTokenStore.class, "insert_mcp_token");
-  private static final Sql LIST_MCP_TOKENS = Sql.of(McpTokenStore.class, "list_mcp_tokens");
-  private static final Sql FIND_MCP_TOKEN = Sql.of(McpTokenStore.class, "find_mcp_token");
-  private static final Sql RECORD_MCP_TOKEN_USE =
-      Sql.of(McpTokenStore.class, "record_mcp_token_use");
-  private static final Sql DELETE_MCP_TOKEN = Sql.of(McpTokenStore.class, "delete_mcp_token");
+  private static final Sql INSERT_MCP_TOKEN = Sql.of("insert_mcp_token");
+  private static final Sql LIST_MCP_TOKENS = Sql.of("list_mcp_tokens");
+  private static final Sql FIND_MCP_TOKEN = Sql.of("find_mcp_token");
+  private static final Sql RECORD_MCP_TOKEN_USE = Sql.of("record_mcp_token_use");
+  private static final Sql DELETE_MCP_TOKEN = Sql.of("delete_mcp_token");
 
   private final ChatDatabase database;
 
@@ -41,18 +39,20 @@ public final class McpTokenStore {
     return database.transact(
         "let an assistant in",
         connection -> {
-          try (Query statement = INSERT_MCP_TOKEN.on(connection)) {
-            statement.set("token_id", mcpToken.id());
-            statement.set("hash", token.value());
-            statement.set("user_id", mcpToken.userId().value());
-            statement.set("name", mcpToken.name());
-            statement.set("now", mcpToken.createdAt());
-            statement.set("issuer", mcpToken.issuer().encode());
-            statement.set("expires_at", mcpToken.expiresAt());
-            statement.set("most", MAX_TOKENS_PER_USER);
-            if (statement.update() == 0) {
-              return false;
-            }
+          boolean inserted =
+              INSERT_MCP_TOKEN
+                  .on(connection)
+                  .set("token_id", mcpToken.id())
+                  .set("hash", token.value())
+                  .set("user_id", mcpToken.userId())
+                  .set("name", mcpToken.name())
+                  .set("now", mcpToken.createdAt())
+                  .set("issuer", mcpToken.issuer().encode())
+                  .set("expires_at", mcpToken.expiresAt())
+                  .set("most", MAX_TOKENS_PER_USER)
+                  .updateAny();
+          if (!inserted) {
+            return false;
           }
           new AuditLogWriter(connection, by, mcpToken.createdAt())
               .add(Action.ASSISTANT_ADDED, mcpToken.userId().toString(), mcpToken.name());
@@ -61,26 +61,12 @@ public final class McpTokenStore {
   }
 
   public List<McpToken> list(UserId user) {
-    return database.autocommit(
-        "list assistants",
-        connection -> {
-          try (Query statement = LIST_MCP_TOKENS.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.all(McpTokenStore::readToken);
-          }
-        });
+    return database.query(LIST_MCP_TOKENS).set("user_id", user).all(McpTokenStore::readToken);
   }
 
   /** Finds a token by its hash. Returns empty if its user may no longer sign in. */
   public Optional<McpToken> find(TokenHash token) {
-    return database.autocommit(
-        "find an assistant",
-        connection -> {
-          try (Query statement = FIND_MCP_TOKEN.on(connection)) {
-            statement.set("hash", token.value());
-            return statement.one(McpTokenStore::readToken);
-          }
-        });
+    return database.query(FIND_MCP_TOKEN).set("hash", token.value()).one(McpTokenStore::readToken);
   }
 
   private static McpToken readToken(ResultSet row) throws SQLException {
@@ -96,15 +82,7 @@ public final class McpTokenStore {
 
   /** Records the time of last use. */
   public void recordUse(long id, Instant now) {
-    database.transact(
-        "note the use of an assistant",
-        connection -> {
-          try (Query statement = RECORD_MCP_TOKEN_USE.on(connection)) {
-            statement.set("token_id", id);
-            statement.set("now", now);
-            return statement.update();
-          }
-        });
+    database.write(RECORD_MCP_TOKEN_USE).set("token_id", id).set("now", now).update();
   }
 
   /** Revokes a token. Returns false if the user has no such token. */
@@ -112,12 +90,10 @@ public final class McpTokenStore {
     return database.transact(
         "shut an assistant out",
         connection -> {
-          try (Query statement = DELETE_MCP_TOKEN.on(connection)) {
-            statement.set("token_id", id);
-            statement.set("user_id", user.value());
-            if (statement.update() == 0) {
-              return false;
-            }
+          boolean deleted =
+              DELETE_MCP_TOKEN.on(connection).set("token_id", id).set("user_id", user).updateAny();
+          if (!deleted) {
+            return false;
           }
           new AuditLogWriter(connection, by, now).add(Action.ASSISTANT_REMOVED, user.toString());
           return true;

@@ -14,7 +14,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -34,18 +33,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoomAdminStore {
 
-  private static final Sql LIST = Sql.of(RoomAdminStore.class, "list_rooms");
-  private static final Sql LIST_LARGEST_ROOMS = Sql.of(RoomAdminStore.class, "list_largest_rooms");
-  private static final Sql FIND = Sql.of(RoomAdminStore.class, "find_room");
-  private static final Sql LIST_OWNER_CANDIDATES =
-      Sql.of(RoomAdminStore.class, "list_owner_candidates");
-  private static final Sql HAS_ELIGIBLE_MEMBERS =
-      Sql.of(RoomAdminStore.class, "has_eligible_members");
-  private static final Sql FIND_OWNER_CANDIDATE =
-      Sql.of(RoomAdminStore.class, "find_owner_candidate");
-  private static final Sql DEMOTE_OWNER = Sql.of(RoomAdminStore.class, "demote_owner");
-  private static final Sql SET_OWNER = Sql.of(RoomAdminStore.class, "set_owner");
-  private static final Sql ARCHIVE = Sql.of(RoomAdminStore.class, "archive_room");
+  private static final Sql LIST = Sql.of("list_rooms");
+  private static final Sql LIST_LARGEST_ROOMS = Sql.of("list_largest_rooms");
+  private static final Sql FIND = Sql.of("find_room");
+  private static final Sql LIST_OWNER_CANDIDATES = Sql.of("list_owner_candidates");
+  private static final Sql HAS_ELIGIBLE_MEMBERS = Sql.of("has_eligible_members");
+  private static final Sql FIND_OWNER_CANDIDATE = Sql.of("find_owner_candidate");
+  private static final Sql DEMOTE_OWNER = Sql.of("demote_owner");
+  private static final Sql SET_OWNER = Sql.of("set_owner");
+  private static final Sql ARCHIVE = Sql.of("archive_room");
 
   private final ChatDatabase database;
 
@@ -75,18 +71,14 @@ public final class RoomAdminStore {
     long beforeBytes = KeysetPagination.upperBound(cursor == null ? null : last[0]) - 1;
     long previousOwner = KeysetPagination.upperBound(cursor == null ? null : last[1]);
     List<RoomDetails> rows =
-        database.read(
-            "list the largest rooms",
-            connection -> {
-              try (Query statement = LIST_LARGEST_ROOMS.on(connection)) {
-                statement.set("before_bytes", beforeBytes);
-                statement.set("before", previousOwner);
-                statement.set("part", NameSearchKey.normalizeQuery(query));
-                statement.set("state", SqlValues.toColumnValue(state));
-                statement.set("limit", limit + 1);
-                return statement.all(RoomAdminStore::readRoomDetails);
-              }
-            });
+        database
+            .read(LIST_LARGEST_ROOMS)
+            .set("before_bytes", beforeBytes)
+            .set("before", previousOwner)
+            .set("part", NameSearchKey.normalizeQuery(query))
+            .set("state", state)
+            .set("limit", limit + 1)
+            .all(RoomAdminStore::readRoomDetails);
     if (rows.size() <= limit) {
       return new Slice<>(rows, null);
     }
@@ -99,17 +91,13 @@ public final class RoomAdminStore {
       String query, State state, @Nullable String cursor, int limit) {
     long previousOwner = KeysetPagination.upperBound(cursor);
     return KeysetPagination.slice(
-        database.read(
-            "list rooms",
-            connection -> {
-              try (Query statement = LIST.on(connection)) {
-                statement.set("before", previousOwner);
-                statement.set("part", NameSearchKey.normalizeQuery(query));
-                statement.set("state", SqlValues.toColumnValue(state));
-                statement.set("limit", limit + 1);
-                return statement.all(RoomAdminStore::readRoomDetails);
-              }
-            }),
+        database
+            .read(LIST)
+            .set("before", previousOwner)
+            .set("part", NameSearchKey.normalizeQuery(query))
+            .set("state", state)
+            .set("limit", limit + 1)
+            .all(RoomAdminStore::readRoomDetails),
         limit,
         details -> details.room().roomId().value());
   }
@@ -120,10 +108,7 @@ public final class RoomAdminStore {
 
   private static Optional<RoomDetails> find(Connection connection, RoomId room)
       throws SQLException {
-    try (Query statement = FIND.on(connection)) {
-      statement.set("room_id", room.value());
-      return statement.one(RoomAdminStore::readRoomDetails);
-    }
+    return FIND.on(connection).set("room_id", room).one(RoomAdminStore::readRoomDetails);
   }
 
   private static RoomDetails readRoomDetails(ResultSet row) throws SQLException {
@@ -149,20 +134,21 @@ public final class RoomAdminStore {
           if (!hasMembers(connection, room)) {
             return Optional.empty();
           }
-          try (Query statement = LIST_OWNER_CANDIDATES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.set("part", NameSearchKey.normalizeQuery(query));
-            statement.set("limit", limit);
-            return Optional.of(statement.all(UserStore::readUser));
-          }
+          return Optional.of(
+              LIST_OWNER_CANDIDATES
+                  .on(connection)
+                  .set("room_id", room)
+                  .set("part", NameSearchKey.normalizeQuery(query))
+                  .set("limit", limit)
+                  .all(UserStore::readUser));
         });
   }
 
   private static boolean hasMembers(Connection connection, RoomId room) throws SQLException {
-    try (Query statement = HAS_ELIGIBLE_MEMBERS.on(connection)) {
-      statement.set("room_id", room.value());
-      return statement.one(row -> row.getBoolean(1)).orElseThrow();
-    }
+    return HAS_ELIGIBLE_MEMBERS
+        .on(connection)
+        .set("room_id", room)
+        .single(row -> row.getBoolean(1));
   }
 
   private record OwnerCandidate(boolean isMember, boolean isOwner, boolean isBot) {}
@@ -205,27 +191,19 @@ public final class RoomAdminStore {
 
   private static Optional<OwnerCandidate> findOwnerCandidate(
       Connection connection, RoomId room, UserId user) throws SQLException {
-    try (Query statement = FIND_OWNER_CANDIDATE.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      return statement.one(
-          row -> new OwnerCandidate(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3)));
-    }
+    return FIND_OWNER_CANDIDATE
+        .on(connection)
+        .set("room_id", room)
+        .set("user_id", user)
+        .one(row -> new OwnerCandidate(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3)));
   }
 
   /** Makes the user the owner and returns the previous owner. */
   private static Optional<UserId> replaceOwner(Connection connection, RoomId room, UserId user)
       throws SQLException {
-    Optional<UserId> previousOwner;
-    try (Query statement = DEMOTE_OWNER.on(connection)) {
-      statement.set("room_id", room.value());
-      previousOwner = statement.one(row -> new UserId(row.getLong(1)));
-    }
-    try (Query statement = SET_OWNER.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    Optional<UserId> previousOwner =
+        DEMOTE_OWNER.on(connection).set("room_id", room).one(row -> new UserId(row.getLong(1)));
+    SET_OWNER.on(connection).set("room_id", room).set("user_id", user).update();
     return previousOwner;
   }
 
@@ -234,18 +212,19 @@ public final class RoomAdminStore {
     return database.transact(
         "archive room " + room,
         connection -> {
-          try (Query statement = ARCHIVE.on(connection)) {
-            statement.set("archived", archived);
-            statement.set("now", now);
-            statement.set("room_id", room.value());
-            Optional<String> name = statement.one(row -> row.getString(1));
-            if (name.isEmpty()) {
-              return false;
-            }
-            Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
-            new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
-            return true;
+          Optional<String> name =
+              ARCHIVE
+                  .on(connection)
+                  .set("archived", archived)
+                  .set("now", now)
+                  .set("room_id", room)
+                  .one(row -> row.getString(1));
+          if (name.isEmpty()) {
+            return false;
           }
+          Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
+          new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
+          return true;
         });
   }
 

@@ -11,7 +11,6 @@ import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.KeysetPagination;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -25,11 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SavedMessageStore {
 
-  private static final Sql SAVE = Sql.of(SavedMessageStore.class, "save_message");
-  private static final Sql DELETE_SAVED_MESSAGE =
-      Sql.of(SavedMessageStore.class, "delete_saved_message");
-  private static final Sql LIST_SAVED_MESSAGES =
-      Sql.of(SavedMessageStore.class, "list_saved_messages");
+  private static final Sql SAVE = Sql.of("save_message");
+  private static final Sql DELETE_SAVED_MESSAGE = Sql.of("delete_saved_message");
+  private static final Sql LIST_SAVED_MESSAGES = Sql.of("list_saved_messages");
 
   private final ChatDatabase database;
 
@@ -39,15 +36,12 @@ public final class SavedMessageStore {
 
   public SaveResult save(UserId user, MessageId message) {
     Work<SaveResult> save =
-        connection -> {
-          try (Query statement = SAVE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("message_id", message.value());
-            return statement
+        connection ->
+            SAVE.on(connection)
+                .set("user_id", user)
+                .set("message_id", message)
                 .one(row -> row.getBoolean(1) ? SaveResult.DELETED : SaveResult.DONE)
                 .orElse(SaveResult.NO_MESSAGE);
-          }
-        };
     Optional<MessagePosition> position = findRemotePosition(user, message);
     RemoteTier remote = database.remoteInTransaction();
     if (remote == null || position.isEmpty()) {
@@ -78,15 +72,11 @@ public final class SavedMessageStore {
    */
   public boolean remove(UserId user, MessageId message) {
     boolean isLocal =
-        database.autocommit(
-            "save message " + message + " no more",
-            connection -> {
-              try (Query statement = DELETE_SAVED_MESSAGE.on(connection)) {
-                statement.set("user_id", user.value());
-                statement.set("message_id", message.value());
-                return statement.one(row -> row.getLong(1)).isPresent();
-              }
-            });
+        database
+            .query(DELETE_SAVED_MESSAGE)
+            .set("user_id", user)
+            .set("message_id", message)
+            .exists();
     return isLocal || findRemotePosition(user, message).isPresent();
   }
 
@@ -99,16 +89,12 @@ public final class SavedMessageStore {
   public Slice<ListedMessage> list(UserId user, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     return KeysetPagination.slice(
-        database.autocommit(
-            "read saved messages of user " + user,
-            connection -> {
-              try (Query statement = LIST_SAVED_MESSAGES.on(connection)) {
-                statement.set("user_id", user.value());
-                statement.set("before", before);
-                statement.set("limit", limit + 1);
-                return statement.all(Rows::listedMessage);
-              }
-            }),
+        database
+            .query(LIST_SAVED_MESSAGES)
+            .set("user_id", user)
+            .set("before", before)
+            .set("limit", limit + 1)
+            .all(Rows::listedMessage),
         limit,
         ListedMessage::position);
   }

@@ -10,7 +10,6 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.util.ArrayList;
@@ -27,25 +26,16 @@ import org.jspecify.annotations.Nullable;
 /** The PostgreSQL implementation of {@link SearchStore}. */
 public final class PostgresSearchStore implements SearchStore {
 
-  private static final Sql GET_INDEX_GENERATION =
-      Sql.of(PostgresSearchStore.class, "get_index_generation");
-  private static final Sql INCREMENT_INDEX_GENERATION =
-      Sql.of(PostgresSearchStore.class, "increment_index_generation");
-  private static final Sql LIST_ACTIVE_ROOMS =
-      Sql.of(PostgresSearchStore.class, "list_active_rooms");
-  private static final Sql LIST_NEW_MESSAGES =
-      Sql.of(PostgresSearchStore.class, "list_new_messages");
-  private static final Sql LIST_CHANGED_MESSAGES =
-      Sql.of(PostgresSearchStore.class, "list_changed_messages");
-  private static final Sql LIST_SEARCHABLE_ROOMS =
-      Sql.of(PostgresSearchStore.class, "list_searchable_rooms");
-  private static final Sql FIND_USERS_BY_NAME =
-      Sql.of(PostgresSearchStore.class, "find_users_by_name");
-  private static final Sql FIND_VISIBLE_MESSAGES =
-      Sql.of(PostgresSearchStore.class, "find_visible_messages");
+  private static final Sql GET_INDEX_GENERATION = Sql.of("get_index_generation");
+  private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("increment_index_generation");
+  private static final Sql LIST_ACTIVE_ROOMS = Sql.of("list_active_rooms");
+  private static final Sql LIST_NEW_MESSAGES = Sql.of("list_new_messages");
+  private static final Sql LIST_CHANGED_MESSAGES = Sql.of("list_changed_messages");
+  private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("list_searchable_rooms");
+  private static final Sql FIND_USERS_BY_NAME = Sql.of("find_users_by_name");
+  private static final Sql FIND_VISIBLE_MESSAGES = Sql.of("find_visible_messages");
 
-  private static final Sql FILTER_MEMBER_ROOMS =
-      Sql.of(PostgresSearchStore.class, "filter_member_rooms");
+  private static final Sql FILTER_MEMBER_ROOMS = Sql.of("filter_member_rooms");
 
   /** Must match the limit in the SQL statements. */
   private static final int MAX_MESSAGES_PER_RANGE = 10_000;
@@ -58,24 +48,12 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public long indexGeneration() {
-    return database.autocommit(
-        "look whether the search index is to be built anew",
-        connection -> {
-          try (Query statement = GET_INDEX_GENERATION.on(connection)) {
-            return statement.one(row -> row.getLong(1)).orElse(0L);
-          }
-        });
+    return database.query(GET_INDEX_GENERATION).one(row -> row.getLong(1)).orElse(0L);
   }
 
   @Override
   public void requestIndexRebuild() {
-    database.autocommit(
-        "have the search index built anew",
-        connection -> {
-          try (Query statement = INCREMENT_INDEX_GENERATION.on(connection)) {
-            return statement.update();
-          }
-        });
+    database.query(INCREMENT_INDEX_GENERATION).update();
   }
 
   private record Row(@Nullable RoomId room, RoomHead head, String watermark) {}
@@ -83,21 +61,17 @@ public final class PostgresSearchStore implements SearchStore {
   @Override
   public ActiveRooms findActiveRooms(@Nullable String watermark) {
     List<Row> rows =
-        database.autocommit(
-            "look for new messages",
-            connection -> {
-              try (Query statement = LIST_ACTIVE_ROOMS.on(connection)) {
-                statement.set("mark", watermark);
-                return statement.all(
-                    row -> {
-                      Long room = SqlValues.longOrNull(row, 1);
-                      return new Row(
-                          room == null ? null : new RoomId(room),
-                          new RoomHead(row.getLong(2), row.getLong(3)),
-                          row.getString(4));
-                    });
-              }
-            });
+        database
+            .query(LIST_ACTIVE_ROOMS)
+            .set("mark", watermark)
+            .all(
+                row -> {
+                  Long room = SqlValues.longOrNull(row, 1);
+                  return new Row(
+                      room == null ? null : new RoomId(room),
+                      new RoomHead(row.getLong(2), row.getLong(3)),
+                      row.getString(4));
+                });
     Map<RoomId, RoomHead> rooms = new HashMap<>();
     for (Row row : rows) {
       if (row.room() != null) {
@@ -155,30 +129,21 @@ public final class PostgresSearchStore implements SearchStore {
   private List<Message> read(Sql sql, Collection<Range> ranges) {
     return ranges.isEmpty()
         ? List.of()
-        : database.autocommit(
-            "read messages for the search",
-            connection -> {
-              try (Query statement = sql.on(connection)) {
-                statement.setLongs("room_ids", ranges, range -> range.roomId().value());
-                statement.setLongs("after", ranges, Range::after);
-                statement.setLongs("up_to", ranges, Range::upTo);
-                return statement.all(Rows::messageWithDetails);
-              }
-            });
+        : database
+            .query(sql)
+            .setLongs("room_ids", ranges, range -> range.roomId().value())
+            .setLongs("after", ranges, Range::after)
+            .setLongs("up_to", ranges, Range::upTo)
+            .all(Rows::messageWithDetails);
   }
 
   @Override
   public List<NamedRoom> listRooms(UserId user, boolean nameGroupsByMembers) {
-    return database.autocommit(
-        "read where user " + user + " may search",
-        connection -> {
-          try (Query statement = LIST_SEARCHABLE_ROOMS.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("company", nameGroupsByMembers);
-            return statement.all(
-                row -> new NamedRoom(new RoomId(row.getLong(1)), row.getString(2)));
-          }
-        });
+    return database
+        .query(LIST_SEARCHABLE_ROOMS)
+        .set("user_id", user)
+        .set("company", nameGroupsByMembers)
+        .all(row -> new NamedRoom(new RoomId(row.getLong(1)), row.getString(2)));
   }
 
   private record NameMatch(UserId user, boolean isExact) {}
@@ -190,15 +155,10 @@ public final class PostgresSearchStore implements SearchStore {
       return Set.of();
     }
     List<NameMatch> found =
-        database.read(
-            "look for people by name",
-            connection -> {
-              try (Query statement = FIND_USERS_BY_NAME.on(connection)) {
-                statement.set("name", part);
-                return statement.all(
-                    row -> new NameMatch(new UserId(row.getLong(1)), row.getBoolean(2)));
-              }
-            });
+        database
+            .read(FIND_USERS_BY_NAME)
+            .set("name", part)
+            .all(row -> new NameMatch(new UserId(row.getLong(1)), row.getBoolean(2)));
     boolean hasExactMatch = found.stream().anyMatch(NameMatch::isExact);
     Set<UserId> users = new HashSet<>();
     found.stream()
@@ -215,30 +175,23 @@ public final class PostgresSearchStore implements SearchStore {
     }
     return positions.isEmpty()
         ? List.of()
-        : database.autocommit(
-            "read what was found for user " + reader,
-            connection -> {
-              try (Query statement = FIND_VISIBLE_MESSAGES.on(connection)) {
-                statement.set("reader", reader.value());
-                statement.setLongs("room_ids", positions, position -> position.roomId().value());
-                statement.setLongs("seqs", positions, MessagePosition::seq);
-                return statement.all(Rows::messageWithDetails);
-              }
-            });
+        : database
+            .query(FIND_VISIBLE_MESSAGES)
+            .set("reader", reader)
+            .setLongs("room_ids", positions, position -> position.roomId().value())
+            .setLongs("seqs", positions, MessagePosition::seq)
+            .all(Rows::messageWithDetails);
   }
 
   private List<Message> findVisible(
       RemoteTier remote, UserId reader, List<MessagePosition> positions) {
     Set<RoomId> rooms =
-        database.autocommit(
-            "read where user " + reader + " is a member",
-            connection -> {
-              try (Query statement = FILTER_MEMBER_ROOMS.on(connection)) {
-                statement.set("user_id", reader.value());
-                statement.setLongs("room_ids", positions, position -> position.roomId().value());
-                return Set.copyOf(statement.all(row -> new RoomId(row.getLong(1))));
-              }
-            });
+        Set.copyOf(
+            database
+                .query(FILTER_MEMBER_ROOMS)
+                .set("user_id", reader)
+                .setLongs("room_ids", positions, position -> position.roomId().value())
+                .all(row -> new RoomId(row.getLong(1))));
     Map<MessagePosition, Message> messages =
         remote
             .reader()

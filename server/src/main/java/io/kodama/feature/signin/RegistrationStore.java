@@ -14,7 +14,6 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.passkey.PasskeyStore;
 import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * Creates an account together with its first sign-in method and its invitation, in one transaction.
  */
 public final class RegistrationStore {
-  private static final Sql LOCK_FIRST = Sql.of(RegistrationStore.class, "lock_first_user");
+  private static final Sql LOCK_FIRST = Sql.of("lock_first_user");
 
-  private static final Sql HAS_NO_ADMIN = Sql.of(RegistrationStore.class, "has_no_admin");
+  private static final Sql HAS_NO_ADMIN = Sql.of("has_no_admin");
 
-  private static final Sql SET_EMAIL = Sql.of(RegistrationStore.class, "set_email");
+  private static final Sql SET_EMAIL = Sql.of("set_email");
 
   private final ChatDatabase database;
 
@@ -55,9 +54,7 @@ public final class RegistrationStore {
     return database.transact(
         "create user",
         connection -> {
-          try (Query statement = LOCK_FIRST.on(connection)) {
-            statement.run();
-          }
+          LOCK_FIRST.on(connection).run();
           if (identity != null
               && ExternalIdentityStore.find(connection, identity.issuer(), identity.subject())
                   .isPresent()) {
@@ -107,11 +104,11 @@ public final class RegistrationStore {
       rooms = invite.join(user.userId(), user.now());
       invite.recordUse(user.userId());
       if (invite.email() != null) {
-        try (Query statement = SET_EMAIL.on(connection)) {
-          statement.set("email", invite.email());
-          statement.set("user_id", user.userId().value());
-          statement.update();
-        }
+        SET_EMAIL
+            .on(connection)
+            .set("email", invite.email())
+            .set("user_id", user.userId())
+            .update();
       }
     }
     new AuditLogWriter(connection, by, user.now())
@@ -123,9 +120,7 @@ public final class RegistrationStore {
   }
 
   private static boolean hasNoAdmin(Connection connection) throws SQLException {
-    try (Query statement = HAS_NO_ADMIN.on(connection)) {
-      return statement.one(row -> row.getBoolean(1)).orElseThrow();
-    }
+    return HAS_NO_ADMIN.on(connection).single(row -> row.getBoolean(1));
   }
 
   /** Returns whether a registration grant is currently valid. */

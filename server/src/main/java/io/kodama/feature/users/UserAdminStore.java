@@ -17,7 +17,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -27,7 +26,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,14 +35,13 @@ import org.jspecify.annotations.Nullable;
 /** User administration. Each write is one transaction. */
 public final class UserAdminStore {
 
-  private static final Sql LIST_USERS = Sql.of(UserAdminStore.class, "list_users");
-  private static final Sql FIND_EMAIL_STATUSES =
-      Sql.of(UserAdminStore.class, "find_email_statuses");
-  private static final Sql LOCK_ADMINS = Sql.of(UserAdminStore.class, "lock_admins");
-  private static final Sql LOCK_USER_DETAILS = Sql.of(UserAdminStore.class, "lock_user_details");
-  private static final Sql UPDATE_USER = Sql.of(UserAdminStore.class, "update_user");
+  private static final Sql LIST_USERS = Sql.of("list_users");
+  private static final Sql FIND_EMAIL_STATUSES = Sql.of("find_email_statuses");
+  private static final Sql LOCK_ADMINS = Sql.of("lock_admins");
+  private static final Sql LOCK_USER_DETAILS = Sql.of("lock_user_details");
+  private static final Sql UPDATE_USER = Sql.of("update_user");
 
-  private static final Sql LOCK_USER = Sql.of(UserAdminStore.class, "lock_user");
+  private static final Sql LOCK_USER = Sql.of("lock_user");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int DELETE_BATCH_SIZE = 500;
@@ -66,17 +63,13 @@ public final class UserAdminStore {
   public Slice<UserDetails> search(String query, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     return KeysetPagination.slice(
-        database.read(
-            "list people",
-            connection -> {
-              try (Query statement = LIST_USERS.on(connection)) {
-                statement.set("before", before);
-                statement.set("part", SqlValues.nameKey(query));
-                statement.set("folded", NameSearchKey.normalizeQuery(query));
-                statement.set("limit", limit + 1);
-                return statement.all(UserAdminStore::readUserDetails);
-              }
-            }),
+        database
+            .read(LIST_USERS)
+            .set("before", before)
+            .set("part", SqlValues.nameKey(query))
+            .set("folded", NameSearchKey.normalizeQuery(query))
+            .set("limit", limit + 1)
+            .all(UserAdminStore::readUserDetails),
         limit,
         user -> user.user().userId().value());
   }
@@ -92,21 +85,13 @@ public final class UserAdminStore {
 
   /** Returns the status of each of these lowercase email addresses that is in use. */
   public Map<String, EmailStatus> findEmailStatuses(Collection<String> emails, Instant now) {
-    return database.autocommit(
-        "find known addresses",
-        connection -> {
-          try (Query statement = FIND_EMAIL_STATUSES.on(connection)) {
-            statement.setTexts("emails", emails, SqlValues::nameKey);
-            statement.set("now", now);
-            Map<String, EmailStatus> known = new HashMap<>();
-            statement.all(
-                row ->
-                    known.put(
-                        row.getString(1),
-                        row.getBoolean(2) ? EmailStatus.HAS_ACCOUNT : EmailStatus.INVITED));
-            return known;
-          }
-        });
+    return database
+        .query(FIND_EMAIL_STATUSES)
+        .setTexts("emails", emails, SqlValues::nameKey)
+        .set("now", now)
+        .toMap(
+            row -> row.getString(1),
+            row -> row.getBoolean(2) ? EmailStatus.HAS_ACCOUNT : EmailStatus.INVITED);
   }
 
   /**
@@ -159,11 +144,8 @@ public final class UserAdminStore {
         "remove user " + user,
         connection -> {
           List<UserId> admins = lockAdmins(connection);
-          Optional<Boolean> alreadyDeleted;
-          try (Query statement = LOCK_USER.on(connection)) {
-            statement.set("user_id", user.value());
-            alreadyDeleted = statement.one(row -> row.getBoolean(1));
-          }
+          Optional<Boolean> alreadyDeleted =
+              LOCK_USER.on(connection).set("user_id", user).one(row -> row.getBoolean(1));
           if (alreadyDeleted.isEmpty()) {
             return new DeleteResult.Unknown();
           }
@@ -236,9 +218,7 @@ public final class UserAdminStore {
    * demote them.
    */
   private static List<UserId> lockAdmins(Connection connection) throws SQLException {
-    try (Query statement = LOCK_ADMINS.on(connection)) {
-      return statement.all(row -> new UserId(row.getLong(1)));
-    }
+    return LOCK_ADMINS.on(connection).all(row -> new UserId(row.getLong(1)));
   }
 
   private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {
@@ -247,10 +227,10 @@ public final class UserAdminStore {
 
   private static Optional<UserDetails> lock(Connection connection, UserId user)
       throws SQLException {
-    try (Query statement = LOCK_USER_DETAILS.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.one(UserAdminStore::readUserDetails);
-    }
+    return LOCK_USER_DETAILS
+        .on(connection)
+        .set("user_id", user)
+        .one(UserAdminStore::readUserDetails);
   }
 
   private static void write(
@@ -260,13 +240,13 @@ public final class UserAdminStore {
       boolean admin,
       boolean deactivated)
       throws SQLException {
-    try (Query statement = UPDATE_USER.on(connection)) {
-      statement.set("email", email);
-      statement.set("is_admin", admin);
-      statement.set("deactivated", deactivated);
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    UPDATE_USER
+        .on(connection)
+        .set("email", email)
+        .set("is_admin", admin)
+        .set("deactivated", deactivated)
+        .set("user_id", user)
+        .update();
   }
 
   private static void auditChanges(AuditLogWriter log, UserDetails before, UserDetails after)

@@ -9,7 +9,6 @@ import io.kodama.feature.users.UserAdminStore.Departure;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,12 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Erases a user's data. Bound to one connection. */
 final class UserErasure {
 
-  private static final Sql LIST_ROOMS_TO_LEAVE = Sql.of(UserErasure.class, "list_rooms_to_leave");
-  private static final Sql ANONYMIZE_USER = Sql.of(UserErasure.class, "anonymize_user");
-  private static final Sql DELETE_PERSONAL_DATA = Sql.of(UserErasure.class, "delete_personal_data");
-  private static final Sql LIST_ALL_USER_ROOMS = Sql.of(UserErasure.class, "list_all_user_rooms");
-  private static final Sql LIST_USER_MESSAGE_SEQS =
-      Sql.of(UserErasure.class, "list_user_message_seqs");
+  private static final Sql LIST_ROOMS_TO_LEAVE = Sql.of("list_rooms_to_leave");
+  private static final Sql ANONYMIZE_USER = Sql.of("anonymize_user");
+  private static final Sql DELETE_PERSONAL_DATA = Sql.of("delete_personal_data");
+  private static final Sql LIST_ALL_USER_ROOMS = Sql.of("list_all_user_rooms");
+  private static final Sql LIST_USER_MESSAGE_SEQS = Sql.of("list_user_message_seqs");
 
   private final Connection connection;
   private final @Nullable RemoteTier remote;
@@ -59,31 +57,25 @@ final class UserErasure {
   }
 
   private List<RoomId> queryRooms(Sql sql) throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.all(row -> new RoomId(row.getLong(1)));
-    }
+    return sql.on(connection).set("user_id", user).all(row -> new RoomId(row.getLong(1)));
   }
 
   /** Anonymizes the user. Only the user ID on messages remains. */
   void anonymize() throws SQLException {
     for (Sql sql : List.of(ANONYMIZE_USER, DELETE_PERSONAL_DATA)) {
-      try (Query statement = sql.on(connection)) {
-        statement.set("user_id", user.value());
-        statement.update();
-      }
+      sql.on(connection).set("user_id", user).update();
     }
   }
 
   /** Deletes a batch of the user's messages in a room and returns their number. */
   int deleteMessages(RoomId room, int limit, Instant now) throws SQLException {
-    List<ChangeRequest> deletions;
-    try (Query statement = LIST_USER_MESSAGE_SEQS.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      statement.set("limit", limit);
-      deletions = statement.all(row -> deletion(room, row.getLong(1), now));
-    }
+    List<ChangeRequest> deletions =
+        LIST_USER_MESSAGE_SEQS
+            .on(connection)
+            .set("room_id", room)
+            .set("user_id", user)
+            .set("limit", limit)
+            .all(row -> deletion(room, row.getLong(1), now));
     new ChangeBatch(connection, remote).apply(deletions);
     return deletions.size();
   }

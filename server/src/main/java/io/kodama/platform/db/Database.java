@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-  private static final Sql GET_WAL_POSITION = Sql.of(Database.class, "get_wal_position");
+  private static final Sql GET_WAL_POSITION = Sql.of("get_wal_position");
   private static final int MAX_ATTEMPTS = 5;
   private static final Set<String> RETRYABLE_SQL_STATES = Set.of("40001", "40P01");
   private static final Set<String> RETRYABLE_CONSTRAINTS =
@@ -81,13 +81,7 @@ public class Database implements AutoCloseable {
   }
 
   private long currentWalPosition() {
-    return autocommit(
-        "read how much was written",
-        connection -> {
-          try (Query statement = GET_WAL_POSITION.on(connection)) {
-            return statement.one(row -> row.getLong(1)).orElseThrow();
-          }
-        });
+    return query(GET_WAL_POSITION).single(row -> row.getLong(1));
   }
 
   /**
@@ -137,13 +131,7 @@ public class Database implements AutoCloseable {
   }
 
   private boolean mayChangeSchema() {
-    return autocommit(
-        "rights on the schema",
-        connection -> {
-          try (Query statement = Sql.of(Database.class, "may_change_schema").on(connection)) {
-            return statement.one(row -> row.getBoolean(1)).orElseThrow();
-          }
-        });
+    return query(Sql.of("may_change_schema")).single(row -> row.getBoolean(1));
   }
 
   private static void rejectNewerSchema(Flyway flyway) {
@@ -157,16 +145,10 @@ public class Database implements AutoCloseable {
 
   /** Stores a value for a key unless one exists, and returns the stored value. */
   public String getOrSetInstallationValue(String key, String value) {
-    return autocommit(
-        "installation fact",
-        connection -> {
-          try (Query statement =
-              Sql.of(Database.class, "get_or_set_installation_value").on(connection)) {
-            statement.set("key", key);
-            statement.set("value", value);
-            return statement.one(row -> row.getString(1)).orElseThrow();
-          }
-        });
+    return query(Sql.of("get_or_set_installation_value"))
+        .set("key", key)
+        .set("value", value)
+        .single(row -> row.getString(1));
   }
 
   /** Returns whether the database responded within the last few seconds. Does not block. */
@@ -191,22 +173,19 @@ public class Database implements AutoCloseable {
     T run(Connection connection) throws SQLException;
   }
 
-  /** Binds the parameters of a statement. */
-  @FunctionalInterface
-  public interface ParameterBinder {
-    void bind(Query statement) throws SQLException;
+  /** Returns a statement that runs in {@linkplain #autocommit auto-commit mode}. */
+  public PooledQuery query(Sql sql) {
+    return new PooledQuery(sql, this::autocommit);
   }
 
-  /** Runs one statement and returns the number of changed rows. */
-  public int write(String operation, Sql sql, ParameterBinder binder) {
-    return transact(
-        operation,
-        connection -> {
-          try (Query statement = sql.on(connection)) {
-            binder.bind(statement);
-            return statement.update();
-          }
-        });
+  /** Returns a statement that runs in its own {@linkplain #transact transaction}. */
+  public PooledQuery write(Sql sql) {
+    return new PooledQuery(sql, this::transact);
+  }
+
+  /** Returns a query that {@linkplain #read(String, Work) may run on a standby}. */
+  public PooledQuery read(Sql sql) {
+    return new PooledQuery(sql, this::read);
   }
 
   /**

@@ -23,9 +23,9 @@ public final class SessionPooling {
           + " guaranteed. Set pool_mode = session for Kodama's database or user, or connect to"
           + " PostgreSQL directly";
 
-  private static final Sql GET_BACKEND_PID = Sql.of(SessionPooling.class, "get_backend_pid");
-  private static final Sql MARK = Sql.of(SessionPooling.class, "mark_session");
-  private static final Sql GET_SESSION_MARK = Sql.of(SessionPooling.class, "get_session_mark");
+  private static final Sql GET_BACKEND_PID = Sql.of("get_backend_pid");
+  private static final Sql MARK = Sql.of("mark_session");
+  private static final Sql GET_SESSION_MARK = Sql.of("get_session_mark");
 
   /** An idle pooler fails the first round; a busy one may return the same session by chance. */
   private static final int ROUNDS = 16;
@@ -54,9 +54,8 @@ public final class SessionPooling {
    * opens.
    */
   private static boolean isDirect(Connection connection) throws SQLException {
-    try (Query query = GET_BACKEND_PID.on(connection)) {
-      return query.one(row -> row.getInt(1)).orElseThrow() == driver(connection).getBackendPID();
-    }
+    return GET_BACKEND_PID.on(connection).single(row -> row.getInt(1))
+        == driver(connection).getBackendPID();
   }
 
   private static boolean keepSessions(Connection first, Connection second) throws SQLException {
@@ -75,10 +74,7 @@ public final class SessionPooling {
 
   /** Stores the connection's mark in its current session. */
   static void mark(Connection connection) throws SQLException {
-    try (Query query = MARK.on(connection)) {
-      query.set("mark", markOf(connection));
-      query.run();
-    }
+    MARK.on(connection).set("mark", markOf(connection)).run();
   }
 
   /** Returns whether the connection still uses the session that it marked. */
@@ -86,8 +82,11 @@ public final class SessionPooling {
     PGConnection driver = driver(connection);
     int threshold = driver.getPrepareThreshold();
     driver.setPrepareThreshold(0); // a named statement would be missing in another session
-    try (Query query = GET_SESSION_MARK.on(connection)) {
-      return query.one(row -> row.getString(1)).orElseThrow().equals(markOf(connection));
+    try {
+      return GET_SESSION_MARK
+          .on(connection)
+          .single(row -> row.getString(1))
+          .equals(markOf(connection));
     } finally {
       driver.setPrepareThreshold(threshold);
     }

@@ -16,16 +16,16 @@ public final class SessionSettings {
    */
   public static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Sql CONFIGURE = Sql.of(SessionSettings.class, "configure_session");
+  private static final Sql CONFIGURE = Sql.of("configure_session");
 
   private SessionSettings() {}
 
   /** Applies the settings to a connection in autocommit mode. */
   static void apply(Connection connection, Duration statementTimeout) throws SQLException {
-    try (Query query = CONFIGURE.on(connection)) {
-      query.set("statement_timeout", String.valueOf(statementTimeout.toMillis()));
-      query.set("idle_timeout", String.valueOf(IDLE_IN_TRANSACTION_TIMEOUT.toMillis()));
-      query.run();
-    }
+    CONFIGURE
+        .on(connection)
+        .set("statement_timeout", String.valueOf(statementTimeout.toMillis()))
+        .set("idle_timeout", String.valueOf(IDLE_IN_TRANSACTION_TIMEOUT.toMillis()))
+        .run();
   }
 }

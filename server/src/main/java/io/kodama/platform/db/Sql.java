@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,31 +20,49 @@ import java.util.stream.Collectors;
  * An SQL statement with named parameters, loaded from a resource file. Each statement in a file
  * starts with a line {@code -- name: …}. Other comments are not sent to the database.
  *
+ * @param name identifies the statement in error messages
  * @param text the statement with JDBC placeholders
  * @param indexes the 1-based indexes of each parameter, which may occur more than once
  */
-public record Sql(String text, Map<String, List<Integer>> indexes) {
+public record Sql(String name, String text, Map<String, List<Integer>> indexes) {
 
   private static final String NAME_PREFIX = "-- name: ";
+
+  /** The statements of each file, so that a file is read only once. */
+  private static final ClassValue<Map<String, String>> FILES =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, String> computeValue(Class<?> owner) {
+          return loadAll(owner);
+        }
+      };
 
   private static final Map<String, String> FRAGMENTS = loadAll(Sql.class);
 
   /** Matches {@code :name}, but not the cast {@code ::type}. */
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
 
+  private static final StackWalker CALLERS =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
   /**
-   * Loads a statement from the file that is next to a class and has its name, such as {@code
-   * UserStore.sql}.
+   * Loads a statement of the calling class from the file that is next to it and has its name, such
+   * as {@code UserStore.sql}.
    *
    * @throws IllegalStateException if it does not exist; statements are constants, so this happens
    *     at startup
    */
+  public static Sql of(String name) {
+    return of(CALLERS.getCallerClass().getNestHost(), name);
+  }
+
+  /** Loads a statement from the file of another class. */
   public static Sql of(Class<?> owner, String name) {
-    String text = loadAll(owner).get(name);
+    String text = FILES.get(owner).get(name);
     if (text == null) {
       throw new IllegalStateException("no statement " + name + " in " + fileName(owner));
     }
-    return parse(expand(text));
+    return parse(owner.getSimpleName() + "." + name, expand(text));
   }
 
   /** Combines statements so that they are sent in one round trip. */
@@ -62,6 +81,7 @@ public record Sql(String text, Map<String, List<Integer>> indexes) {
       before += statement.indexes.values().stream().mapToInt(List::size).sum();
     }
     return new Sql(
+        Arrays.stream(statements).map(Sql::name).collect(Collectors.joining(", ")),
         Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(";\n")),
         parameterIndexes);
   }
@@ -93,12 +113,16 @@ public record Sql(String text, Map<String, List<Integer>> indexes) {
   }
 
   public static Sql parse(String text) {
+    return parse("statement", text);
+  }
+
+  private static Sql parse(String name, String text) {
     Map<String, List<Integer>> parameterIndexes = new LinkedHashMap<>();
     Matcher parameters = PARAMETER.matcher(text);
     for (int index = 1; parameters.find(); index++) {
       parameterIndexes.computeIfAbsent(parameters.group(1), _ -> new ArrayList<>(1)).add(index);
     }
-    return new Sql(parameters.replaceAll("?"), parameterIndexes);
+    return new Sql(name, parameters.replaceAll("?"), parameterIndexes);
   }
 
   private static String fileName(Class<?> owner) {
@@ -117,7 +141,11 @@ public record Sql(String text, Map<String, List<Integer>> indexes) {
     }
   }
 
-  public Query on(Connection connection) throws SQLException {
-    return new Query(this, connection.prepareStatement(text));
+  public Query on(Connection connection) {
+    return new Query(this, connection);
+  }
+
+  PreparedStatement prepare(Connection connection) throws SQLException {
+    return connection.prepareStatement(text);
   }
 }

@@ -43,7 +43,7 @@ final class Standby implements AutoCloseable {
       new Meter.Gauge("kodama.standby.lag.seconds", "How far a standby is behind");
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
-  private static final Sql GET_REPLAYED_POSITION = Sql.of(Standby.class, "get_replayed_position");
+  private static final Sql GET_REPLAYED_POSITION = Sql.of("get_replayed_position");
 
   /** The maximum wait for a connection or a result before falling back to the primary. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -148,9 +148,7 @@ final class Standby implements AutoCloseable {
 
   /** Returns the replayed WAL position, or empty if the server is not a standby. */
   private static Optional<Long> replayedPosition(Connection connection) throws SQLException {
-    try (Query statement = GET_REPLAYED_POSITION.on(connection)) {
-      return statement.one(row -> row.getLong(1));
-    }
+    return GET_REPLAYED_POSITION.on(connection).one(row -> row.getLong(1));
   }
 
   private boolean check() {

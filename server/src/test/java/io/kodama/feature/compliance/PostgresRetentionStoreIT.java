@@ -23,7 +23,6 @@ import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
 import java.time.Instant;
@@ -244,10 +243,9 @@ class PostgresRetentionStoreIT {
         store.database.transact(
             "have the turn",
             connection -> {
-              try (Query turn =
-                  Sql.of(PostgresRetentionStore.class, "try_retention_lock").on(connection)) {
-                turn.one(row -> row.getBoolean(1));
-              }
+              Sql.of(PostgresRetentionStore.class, "try_retention_lock")
+                  .on(connection)
+                  .one(row -> row.getBoolean(1));
               return retention.expire(room, DAYS, LATER);
             });
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.feature.importexport.ImportExportService.NoSpaceException;
-import io.kodama.feature.importexport.imports.ImportStore.ImportRun;
-import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.feature.importexport.ImportRunStore.ImportRun;
+import io.kodama.feature.importexport.ImportRunStore.State;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -52,10 +52,15 @@ class StatementsIT {
       code.append(Files.readString(source).replaceAll("\\s+", ""));
     }
     for (Class<?> owner : owners()) {
+      String ownCode =
+          Files.readString(SOURCES.resolve(owner.getName().replace('.', '/') + ".java"))
+              .replaceAll("\\s+", "");
       assertThat(Sql.loadAll(owner).keySet())
           .allMatch(
               name ->
-                  code.indexOf("(%s.class,\"%s\")".formatted(owner.getSimpleName(), name)) >= 0);
+                  ownCode.contains("Sql.of(\"%s\")".formatted(name))
+                      || code.indexOf("(%s.class,\"%s\")".formatted(owner.getSimpleName(), name))
+                          >= 0);
     }
   }
 

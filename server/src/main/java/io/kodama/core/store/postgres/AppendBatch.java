@@ -35,7 +35,7 @@ final class AppendBatch {
 
   private static final Sql SET_SHORT_LOCK_TIMEOUT =
       Sql.of(RemoteAppendBatch.class, "set_short_lock_timeout");
-  private static final Sql APPEND = Sql.of(AppendBatch.class, "append_messages");
+  private static final Sql APPEND = Sql.of("append_messages");
 
   private static final Sql APPEND_PLAIN =
       Sql.combine(
@@ -113,27 +113,28 @@ final class AppendBatch {
     List<MessageId> newIds = drafts.stream().map(_ -> new MessageId(ids.getAsLong())).toList();
     List<Inserted> inserted = new ArrayList<>(drafts.size());
     List<MessageRowKey> duplicates = new ArrayList<>(0);
-    try (Query statement = statements(details.isEmpty()).on(connection)) {
-      bind(statement, drafts, newIds);
-      if (!details.isEmpty()) {
-        details.bind(statement);
-      }
-      Query.Results results = statement.results();
-      if (details.isEmpty()) {
-        results.next(_ -> true); // the locked rooms
-      } else {
-        details.read(results);
-      }
-      results.next(
-          row -> {
-            int index = row.getInt(1) - 1;
-            Draft draft = drafts.get(index);
-            return row.getBoolean(3)
-                ? duplicates.add(new MessageRowKey(draft.roomId(), row.getLong(2)))
-                : inserted.add(
-                    new Inserted(draft, toMessage(draft, newIds.get(index), row.getLong(2))));
-          });
+    Query statement = statements(details.isEmpty()).on(connection);
+    bind(statement, drafts, newIds);
+    if (!details.isEmpty()) {
+      details.bind(statement);
     }
+    statement.results(
+        results -> {
+          if (details.isEmpty()) {
+            results.next(_ -> true); // the locked rooms
+          } else {
+            details.read(results);
+          }
+          results.next(
+              row -> {
+                int index = row.getInt(1) - 1;
+                Draft draft = drafts.get(index);
+                return row.getBoolean(3)
+                    ? duplicates.add(new MessageRowKey(draft.roomId(), row.getLong(2)))
+                    : inserted.add(
+                        new Inserted(draft, toMessage(draft, newIds.get(index), row.getLong(2))));
+              });
+        });
     if (details.isEmpty()) {
       inserted.forEach(
           f -> outcomesByKey.put(MessageKey.of(f.draft()), new AppendOutcome.Stored(f.message())));
@@ -157,8 +158,7 @@ final class AppendBatch {
     return waitForLocks ? APPEND_WITH_DETAILS : APPEND_WITH_DETAILS_UNLESS_LOCKED;
   }
 
-  private static void bind(Query statement, List<Draft> drafts, List<MessageId> newIds)
-      throws SQLException {
+  private static void bind(Query statement, List<Draft> drafts, List<MessageId> newIds) {
     Set<RoomId> rooms = drafts.stream().map(Draft::roomId).collect(Collectors.toSet());
     statement.setLongs("locked_rooms", rooms, RoomId::value);
     statement.setLongs("room_ids", drafts, d -> d.roomId().value());
@@ -187,9 +187,7 @@ final class AppendBatch {
   }
 
   private List<Message> readAt(List<MessageRowKey> positions) throws SQLException {
-    try (Query statement = FIND_MESSAGES_AT.on(connection)) {
-      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
-      return statement.all(Rows::messageWithDetails);
-    }
+    return MessageRowKey.bind(FIND_MESSAGES_AT.on(connection), "room_ids", "seqs", positions)
+        .all(Rows::messageWithDetails);
   }
 }

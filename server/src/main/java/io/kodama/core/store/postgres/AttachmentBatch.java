@@ -24,13 +24,10 @@ import java.util.Set;
  */
 public final class AttachmentBatch {
 
-  public static final Sql LOCK_UNATTACHED_FILES =
-      Sql.of(AttachmentBatch.class, "lock_unattached_files");
+  public static final Sql LOCK_UNATTACHED_FILES = Sql.of("lock_unattached_files");
 
   private static final Sql WRITE =
-      Sql.combine(
-          Sql.of(AttachmentBatch.class, "attach_files"),
-          Sql.of(AttachmentBatch.class, "set_file_names_as_content"));
+      Sql.combine(Sql.of("attach_files"), Sql.of("set_file_names_as_content"));
 
   private record UnattachedFile(Attachment file, RoomId room, UserId sender) {}
 
@@ -51,7 +48,7 @@ public final class AttachmentBatch {
     return requested.isEmpty();
   }
 
-  public void bind(Query statement) throws SQLException {
+  public void bind(Query statement) {
     statement.setLongs("file_ids", requested, FileId::value);
   }
 
@@ -94,13 +91,13 @@ public final class AttachmentBatch {
     if (attached.isEmpty() && contentUpdates.isEmpty()) {
       return;
     }
-    try (Query statement = WRITE.on(connection)) {
-      statement.setLongs("taken_files", attached.keySet(), FileId::value);
-      statement.setLongs("taken_seqs", attached.values(), seq -> seq);
-      statement.setLongs("named_rooms", contentUpdates, m -> m.roomId().value());
-      statement.setLongs("named_seqs", contentUpdates, Message::seq);
-      statement.setTexts("contents", contentUpdates, Message::content);
-      statement.run();
-    }
+    WRITE
+        .on(connection)
+        .setLongs("taken_files", attached.keySet(), FileId::value)
+        .setLongs("taken_seqs", attached.values(), seq -> seq)
+        .setLongs("named_rooms", contentUpdates, m -> m.roomId().value())
+        .setLongs("named_seqs", contentUpdates, Message::seq)
+        .setTexts("contents", contentUpdates, Message::content)
+        .run();
   }
 }

@@ -37,33 +37,33 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeBatch {
 
-  private static final Sql FIND_MESSAGES_AT = Sql.of(ChangeBatch.class, "find_messages_at");
+  private static final Sql FIND_MESSAGES_AT = Sql.of("find_messages_at");
 
   private static final Sql READ =
       Sql.combine(
-          Sql.of(ChangeBatch.class, "lock_rooms"),
+          Sql.of("lock_rooms"),
           FIND_MESSAGES_AT,
-          Sql.of(ChangeBatch.class, "find_active_reactions"),
-          Sql.of(ChangeBatch.class, "count_pins"),
+          Sql.of("find_active_reactions"),
+          Sql.of("count_pins"),
           MentionResolver.RESOLVE_MENTIONS);
 
   private static final Sql WRITE =
       Sql.combine(
-          Sql.of(ChangeBatch.class, "update_room_revs"),
-          Sql.of(ChangeBatch.class, "upsert_changes"),
-          Sql.of(ChangeBatch.class, "update_contents"),
-          Sql.of(ChangeBatch.class, "upsert_reactions"),
-          Sql.of(ChangeBatch.class, "delete_reactions"),
-          Sql.of(ChangeBatch.class, "commit"));
+          Sql.of("update_room_revs"),
+          Sql.of("upsert_changes"),
+          Sql.of("update_contents"),
+          Sql.of("upsert_reactions"),
+          Sql.of("delete_reactions"),
+          Sql.of("commit"));
 
-  private static final Sql LIST_NEWEST_REPLIES = Sql.of(ChangeBatch.class, "list_newest_replies");
+  private static final Sql LIST_NEWEST_REPLIES = Sql.of("list_newest_replies");
 
   /** The number of newest replies that are scanned for recent authors. */
   private static final int MAX_SCANNED_REPLIES = 200;
 
   private record Reply(long seq, UserId user, Instant at) {}
 
-  private static final Sql LIST_NEWEST_REACTORS = Sql.of(ChangeBatch.class, "list_newest_reactors");
+  private static final Sql LIST_NEWEST_REACTORS = Sql.of("list_newest_reactors");
 
   private record ReactionKey(MessageRowKey position, UserId user, String reaction) {}
 
@@ -238,25 +238,27 @@ public final class ChangeBatch {
         mentionResolver.add(request.roomId(), request.userId(), content);
       }
     }
-    try (Query statement = READ.on(connection)) {
-      statement.setLongs("locked_rooms", rooms, RoomId::value);
-      statement.setLongs("pinned_rooms", pinnedRooms, RoomId::value);
-      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
-      bindReactionKeys(statement, key);
-      mentionResolver.bind(statement);
-      Query.Results results = statement.results();
-      results.next(row -> revs.put(new RoomId(row.getLong(1)), row.getLong(2)));
-      results.next(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
-      results.next(
-          row ->
-              activeReactions.add(
-                  new ReactionKey(
-                      new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
-                      new UserId(row.getLong(3)),
-                      row.getString(4))));
-      results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
-      mentionResolver.read(results);
-    }
+    Query statement =
+        READ.on(connection)
+            .setLongs("locked_rooms", rooms, RoomId::value)
+            .setLongs("pinned_rooms", pinnedRooms, RoomId::value);
+    MessageRowKey.bind(statement, "room_ids", "seqs", positions);
+    bindReactionKeys(statement, key);
+    mentionResolver.bind(statement);
+    statement.results(
+        results -> {
+          results.next(row -> revs.put(new RoomId(row.getLong(1)), row.getLong(2)));
+          results.next(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
+          results.next(
+              row ->
+                  activeReactions.add(
+                      new ReactionKey(
+                          new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
+                          new UserId(row.getLong(3)),
+                          row.getString(4))));
+          results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
+          mentionResolver.read(results);
+        });
     positions.removeAll(messages.keySet());
     return positions;
   }
@@ -276,10 +278,9 @@ public final class ChangeBatch {
       if (remote != null) {
         remote.loader().loadMissing(connection, threads);
       }
-      try (Query statement = FIND_MESSAGES_AT.on(connection)) {
-        MessageRowKey.bind(statement, "room_ids", "seqs", threads);
-        statement.all(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
-      }
+      MessageRowKey.bind(FIND_MESSAGES_AT.on(connection), "room_ids", "seqs", threads)
+          .all(Rows::messageWithDetails)
+          .forEach(m -> messages.put(MessageRowKey.of(m), m));
     }
   }
 
@@ -320,14 +321,15 @@ public final class ChangeBatch {
         .forEach(key -> toggledUsers.add(key.user()));
     List<UserId> users =
         new ArrayList<>(reaction.userIds().stream().filter(toggledUsers::contains).toList());
-    try (Query statement = LIST_NEWEST_REACTORS.on(connection)) {
-      statement.set("room_id", position.room().value());
-      statement.set("seq", position.seq());
-      statement.set("reaction", reaction.reaction());
-      statement.setLongs("except", toggledUsers, UserId::value);
-      statement.set("limit", Reaction.MAX_LISTED_USERS - users.size());
-      users.addAll(statement.all(row -> new UserId(row.getLong(1))));
-    }
+    users.addAll(
+        LIST_NEWEST_REACTORS
+            .on(connection)
+            .set("room_id", position.room())
+            .set("seq", position.seq())
+            .set("reaction", reaction.reaction())
+            .setLongs("except", toggledUsers, UserId::value)
+            .set("limit", Reaction.MAX_LISTED_USERS - users.size())
+            .all(row -> new UserId(row.getLong(1))));
     return new Reaction(reaction.reaction(), reaction.count(), List.copyOf(users));
   }
 
@@ -339,62 +341,59 @@ public final class ChangeBatch {
    */
   private ThreadSummary summarizeReplies(MessageRowKey thread, Set<Long> except, long count)
       throws SQLException {
-    try (Query statement = LIST_NEWEST_REPLIES.on(connection)) {
-      statement.set("room_id", thread.room().value());
-      statement.set("thread_seq", thread.seq());
-      statement.setLongs("except", except, seq -> seq);
-      statement.set("limit", MAX_SCANNED_REPLIES);
-      List<Reply> newest =
-          statement.all(
-              row ->
-                  new Reply(row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
-      return new ThreadSummary(
-          count,
-          newest.getFirst().seq(),
-          newest.getFirst().at(),
-          newest.stream()
-              .map(Reply::user)
-              .distinct()
-              .limit(ThreadSummary.MAX_LISTED_USERS)
-              .toList());
-    }
+    List<Reply> newest =
+        LIST_NEWEST_REPLIES
+            .on(connection)
+            .set("room_id", thread.room())
+            .set("thread_seq", thread.seq())
+            .setLongs("except", except, seq -> seq)
+            .set("limit", MAX_SCANNED_REPLIES)
+            .all(
+                row ->
+                    new Reply(
+                        row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
+    return new ThreadSummary(
+        count,
+        newest.getFirst().seq(),
+        newest.getFirst().at(),
+        newest.stream().map(Reply::user).distinct().limit(ThreadSummary.MAX_LISTED_USERS).toList());
   }
 
   private void write() throws SQLException {
     Collection<Message> states = changed.values();
     List<MessageRowKey> deleted =
         states.stream().filter(Message::isDeleted).map(MessageRowKey::of).toList();
-    try (Query statement = WRITE.on(connection)) {
-      statement.setLongs("changed_rooms", changedRooms, RoomId::value);
-      statement.setLongs("last_revs", changedRooms, revs::get);
-      MessageRowKey.bind(statement, "room_ids", "seqs", changed.keySet());
-      statement.setLongs("revs", states, m -> m.revision().rev());
-      statement.setTimes("edited", states, m -> m.revision().editedAt());
-      statement.setTimes("pinned", states, m -> m.revision().pinnedAt());
-      statement.setFlags("deleted", states, Message::isDeleted);
-      statement.setTexts("summaries", states, m -> ReactionsJson.write(m.revision().reactions()));
-      statement.setLongs("quotes", states, m -> m.placement().quoteSeq());
-      statement.setFlags("quiet", states, m -> m.placement().quiet());
-      statement.setTexts("mentions", states, m -> MessageDetailsCodec.write(m.mentions()));
-      statement.setTexts("replies", states, m -> MessageDetailsCodec.write(m.revision().replies()));
-      statement.setTexts("buttons", states, m -> ButtonsJson.write(m.buttons()));
-      MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
-      statement.setTexts("types", rewritten, text(Message::messageType));
-      statement.setTexts("contents", rewritten, text(Message::content));
-      bindReactionKeys(statement, toggles.keySet());
-      statement.setLongs("reacted_revs", toggles.values(), ReactionToggle::rev);
-      statement.setFlags("are_on", toggles.values(), ReactionToggle::on);
-      MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
-      statement.run();
-    }
+    Query statement =
+        WRITE
+            .on(connection)
+            .setLongs("changed_rooms", changedRooms, RoomId::value)
+            .setLongs("last_revs", changedRooms, revs::get);
+    MessageRowKey.bind(statement, "room_ids", "seqs", changed.keySet());
+    statement.setLongs("revs", states, m -> m.revision().rev());
+    statement.setTimes("edited", states, m -> m.revision().editedAt());
+    statement.setTimes("pinned", states, m -> m.revision().pinnedAt());
+    statement.setFlags("deleted", states, Message::isDeleted);
+    statement.setTexts("summaries", states, m -> ReactionsJson.write(m.revision().reactions()));
+    statement.setLongs("quotes", states, m -> m.placement().quoteSeq());
+    statement.setFlags("quiet", states, m -> m.placement().quiet());
+    statement.setTexts("mentions", states, m -> MessageDetailsCodec.write(m.mentions()));
+    statement.setTexts("replies", states, m -> MessageDetailsCodec.write(m.revision().replies()));
+    statement.setTexts("buttons", states, m -> ButtonsJson.write(m.buttons()));
+    MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
+    statement.setTexts("types", rewritten, text(Message::messageType));
+    statement.setTexts("contents", rewritten, text(Message::content));
+    bindReactionKeys(statement, toggles.keySet());
+    statement.setLongs("reacted_revs", toggles.values(), ReactionToggle::rev);
+    statement.setFlags("are_on", toggles.values(), ReactionToggle::on);
+    MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
+    statement.run();
   }
 
   private Function<MessageRowKey, String> text(Function<Message, String> part) {
     return position -> part.apply(messages.get(position));
   }
 
-  private static void bindReactionKeys(Query statement, Collection<ReactionKey> key)
-      throws SQLException {
+  private static void bindReactionKeys(Query statement, Collection<ReactionKey> key) {
     statement.setLongs("reacted_rooms", key, o -> o.position().room().value());
     statement.setLongs("reacted_seqs", key, o -> o.position().seq());
     statement.setLongs("reacting_users", key, o -> o.user().value());

@@ -4,7 +4,6 @@ import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Database.Work;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SessionSettings;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -68,13 +67,7 @@ public final class ChatDatabase extends Database {
    * gaps.
    */
   public boolean needsRemoteStore() {
-    return autocommit(
-        "look whether messages lie elsewhere",
-        connection -> {
-          try (Query statement = Sql.of(ChatDatabase.class, "is_store_used").on(connection)) {
-            return statement.one(row -> row.getBoolean(1)).orElseThrow();
-          }
-        });
+    return query(Sql.of("is_store_used")).single(row -> row.getBoolean(1));
   }
 
   /** Returns the external store, or null if all messages are in the database. */

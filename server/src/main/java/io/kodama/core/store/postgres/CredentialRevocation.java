@@ -4,7 +4,6 @@ import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.RevokedCredentialException;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,14 +20,12 @@ public final class CredentialRevocation {
 
   private static final Sql REVOKE_ALL =
       Sql.combine(
-          Sql.of(CredentialRevocation.class, "increment_epoch"),
-          Sql.of(CredentialRevocation.class, "revoke_stored_credentials"),
-          Sql.of(CredentialRevocation.class, "unsubscribe_devices"));
-  private static final Sql LOCK_ACCOUNT_STATUSES =
-      Sql.of(CredentialRevocation.class, "lock_account_statuses");
-  private static final Sql FIND_ACCOUNT_STATUSES =
-      Sql.of(CredentialRevocation.class, "find_account_statuses");
-  private static final Sql IS_REVOKED = Sql.of(CredentialRevocation.class, "is_revoked");
+          Sql.of("increment_epoch"),
+          Sql.of("revoke_stored_credentials"),
+          Sql.of("unsubscribe_devices"));
+  private static final Sql LOCK_ACCOUNT_STATUSES = Sql.of("lock_account_statuses");
+  private static final Sql FIND_ACCOUNT_STATUSES = Sql.of("find_account_statuses");
+  private static final Sql IS_REVOKED = Sql.of("is_revoked");
 
   private CredentialRevocation() {}
 
@@ -41,12 +38,7 @@ public final class CredentialRevocation {
   public static void revokeAll(Connection connection, UserId user, Credential kept, Instant now)
       throws SQLException {
     requireValid(connection, kept);
-    try (Query statement = REVOKE_ALL.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.set("kept", kept.id());
-      statement.set("now", now);
-      statement.run();
-    }
+    REVOKE_ALL.on(connection).set("user_id", user).set("kept", kept.id()).set("now", now).run();
   }
 
   /**
@@ -72,15 +64,15 @@ public final class CredentialRevocation {
   private static boolean isRevoked(Connection connection, Sql read, Credential credential)
       throws SQLException {
     Map<UserId, AccountStatus> statuses = new HashMap<>();
-    try (Query statement = read.on(connection)) {
-      statement.setLongs("user_ids", credential.users(), UserId::value);
-      statement.all(Rows::accountStatus).forEach(one -> statuses.put(one.userId(), one));
-    }
-    try (Query statement = IS_REVOKED.on(connection)) {
-      statement.set("id", credential.id());
-      statement.set("key_id", credential.apiKeyId());
-      return !credential.isAcceptedBy(statuses::get)
-          || statement.one(row -> row.getBoolean(1)).orElseThrow();
-    }
+    read.on(connection)
+        .setLongs("user_ids", credential.users(), UserId::value)
+        .all(Rows::accountStatus)
+        .forEach(one -> statuses.put(one.userId(), one));
+    return !credential.isAcceptedBy(statuses::get)
+        || IS_REVOKED
+            .on(connection)
+            .set("id", credential.id())
+            .set("key_id", credential.apiKeyId())
+            .single(row -> row.getBoolean(1));
   }
 }

@@ -1,7 +1,6 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.platform.db.Database;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.BackgroundJob;
 import java.sql.Connection;
@@ -23,23 +22,19 @@ import java.util.concurrent.TimeUnit;
  */
 final class DatabaseSweeper implements AutoCloseable {
 
-  private static final Sql LOCK_NEXT_DELETED_ROOM =
-      Sql.of(DatabaseSweeper.class, "lock_next_deleted_room");
-  private static final Sql DELETE_MESSAGE_BATCH =
-      Sql.of(DatabaseSweeper.class, "delete_message_batch");
-  private static final Sql FINISH_ROOM_DELETION =
-      Sql.of(DatabaseSweeper.class, "finish_room_deletion");
-  private static final Sql DELETE_EXPIRED_SESSIONS =
-      Sql.of(DatabaseSweeper.class, "delete_expired_sessions");
+  private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("lock_next_deleted_room");
+  private static final Sql DELETE_MESSAGE_BATCH = Sql.of("delete_message_batch");
+  private static final Sql FINISH_ROOM_DELETION = Sql.of("finish_room_deletion");
+  private static final Sql DELETE_EXPIRED_SESSIONS = Sql.of("delete_expired_sessions");
 
   private static final Sql DELETE_OLD =
       Sql.combine(
-          Sql.of(DatabaseSweeper.class, "delete_old_codes"),
-          Sql.of(DatabaseSweeper.class, "delete_expired_tokens"),
-          Sql.of(DatabaseSweeper.class, "delete_old_rejected_sign_ins"),
-          Sql.of(DatabaseSweeper.class, "clear_expired_statuses"));
+          Sql.of("delete_old_codes"),
+          Sql.of("delete_expired_tokens"),
+          Sql.of("delete_old_rejected_sign_ins"),
+          Sql.of("clear_expired_statuses"));
 
-  private static final Sql DELETE_TICKETS = Sql.of(DatabaseSweeper.class, "delete_spent_tickets");
+  private static final Sql DELETE_TICKETS = Sql.of("delete_spent_tickets");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int MESSAGE_BATCH_SIZE = 2_000;
@@ -111,10 +106,7 @@ final class DatabaseSweeper implements AutoCloseable {
 
   /** Deletes a batch of a deleted room's data. Returns whether more work may remain. */
   static boolean sweepRoom(Connection connection) throws SQLException {
-    Optional<Long> room;
-    try (Query statement = LOCK_NEXT_DELETED_ROOM.on(connection)) {
-      room = statement.one(row -> row.getLong(1));
-    }
+    Optional<Long> room = LOCK_NEXT_DELETED_ROOM.on(connection).one(row -> row.getLong(1));
     if (room.isEmpty()) {
       return false;
     }
@@ -126,37 +118,29 @@ final class DatabaseSweeper implements AutoCloseable {
 
   /** Deletes a batch of a deleted room's messages. Returns whether more may remain. */
   static boolean deleteMessageBatch(Connection connection, long room) throws SQLException {
-    try (Query statement = DELETE_MESSAGE_BATCH.on(connection)) {
-      statement.set("room_id", room);
-      statement.set("limit", MESSAGE_BATCH_SIZE);
-      return statement.update() == MESSAGE_BATCH_SIZE;
-    }
+    return DELETE_MESSAGE_BATCH
+            .on(connection)
+            .set("room_id", room)
+            .set("limit", MESSAGE_BATCH_SIZE)
+            .update()
+        == MESSAGE_BATCH_SIZE;
   }
 
   static int finishRoomDeletion(Connection connection, long room) throws SQLException {
-    try (Query statement = FINISH_ROOM_DELETION.on(connection)) {
-      statement.set("room_id", room);
-      return statement.update();
-    }
+    return FINISH_ROOM_DELETION.on(connection).set("room_id", room).update();
   }
 
   private boolean sweepExpired(Connection connection) throws SQLException {
-    try (Query statement = DELETE_OLD.on(connection)) {
-      statement.set("time", clock.instant().minus(RETENTION));
-      statement.run();
-    }
-    try (Query statement = DELETE_TICKETS.on(connection)) {
-      statement.set("now", clock.instant());
-      return statement.update() > 0;
-    }
+    DELETE_OLD.on(connection).set("time", clock.instant().minus(RETENTION)).run();
+    return DELETE_TICKETS.on(connection).set("now", clock.instant()).updateAny();
   }
 
   private boolean sweepSessions(Connection connection) throws SQLException {
-    try (Query statement = DELETE_EXPIRED_SESSIONS.on(connection)) {
-      statement.set("time", clock.instant());
-      statement.set("limit", SESSION_BATCH_SIZE);
-      return statement.update() > 0;
-    }
+    return DELETE_EXPIRED_SESSIONS
+        .on(connection)
+        .set("time", clock.instant())
+        .set("limit", SESSION_BATCH_SIZE)
+        .updateAny();
   }
 
   /** Stops after the current step. */

@@ -15,14 +15,10 @@ import java.util.List;
 /** Reads pages of a subset of a room's messages, so their {@code seq} has gaps. */
 final class FilteredPageReader {
 
-  private static final Sql LIST_REPLIES_AFTER =
-      Sql.of(FilteredPageReader.class, "list_replies_after");
-  private static final Sql LIST_REPLIES_BEFORE =
-      Sql.of(FilteredPageReader.class, "list_replies_before");
-  private static final Sql LIST_TIMELINE_AFTER =
-      Sql.of(FilteredPageReader.class, "list_timeline_after");
-  private static final Sql LIST_TIMELINE_BEFORE =
-      Sql.of(FilteredPageReader.class, "list_timeline_before");
+  private static final Sql LIST_REPLIES_AFTER = Sql.of("list_replies_after");
+  private static final Sql LIST_REPLIES_BEFORE = Sql.of("list_replies_before");
+  private static final Sql LIST_TIMELINE_AFTER = Sql.of("list_timeline_after");
+  private static final Sql LIST_TIMELINE_BEFORE = Sql.of("list_timeline_before");
 
   private final ChatDatabase database;
 
@@ -62,16 +58,17 @@ final class FilteredPageReader {
         database.read(
             "read some messages of room " + room,
             connection -> {
-              try (Query statement = sql(selection, bounds).on(connection)) {
-                statement.set("room_id", room.value());
-                statement.set("after", bounds.after());
-                statement.set("before", bounds.before());
-                statement.set("limit", limit + 1);
-                if (selection instanceof MessageSelection.InThread(long seq)) {
-                  statement.set("thread_seq", seq);
-                }
-                return statement.all(RoomMessageRow::read);
+              Query statement =
+                  sql(selection, bounds)
+                      .on(connection)
+                      .set("room_id", room)
+                      .set("after", bounds.after())
+                      .set("before", bounds.before())
+                      .set("limit", limit + 1);
+              if (selection instanceof MessageSelection.InThread(long seq)) {
+                statement.set("thread_seq", seq);
               }
+              return statement.all(RoomMessageRow::read);
             },
             found -> RoomMessageRow.hasReached(found, known));
     List<Message> messages = MessageReference.resolve(database, RoomMessageRow.references(rows));

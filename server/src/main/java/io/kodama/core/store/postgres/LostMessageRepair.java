@@ -8,7 +8,6 @@ import io.kodama.model.MessageId;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -27,9 +26,8 @@ import java.util.function.LongSupplier;
  */
 final class LostMessageRepair {
 
-  private static final Sql GET_ROOM_START_TIME =
-      Sql.of(LostMessageRepair.class, "get_room_start_time");
-  private static final Sql MARK_DELETED = Sql.of(LostMessageRepair.class, "mark_deleted");
+  private static final Sql GET_ROOM_START_TIME = Sql.of("get_room_start_time");
+  private static final Sql MARK_DELETED = Sql.of("mark_deleted");
 
   private static final UserId PLACEHOLDER_AUTHOR = new UserId(Long.MAX_VALUE);
 
@@ -76,11 +74,11 @@ final class LostMessageRepair {
     }
     if (!placeholders.isEmpty()) {
       remote.loader().insertRows(connection, placeholders);
-      try (Query statement = MARK_DELETED.on(connection)) {
-        statement.set("room_id", range.room().value());
-        statement.setLongs("seqs", placeholders, Message::seq);
-        statement.update();
-      }
+      MARK_DELETED
+          .on(connection)
+          .set("room_id", range.room())
+          .setLongs("seqs", placeholders, Message::seq)
+          .update();
       new ChangeBatch(connection, remote)
           .apply(placeholders.stream().map(message -> deletion(message, now)).toList());
     }
@@ -100,10 +98,10 @@ final class LostMessageRepair {
       List<MessagePosition> before = List.of(new MessagePosition(room, position.seq() - 1));
       return Predecessor.of(remote.reader().readAt(connection, before).iterator().next());
     }
-    try (Query statement = GET_ROOM_START_TIME.on(connection)) {
-      statement.set("room_id", room.value());
-      return statement.one(row -> new Predecessor(0, SqlValues.instant(row, 1))).orElseThrow();
-    }
+    return GET_ROOM_START_TIME
+        .on(connection)
+        .set("room_id", room)
+        .single(row -> new Predecessor(0, SqlValues.instant(row, 1)));
   }
 
   private Message placeholder(MessagePosition position, Predecessor predecessor) {

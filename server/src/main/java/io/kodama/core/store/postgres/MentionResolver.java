@@ -24,7 +24,7 @@ import java.util.Set;
 final class MentionResolver {
 
   /** The lookup. {@link #bind} binds its parameters and {@link #read} consumes its result. */
-  static final Sql RESOLVE_MENTIONS = Sql.of(MentionResolver.class, "resolve_mentions");
+  static final Sql RESOLVE_MENTIONS = Sql.of("resolve_mentions");
 
   /** An author in a room. Not every author may mention all members. */
   private record Author(RoomId room, UserId user) {}
@@ -51,7 +51,7 @@ final class MentionResolver {
     return candidates.isEmpty();
   }
 
-  void bind(Query statement) throws SQLException {
+  void bind(Query statement) {
     statement.setLongs("named_rooms", candidates, name -> name.author().room().value());
     statement.setLongs("writers", candidates, name -> name.author().user().value());
     statement.setTexts("names", candidates, Candidate::text);

@@ -3,7 +3,6 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.ListedMessage;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -12,14 +11,16 @@ import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The mentions of users. They are up to date as soon as a message is stored, edited or deleted. */
+/**
+ * The mentions of users. They are up to date as soon as a message is stored, edited or deleted.
+ *
+ * <p>The message's transaction writes one row per mentioned user, or one row for all members. A
+ * page therefore costs a few lookups regardless of the length of the history. Messages without
+ * mentions cost nothing.
+ */
 public final class MentionStore {
 
-  // Mentions in PostgreSQL. The message's transaction writes one row per mentioned user, or one row
-  // for all members. A page therefore costs a few lookups regardless of the length of the history
-  // and is never stale. Messages without mentions cost nothing.
-
-  private static final Sql LIST_USER_MENTIONS = Sql.of(MentionStore.class, "list_user_mentions");
+  private static final Sql LIST_USER_MENTIONS = Sql.of("list_user_mentions");
 
   private final ChatDatabase database;
 
@@ -36,16 +37,12 @@ public final class MentionStore {
   public Slice<ListedMessage> list(UserId user, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     List<MessageReference.Entry<ListedMessage>> rows =
-        database.read(
-            "read mentions of user " + user,
-            connection -> {
-              try (Query statement = LIST_USER_MENTIONS.on(connection)) {
-                statement.set("user_id", user.value());
-                statement.set("before", before);
-                statement.set("limit", limit + 1);
-                return statement.all(MentionStore::readEntry);
-              }
-            });
+        database
+            .read(LIST_USER_MENTIONS)
+            .set("user_id", user)
+            .set("before", before)
+            .set("limit", limit + 1)
+            .all(MentionStore::readEntry);
     return MessageReference.slice(database, rows, limit);
   }
 

@@ -4,7 +4,6 @@ import io.kodama.core.store.MemberReaction;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.platform.db.Query;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ final class MessageColumnBinder {
   private MessageColumnBinder() {}
 
   /** Binds the columns of {@code messages}. */
-  static void bind(Query statement, List<Message> messages) throws SQLException {
+  static void bind(Query statement, List<Message> messages) {
     statement.setLongs("room_ids", messages, message -> message.roomId().value());
     statement.setLongs("seqs", messages, Message::seq);
     statement.setLongs("message_ids", messages, message -> message.messageId().value());
@@ -30,7 +29,7 @@ final class MessageColumnBinder {
    * Binds the columns of {@code message_changes} that are not retained when a message moves to the
    * external store.
    */
-  static void bindDetails(Query statement, List<Message> messages) throws SQLException {
+  static void bindDetails(Query statement, List<Message> messages) {
     statement.setLongs("room_ids", messages, message -> message.roomId().value());
     statement.setLongs("seqs", messages, Message::seq);
     statement.setLongs("revs", messages, message -> message.revision().rev());
@@ -47,8 +46,7 @@ final class MessageColumnBinder {
   private record Row(MessagePosition position, MemberReaction reaction) {}
 
   /** Binds the columns of {@code reactions}. */
-  static void bindReactions(Query statement, Map<MessagePosition, List<MemberReaction>> reactions)
-      throws SQLException {
+  static void bindReactions(Query statement, Map<MessagePosition, List<MemberReaction>> reactions) {
     List<Row> rows = new ArrayList<>();
     reactions.forEach(
         (position, all) -> all.forEach(reaction -> rows.add(new Row(position, reaction))));

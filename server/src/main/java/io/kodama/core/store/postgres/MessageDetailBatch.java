@@ -38,15 +38,15 @@ final class MessageDetailBatch {
       Sql.combine(
           Sql.of(ChangeBatch.class, "lock_rooms"),
           MentionResolver.RESOLVE_MENTIONS,
-          Sql.of(MessageDetailBatch.class, "find_reply_targets"),
-          Sql.of(MessageDetailBatch.class, "find_room_tails"),
+          Sql.of("find_reply_targets"),
+          Sql.of("find_room_tails"),
           AttachmentBatch.LOCK_UNATTACHED_FILES);
 
   private static final Sql WRITE =
       Sql.combine(
-          Sql.of(MessageDetailBatch.class, "insert_details"),
-          Sql.of(MessageDetailBatch.class, "upsert_thread_summaries"),
-          Sql.of(MessageDetailBatch.class, "follow_threads"),
+          Sql.of("insert_details"),
+          Sql.of("upsert_thread_summaries"),
+          Sql.of("follow_threads"),
           Sql.of(ChangeBatch.class, "update_room_revs"),
           Sql.of(ChangeBatch.class, "commit"));
 
@@ -112,7 +112,7 @@ final class MessageDetailBatch {
         && !hasButtons;
   }
 
-  void bind(Query statement) throws SQLException {
+  void bind(Query statement) {
     mentionResolver.bind(statement);
     MessageRowKey.bind(statement, "answered_rooms", "answered_seqs", referenced);
     statement.setLongs("ending_rooms", roomsNeedingTail, RoomId::value);
@@ -261,23 +261,22 @@ final class MessageDetailBatch {
     if (rows.isEmpty()) {
       return;
     }
-    try (Query statement = WRITE.on(connection)) {
-      bindRows(statement);
-      MessageRowKey.bind(statement, "thread_rooms", "thread_seqs", threadRevs.keySet());
-      statement.setLongs("revs", threadRevs.values(), rev -> rev);
-      statement.setTexts(
-          "replies", threadRevs.keySet(), thread -> MessageDetailsCodec.write(replies.get(thread)));
-      statement.setLongs("followers", followers.keySet(), f -> f.user().value());
-      statement.setLongs("followed_rooms", followers.keySet(), f -> f.thread().room().value());
-      statement.setLongs("followed_threads", followers.keySet(), f -> f.thread().seq());
-      statement.setLongs("read_seqs", followers.values(), seq -> seq);
-      statement.setLongs("changed_rooms", changed, RoomId::value);
-      statement.setLongs("last_revs", changed, revs::get);
-      statement.run();
-    }
+    Query statement = WRITE.on(connection);
+    bindRows(statement);
+    MessageRowKey.bind(statement, "thread_rooms", "thread_seqs", threadRevs.keySet());
+    statement.setLongs("revs", threadRevs.values(), rev -> rev);
+    statement.setTexts(
+        "replies", threadRevs.keySet(), thread -> MessageDetailsCodec.write(replies.get(thread)));
+    statement.setLongs("followers", followers.keySet(), f -> f.user().value());
+    statement.setLongs("followed_rooms", followers.keySet(), f -> f.thread().room().value());
+    statement.setLongs("followed_threads", followers.keySet(), f -> f.thread().seq());
+    statement.setLongs("read_seqs", followers.values(), seq -> seq);
+    statement.setLongs("changed_rooms", changed, RoomId::value);
+    statement.setLongs("last_revs", changed, revs::get);
+    statement.run();
   }
 
-  private void bindRows(Query statement) throws SQLException {
+  private void bindRows(Query statement) {
     statement.setLongs("room_ids", rows, row -> row.message().roomId().value());
     statement.setLongs("seqs", rows, row -> row.message().seq());
     statement.setLongs("quotes", rows, row -> row.message().placement().quoteSeq());

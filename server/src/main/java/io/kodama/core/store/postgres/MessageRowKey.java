@@ -3,8 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
-import java.sql.SQLException;
+import io.kodama.platform.db.SqlParameters;
 import java.util.Collection;
 
 /** The key of a message row: its room and sequence number. */
@@ -18,11 +17,11 @@ public record MessageRowKey(RoomId room, long seq) {
     return new MessageRowKey(position.roomId(), position.seq());
   }
 
-  /** Binds positions to a statement as two array parameters. */
-  public static void bind(
-      Query statement, String rooms, String seqs, Collection<MessageRowKey> positions)
-      throws SQLException {
-    statement.setLongs(rooms, positions, position -> position.room().value());
-    statement.setLongs(seqs, positions, MessageRowKey::seq);
+  /** Binds positions to a statement as two array parameters, and returns the statement. */
+  public static <Q extends SqlParameters<Q>> Q bind(
+      Q statement, String rooms, String seqs, Collection<MessageRowKey> positions) {
+    return statement
+        .setLongs(rooms, positions, position -> position.room().value())
+        .setLongs(seqs, positions, MessageRowKey::seq);
   }
 }

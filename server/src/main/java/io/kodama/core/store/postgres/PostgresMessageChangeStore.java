@@ -9,7 +9,6 @@ import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -27,18 +26,12 @@ import org.jspecify.annotations.Nullable;
 /** The PostgreSQL implementation of {@link MessageChangeStore}. */
 public final class PostgresMessageChangeStore implements MessageChangeStore {
 
-  private static final Sql LIST_CHANGES_AFTER =
-      Sql.of(PostgresMessageChangeStore.class, "list_changes_after");
-  private static final Sql LIST_REACTION_CHANGES =
-      Sql.of(PostgresMessageChangeStore.class, "list_reaction_changes");
-  private static final Sql LIST_MESSAGE_REACTIONS =
-      Sql.of(PostgresMessageChangeStore.class, "list_message_reactions");
-  private static final Sql LIST_READER_REACTIONS =
-      Sql.of(PostgresMessageChangeStore.class, "list_reader_reactions");
-  private static final Sql LIST_PINNED_MESSAGES =
-      Sql.of(PostgresMessageChangeStore.class, "list_pinned_messages");
-  private static final Sql LIST_REACTORS =
-      Sql.of(PostgresMessageChangeStore.class, "list_reactors");
+  private static final Sql LIST_CHANGES_AFTER = Sql.of("list_changes_after");
+  private static final Sql LIST_REACTION_CHANGES = Sql.of("list_reaction_changes");
+  private static final Sql LIST_MESSAGE_REACTIONS = Sql.of("list_message_reactions");
+  private static final Sql LIST_READER_REACTIONS = Sql.of("list_reader_reactions");
+  private static final Sql LIST_PINNED_MESSAGES = Sql.of("list_pinned_messages");
+  private static final Sql LIST_REACTORS = Sql.of("list_reactors");
 
   private final ChatDatabase database;
 
@@ -59,17 +52,13 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
   @Override
   public ChangePage listChangesAfter(RoomId room, long rev, long minSeq, int limit) {
     List<RoomMessageRow> rows =
-        database.autocommit(
-            "read changes of room " + room,
-            connection -> {
-              try (Query statement = LIST_CHANGES_AFTER.on(connection)) {
-                statement.set("room_id", room.value());
-                statement.set("rev", rev);
-                statement.set("min_seq", minSeq);
-                statement.set("limit", limit + 1);
-                return statement.all(RoomMessageRow::read);
-              }
-            });
+        database
+            .query(LIST_CHANGES_AFTER)
+            .set("room_id", room)
+            .set("rev", rev)
+            .set("min_seq", minSeq)
+            .set("limit", limit + 1)
+            .all(RoomMessageRow::read);
     RemoteTier remote = database.remote();
     return remote != null && remote.changes().lastRemoteRev(room) > rev
         ? remote.changes().listChangesAfter(room, rev, minSeq, limit)
@@ -90,16 +79,12 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
   }
 
   private List<OwnReaction> listLocalReactionChanges(RoomId room, long afterRev, long toRev) {
-    return database.autocommit(
-        "read who reacted in room " + room,
-        connection -> {
-          try (Query statement = LIST_REACTION_CHANGES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.set("after_rev", afterRev);
-            statement.set("to_rev", toRev);
-            return statement.all(PostgresMessageChangeStore::readOwnReaction);
-          }
-        });
+    return database
+        .query(LIST_REACTION_CHANGES)
+        .set("room_id", room)
+        .set("after_rev", afterRev)
+        .set("to_rev", toRev)
+        .all(PostgresMessageChangeStore::readOwnReaction);
   }
 
   @Override
@@ -113,15 +98,11 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
     }
     return reacted.isEmpty()
         ? List.of()
-        : database.autocommit(
-            "read who reacted to messages of room " + room,
-            connection -> {
-              try (Query statement = LIST_MESSAGE_REACTIONS.on(connection)) {
-                statement.set("room_id", room.value());
-                statement.setLongs("seqs", reacted, Message::seq);
-                return statement.all(PostgresMessageChangeStore::readOwnReaction);
-              }
-            });
+        : database
+            .query(LIST_MESSAGE_REACTIONS)
+            .set("room_id", room)
+            .setLongs("seqs", reacted, Message::seq)
+            .all(PostgresMessageChangeStore::readOwnReaction);
   }
 
   private static OwnReaction readOwnReaction(ResultSet row) throws SQLException {
@@ -155,19 +136,15 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
       return remote.reactions().findByUser(reader, positions(messages));
     }
     Map<MessagePosition, Set<String>> own = new HashMap<>();
-    database.autocommit(
-        "read reactions of user " + reader,
-        connection -> {
-          try (Query statement = LIST_READER_REACTIONS.on(connection)) {
-            statement.set("user_id", reader.value());
-            statement.setLongs("room_ids", messages, m -> m.roomId().value());
-            statement.setLongs("seqs", messages, Message::seq);
-            return statement.all(
-                row ->
-                    own.computeIfAbsent(Rows.position(row), _ -> new HashSet<>())
-                        .add(row.getString(3)));
-          }
-        });
+    database
+        .query(LIST_READER_REACTIONS)
+        .set("user_id", reader)
+        .setLongs("room_ids", messages, m -> m.roomId().value())
+        .setLongs("seqs", messages, Message::seq)
+        .all(
+            row ->
+                own.computeIfAbsent(Rows.position(row), _ -> new HashSet<>())
+                    .add(row.getString(3)));
     return own;
   }
 
@@ -181,14 +158,7 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
 
   @Override
   public List<Message> listPinned(RoomId room) {
-    return database.autocommit(
-        "read pinned messages of room " + room,
-        connection -> {
-          try (Query statement = LIST_PINNED_MESSAGES.on(connection)) {
-            statement.set("room_id", room.value());
-            return statement.all(Rows::messageWithDetails);
-          }
-        });
+    return database.query(LIST_PINNED_MESSAGES).set("room_id", room).all(Rows::messageWithDetails);
   }
 
   private record Reactor(UserId user, long rev) {}
@@ -221,18 +191,14 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
 
   private List<Reactor> listLocalReactors(
       MessagePosition position, String reaction, long before, int limit) {
-    return database.autocommit(
-        "read who reacted to a message",
-        connection -> {
-          try (Query statement = LIST_REACTORS.on(connection)) {
-            statement.set("room_id", position.roomId().value());
-            statement.set("seq", position.seq());
-            statement.set("reaction", reaction);
-            statement.set("before_rev", before);
-            statement.set("limit", limit);
-            return statement.all(row -> new Reactor(new UserId(row.getLong(1)), row.getLong(2)));
-          }
-        });
+    return database
+        .query(LIST_REACTORS)
+        .set("room_id", position.roomId())
+        .set("seq", position.seq())
+        .set("reaction", reaction)
+        .set("before_rev", before)
+        .set("limit", limit)
+        .all(row -> new Reactor(new UserId(row.getLong(1)), row.getLong(2)));
   }
 
   private static List<Reactor> reactors(List<MemberReaction> all, String reaction, long before) {

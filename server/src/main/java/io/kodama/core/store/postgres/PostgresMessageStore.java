@@ -37,15 +37,11 @@ import java.util.stream.Collectors;
 /** The PostgreSQL implementation of {@link MessageStore}. */
 public final class PostgresMessageStore implements MessageStore {
 
-  private static final Sql COUNT_UNATTACHED_FILES =
-      Sql.of(PostgresMessageStore.class, "count_unattached_files");
-  private static final Sql LIST_MESSAGES_AFTER =
-      Sql.of(PostgresMessageStore.class, "list_messages_after");
-  private static final Sql LIST_MESSAGES_BEFORE =
-      Sql.of(PostgresMessageStore.class, "list_messages_before");
-  private static final Sql FIND_ROOM_HEADS = Sql.of(PostgresMessageStore.class, "find_room_heads");
-  private static final Sql FIND_STORED_KEYS =
-      Sql.of(PostgresMessageStore.class, "find_stored_keys");
+  private static final Sql COUNT_UNATTACHED_FILES = Sql.of("count_unattached_files");
+  private static final Sql LIST_MESSAGES_AFTER = Sql.of("list_messages_after");
+  private static final Sql LIST_MESSAGES_BEFORE = Sql.of("list_messages_before");
+  private static final Sql FIND_ROOM_HEADS = Sql.of("find_room_heads");
+  private static final Sql FIND_STORED_KEYS = Sql.of("find_stored_keys");
 
   private final ChatDatabase database;
   private final LongSupplier ids;
@@ -251,13 +247,13 @@ public final class PostgresMessageStore implements MessageStore {
 
   private static Work<Snapshot> rangeQuery(Sql sql, RoomId room, long seq, int limit) {
     return connection -> {
-      try (Query statement = sql.on(connection)) {
-        statement.set("room_id", room.value());
-        statement.set("seq", seq);
-        statement.set("limit", limit);
-        List<RoomMessageRow> rows = statement.all(RoomMessageRow::read);
-        return new Snapshot(RoomMessageRow.messages(rows), RoomMessageRow.lastRev(rows));
-      }
+      List<RoomMessageRow> rows =
+          sql.on(connection)
+              .set("room_id", room)
+              .set("seq", seq)
+              .set("limit", limit)
+              .all(RoomMessageRow::read);
+      return new Snapshot(RoomMessageRow.messages(rows), RoomMessageRow.lastRev(rows));
     };
   }
 
@@ -266,19 +262,11 @@ public final class PostgresMessageStore implements MessageStore {
     if (rooms.isEmpty()) {
       return Map.of();
     }
-    return database.autocommit(
-        "read where rooms stand",
-        connection -> {
-          try (Query statement = FIND_ROOM_HEADS.on(connection)) {
-            statement.setLongs("room_ids", rooms, RoomId::value);
-            Map<RoomId, RoomHead> heads = new HashMap<>();
-            statement.all(
-                row ->
-                    heads.put(
-                        new RoomId(row.getLong(1)), new RoomHead(row.getLong(2), row.getLong(3))));
-            return heads;
-          }
-        });
+    return database
+        .query(FIND_ROOM_HEADS)
+        .setLongs("room_ids", rooms, RoomId::value)
+        .toMap(
+            row -> new RoomId(row.getLong(1)), row -> new RoomHead(row.getLong(2), row.getLong(3)));
   }
 
   @Override
@@ -292,16 +280,13 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   private Set<MessageKey> findLocalKeys(Collection<MessageKey> keys) {
-    return database.autocommit(
-        "look for " + keys.size() + " messages",
-        connection -> {
-          try (Query statement = FIND_STORED_KEYS.on(connection)) {
-            statement.setLongs("room_ids", keys, key -> key.roomId().value());
-            statement.setLongs("user_ids", keys, key -> key.userId().value());
-            statement.setUuids("client_ids", keys, MessageKey::clientId);
-            return Set.copyOf(statement.all(PostgresMessageStore::readKey));
-          }
-        });
+    return Set.copyOf(
+        database
+            .query(FIND_STORED_KEYS)
+            .setLongs("room_ids", keys, key -> key.roomId().value())
+            .setLongs("user_ids", keys, key -> key.userId().value())
+            .setUuids("client_ids", keys, MessageKey::clientId)
+            .all(PostgresMessageStore::readKey));
   }
 
   /**
@@ -332,27 +317,24 @@ public final class PostgresMessageStore implements MessageStore {
         && database.autocommit(
             "look for whom a text names",
             connection -> {
-              try (Query statement = MentionResolver.RESOLVE_MENTIONS.on(connection)) {
-                resolver.bind(statement);
-                resolver.read(statement.results());
-                return resolver.exceedsMentionLimit(room, author, content);
-              }
+              Query statement = MentionResolver.RESOLVE_MENTIONS.on(connection);
+              resolver.bind(statement);
+              statement.results(resolver::read);
+              return resolver.exceedsMentionLimit(room, author, content);
             });
   }
 
   @Override
   public boolean areFilesAttachable(RoomId room, UserId sender, List<FileId> files, Instant since) {
-    return database.autocommit(
-        "look for the files of a message",
-        connection -> {
-          try (Query statement = COUNT_UNATTACHED_FILES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.set("user_id", sender.value());
-            statement.setLongs("file_ids", files, FileId::value);
-            statement.set("since", since);
-            return statement.one(row -> row.getLong(1)).orElse(0L) == files.size();
-          }
-        });
+    return database
+            .query(COUNT_UNATTACHED_FILES)
+            .set("room_id", room)
+            .set("user_id", sender)
+            .setLongs("file_ids", files, FileId::value)
+            .set("since", since)
+            .one(row -> row.getLong(1))
+            .orElse(0L)
+        == files.size();
   }
 
   private static MessageKey readKey(ResultSet row) throws SQLException {

@@ -4,10 +4,9 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.TierMigration;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Database.Work;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlParameters;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,24 +22,18 @@ import java.util.function.LongSupplier;
 /** Migrates messages between PostgreSQL and the external message store. */
 public final class PostgresTierMigration implements TierMigration {
 
-  private static final Sql FIND_NEXT_LOCAL_MESSAGE =
-      Sql.of(PostgresTierMigration.class, "find_next_local_message");
-  private static final Sql LIST_UNSCHEDULED_MESSAGES =
-      Sql.of(PostgresTierMigration.class, "list_unscheduled_messages");
-  private static final Sql FIND_NEXT_POSITION =
-      Sql.of(PostgresTierMigration.class, "find_next_position");
-  private static final Sql LIST_LOCAL_SEQS = Sql.of(PostgresTierMigration.class, "list_local_seqs");
-  private static final Sql COUNT_LOCAL_REMAINING =
-      Sql.of(PostgresTierMigration.class, "count_local_remaining");
-  private static final Sql COUNT_REMOTE_REMAINING =
-      Sql.of(PostgresTierMigration.class, "count_remote_remaining");
-  private static final Sql DETACH_STORE = Sql.of(PostgresTierMigration.class, "detach_store");
-  private static final Sql ATTACH_STORE = Sql.of(PostgresTierMigration.class, "attach_store");
-  private static final Sql BEGIN_MOVE_BACK = Sql.of(PostgresTierMigration.class, "begin_move_back");
-  private static final Sql GET_NEWEST_TRANSACTION =
-      Sql.of(PostgresTierMigration.class, "get_newest_transaction");
+  private static final Sql FIND_NEXT_LOCAL_MESSAGE = Sql.of("find_next_local_message");
+  private static final Sql LIST_UNSCHEDULED_MESSAGES = Sql.of("list_unscheduled_messages");
+  private static final Sql FIND_NEXT_POSITION = Sql.of("find_next_position");
+  private static final Sql LIST_LOCAL_SEQS = Sql.of("list_local_seqs");
+  private static final Sql COUNT_LOCAL_REMAINING = Sql.of("count_local_remaining");
+  private static final Sql COUNT_REMOTE_REMAINING = Sql.of("count_remote_remaining");
+  private static final Sql DETACH_STORE = Sql.of("detach_store");
+  private static final Sql ATTACH_STORE = Sql.of("attach_store");
+  private static final Sql BEGIN_MOVE_BACK = Sql.of("begin_move_back");
+  private static final Sql GET_NEWEST_TRANSACTION = Sql.of("get_newest_transaction");
   private static final Sql ARE_OLDER_TRANSACTIONS_FINISHED =
-      Sql.of(PostgresTierMigration.class, "are_older_transactions_finished");
+      Sql.of("are_older_transactions_finished");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -62,9 +55,9 @@ public final class PostgresTierMigration implements TierMigration {
   @Override
   public void begin(Direction direction) {
     switch (direction) {
-      case OUT -> database.write("begin to use another store", ATTACH_STORE, statement -> {});
+      case OUT -> database.write(ATTACH_STORE).update();
       case BACK -> {
-        database.write("put no more into another store", BEGIN_MOVE_BACK, statement -> {});
+        database.write(BEGIN_MOVE_BACK).update();
         awaitOlderTransactions();
       }
     }
@@ -75,25 +68,13 @@ public final class PostgresTierMigration implements TierMigration {
    * external store.
    */
   private void awaitOlderTransactions() {
-    long newest = queryOne(GET_NEWEST_TRANSACTION, _ -> {}, row -> row.getLong(1));
-    while (!queryOne(
-        ARE_OLDER_TRANSACTIONS_FINISHED,
-        query -> query.set("transaction", newest),
-        row -> row.getBoolean(1))) {
+    long newest = database.query(GET_NEWEST_TRANSACTION).single(row -> row.getLong(1));
+    while (!database
+        .query(ARE_OLDER_TRANSACTIONS_FINISHED)
+        .set("transaction", newest)
+        .single(row -> row.getBoolean(1))) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
-  }
-
-  /** Runs a query that returns exactly one row. */
-  private <T> T queryOne(Sql sql, Database.ParameterBinder binder, Query.RowMapper<T> reader) {
-    return database.autocommit(
-        "look after a move of messages",
-        connection -> {
-          try (Query statement = sql.on(connection)) {
-            binder.bind(statement);
-            return statement.one(reader).orElseThrow();
-          }
-        });
   }
 
   /** A range of positions in a room. */
@@ -115,10 +96,8 @@ public final class PostgresTierMigration implements TierMigration {
       return MessageRange.Request.first(room, from - 1, to, (int) (to - from + 1));
     }
 
-    void bind(Query statement) throws SQLException {
-      statement.set("room_id", room.value());
-      statement.set("from_seq", from);
-      statement.set("to_seq", to);
+    <Q extends SqlParameters<Q>> Q bind(Q statement) {
+      return statement.set("room_id", room).set("from_seq", from).set("to_seq", to);
     }
   }
 
@@ -141,28 +120,19 @@ public final class PostgresTierMigration implements TierMigration {
   }
 
   private Optional<Window> nextLocalWindow(MessagePosition after) {
-    return database.autocommit(
-        "look for the next message",
-        connection -> {
-          try (Query statement = FIND_NEXT_LOCAL_MESSAGE.on(connection)) {
-            statement.set("room_id", after.roomId().value());
-            statement.set("seq", after.seq());
-            return statement.one(row -> Window.at(new RoomId(row.getLong(1)), row.getLong(2)));
-          }
-        });
+    return database
+        .query(FIND_NEXT_LOCAL_MESSAGE)
+        .set("room_id", after.roomId())
+        .set("seq", after.seq())
+        .one(row -> Window.at(new RoomId(row.getLong(1)), row.getLong(2)));
   }
 
   private Optional<Window> nextWindow(MessagePosition after) {
-    return database.autocommit(
-        "look for the next place",
-        connection -> {
-          try (Query statement = FIND_NEXT_POSITION.on(connection)) {
-            statement.set("room_id", after.roomId().value());
-            statement.set("seq", after.seq());
-            return statement.one(
-                row -> Window.at(new RoomId(row.getLong(1)), row.getLong(2)).upTo(row.getLong(3)));
-          }
-        });
+    return database
+        .query(FIND_NEXT_POSITION)
+        .set("room_id", after.roomId())
+        .set("seq", after.seq())
+        .one(row -> Window.at(new RoomId(row.getLong(1)), row.getLong(2)).upTo(row.getLong(3)));
   }
 
   /**
@@ -171,14 +141,9 @@ public final class PostgresTierMigration implements TierMigration {
    */
   private int moveOut(Window window) {
     List<MessageRowKey> positions =
-        database.autocommit(
-            "look for messages to move",
-            connection -> {
-              try (Query statement = LIST_UNSCHEDULED_MESSAGES.on(connection)) {
-                window.bind(statement);
-                return statement.all(row -> new MessageRowKey(window.room(), row.getLong(1)));
-              }
-            });
+        window
+            .bind(database.query(LIST_UNSCHEDULED_MESSAGES))
+            .all(row -> new MessageRowKey(window.room(), row.getLong(1)));
     return positions.isEmpty() ? 0 : new RemoteMessageOffloader(remote()).move(positions);
   }
 
@@ -192,11 +157,8 @@ public final class PostgresTierMigration implements TierMigration {
   }
 
   private int moveBack(Connection connection, Window window) throws SQLException {
-    Set<Long> local;
-    try (Query statement = LIST_LOCAL_SEQS.on(connection)) {
-      window.bind(statement);
-      local = new HashSet<>(statement.all(row -> row.getLong(1)));
-    }
+    Set<Long> local =
+        new HashSet<>(window.bind(LIST_LOCAL_SEQS.on(connection)).all(row -> row.getLong(1)));
     if (local.size() > window.to() - window.from()) {
       return 0;
     }
@@ -213,10 +175,9 @@ public final class PostgresTierMigration implements TierMigration {
 
   @Override
   public long countRemaining(Direction direction) {
-    return queryOne(
-        direction == Direction.OUT ? COUNT_LOCAL_REMAINING : COUNT_REMOTE_REMAINING,
-        _ -> {},
-        row -> row.getLong(1));
+    return database
+        .query(direction == Direction.OUT ? COUNT_LOCAL_REMAINING : COUNT_REMOTE_REMAINING)
+        .single(row -> row.getLong(1));
   }
 
   @Override
@@ -254,6 +215,6 @@ public final class PostgresTierMigration implements TierMigration {
     do {
       hasMore = sweep.step();
     } while (hasMore);
-    database.write("end the use of another store", DETACH_STORE, statement -> {});
+    database.write(DETACH_STORE).update();
   }
 }

@@ -37,26 +37,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteAppendBatch {
 
-  private static final Sql SET_SHORT_LOCK_TIMEOUT =
-      Sql.of(RemoteAppendBatch.class, "set_short_lock_timeout");
+  private static final Sql SET_SHORT_LOCK_TIMEOUT = Sql.of("set_short_lock_timeout");
 
   private static final Sql STATES =
-      Sql.combine(
-          Sql.of(RemoteAppendBatch.class, "allocate_append_number"),
-          Sql.of(RemoteAppendBatch.class, "find_draft_states"));
+      Sql.combine(Sql.of("allocate_append_number"), Sql.of("find_draft_states"));
 
-  private static final Sql READ_PLAIN =
-      Sql.combine(Sql.of(RemoteAppendBatch.class, "lock_rooms"), STATES);
+  private static final Sql READ_PLAIN = Sql.combine(Sql.of("lock_rooms"), STATES);
   private static final Sql READ_PLAIN_UNLESS_LOCKED =
       Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_PLAIN);
   private static final Sql READ_WITH_DETAILS = Sql.combine(MessageDetailBatch.READ, STATES);
   private static final Sql READ_WITH_DETAILS_UNLESS_LOCKED =
       Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_WITH_DETAILS);
-  private static final Sql ADVANCE = Sql.of(RemoteAppendBatch.class, "advance_rooms");
-  private static final Sql STORE =
-      Sql.combine(Sql.of(RemoteAppendBatch.class, "insert_messages"), ADVANCE);
+  private static final Sql ADVANCE = Sql.of("advance_rooms");
+  private static final Sql STORE = Sql.combine(Sql.of("insert_messages"), ADVANCE);
   private static final Sql STORE_AND_SCHEDULE_OFFLOAD =
-      Sql.combine(STORE, Sql.of(RemoteAppendBatch.class, "schedule_offload"));
+      Sql.combine(STORE, Sql.of("schedule_offload"));
   private static final Sql ADVANCE_AND_COMMIT =
       Sql.combine(ADVANCE, Sql.of(ChangeBatch.class, "commit"));
 
@@ -106,27 +101,29 @@ final class RemoteAppendBatch {
     List<Draft> drafts = AppendBatch.distinct(all);
     MessageDetailBatch details = new MessageDetailBatch(drafts);
     List<DraftState> states = new ArrayList<>(drafts.size());
-    WriteNumber number;
-    try (Query statement = statements(details.isEmpty()).on(connection)) {
-      bind(statement, drafts);
-      if (!details.isEmpty()) {
-        details.bind(statement);
-      }
-      Query.Results results = statement.results();
-      if (details.isEmpty()) {
-        results.next(_ -> true); // the locked rooms
-      } else {
-        details.read(results);
-      }
-      number = results.next(row -> new WriteNumber(row.getLong(1), row.getBoolean(2))).getFirst();
-      results.next(
-          row -> {
-            Draft draft = drafts.get(row.getInt(1) - 1);
-            lastSeqs.put(draft.roomId(), row.getLong(2));
-            return states.add(
-                new DraftState(draft, SqlValues.longOrNull(row, 3), row.getBoolean(4)));
-          });
+    List<WriteNumber> numbers = new ArrayList<>(1);
+    Query statement = statements(details.isEmpty()).on(connection);
+    bind(statement, drafts);
+    if (!details.isEmpty()) {
+      details.bind(statement);
     }
+    statement.results(
+        results -> {
+          if (details.isEmpty()) {
+            results.next(_ -> true); // the locked rooms
+          } else {
+            details.read(results);
+          }
+          results.next(row -> numbers.add(new WriteNumber(row.getLong(1), row.getBoolean(2))));
+          results.next(
+              row -> {
+                Draft draft = drafts.get(row.getInt(1) - 1);
+                lastSeqs.put(draft.roomId(), row.getLong(2));
+                return states.add(
+                    new DraftState(draft, SqlValues.longOrNull(row, 3), row.getBoolean(4)));
+              });
+        });
+    WriteNumber number = numbers.getFirst();
     findDuplicates(states);
     List<Draft> newDrafts =
         states.stream()
@@ -148,7 +145,7 @@ final class RemoteAppendBatch {
     return waitForLocks ? READ_WITH_DETAILS : READ_WITH_DETAILS_UNLESS_LOCKED;
   }
 
-  private static void bind(Query statement, List<Draft> drafts) throws SQLException {
+  private static void bind(Query statement, List<Draft> drafts) {
     Set<RoomId> rooms = drafts.stream().map(Draft::roomId).collect(Collectors.toSet());
     statement.setLongs("locked_rooms", rooms, RoomId::value);
     statement.setLongs("room_ids", drafts, draft -> draft.roomId().value());
@@ -167,11 +164,12 @@ final class RemoteAppendBatch {
       return details;
     }
     MessageDetailBatch reloaded = new MessageDetailBatch(drafts);
-    try (Query statement = MessageDetailBatch.READ.on(connection)) {
-      statement.setLongs("locked_rooms", lastSeqs.keySet(), RoomId::value);
-      reloaded.bind(statement);
-      reloaded.read(statement.results());
-    }
+    Query statement =
+        MessageDetailBatch.READ
+            .on(connection)
+            .setLongs("locked_rooms", lastSeqs.keySet(), RoomId::value);
+    reloaded.bind(statement);
+    statement.results(reloaded::read);
     return reloaded;
   }
 
@@ -227,18 +225,17 @@ final class RemoteAppendBatch {
       remote.store().put(number.value(), external);
     }
     Sql storing = acceptsNewMessages ? STORE_AND_SCHEDULE_OFFLOAD : STORE;
-    try (Query statement = (local.isEmpty() ? ADVANCE_AND_COMMIT : storing).on(connection)) {
-      if (!local.isEmpty()) {
-        MessageColumnBinder.bind(statement, local);
-        statement.set("number", number.value());
-      }
-      statement.setLongs("advanced_rooms", first.keySet(), RoomId::value);
-      statement.setLongs("last_seqs", first.keySet(), lastSeqs::get);
-      statement.setTimes("oldest", first.values(), Message::timestamp);
-      statement.setTimes(
-          "newest", first.keySet(), room -> requireNonNull(last.get(room)).timestamp());
-      statement.run();
+    Query statement = (local.isEmpty() ? ADVANCE_AND_COMMIT : storing).on(connection);
+    if (!local.isEmpty()) {
+      MessageColumnBinder.bind(statement, local);
+      statement.set("number", number.value());
     }
+    statement.setLongs("advanced_rooms", first.keySet(), RoomId::value);
+    statement.setLongs("last_seqs", first.keySet(), lastSeqs::get);
+    statement.setTimes("oldest", first.values(), Message::timestamp);
+    statement.setTimes(
+        "newest", first.keySet(), room -> requireNonNull(last.get(room)).timestamp());
+    statement.run();
     if (!local.isEmpty()) {
       details.write(connection);
     }

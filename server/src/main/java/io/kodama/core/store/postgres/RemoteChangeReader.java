@@ -8,13 +8,11 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteChangeReader {
 
-  private static final Sql FIND_REMOTE_REVS = Sql.of(RemoteChangeReader.class, "find_remote_revs");
-  private static final Sql LIST_LOCAL_CHANGES =
-      Sql.of(RemoteChangeReader.class, "list_local_changes");
+  private static final Sql FIND_REMOTE_REVS = Sql.of("find_remote_revs");
+  private static final Sql LIST_LOCAL_CHANGES = Sql.of("list_local_changes");
 
   private static final int MAX_WINDOW_SIZE = 10_000;
   private static final int MIN_READ_SIZE = 100;
@@ -58,16 +55,10 @@ public final class RemoteChangeReader {
    * increases, so it also applies to earlier reads from the database.
    */
   public Map<RoomId, Long> lastRemoteRev(Collection<RoomId> rooms) {
-    Map<RoomId, Long> revs = new HashMap<>();
-    database.autocommit(
-        "look how far changes have moved",
-        connection -> {
-          try (Query statement = FIND_REMOTE_REVS.on(connection)) {
-            statement.setLongs("room_ids", rooms, RoomId::value);
-            return statement.all(row -> revs.put(new RoomId(row.getLong(1)), row.getLong(2)));
-          }
-        });
-    return revs;
+    return database
+        .query(FIND_REMOTE_REVS)
+        .setLongs("room_ids", rooms, RoomId::value)
+        .toMap(row -> new RoomId(row.getLong(1)), row -> row.getLong(2));
   }
 
   long lastRemoteRev(RoomId room) {
@@ -212,23 +203,19 @@ public final class RemoteChangeReader {
 
   private LocalChanges readLocalChanges(RevisionRange window) {
     List<Row> rows =
-        database.autocommit(
-            "read changes of room " + window.room(),
-            connection -> {
-              try (Query statement = LIST_LOCAL_CHANGES.on(connection)) {
-                statement.set("room_id", window.room().value());
-                statement.set("after_rev", window.afterRev());
-                statement.set("to_rev", window.toRev());
-                return statement.all(
-                    row -> {
-                      Long rev = SqlValues.longOrNull(row, 1);
-                      return new Row(
-                          rev == null ? null : new ChangeEntry(rev, row.getLong(2)),
-                          new RoomHead(row.getLong(3), row.getLong(4)),
-                          row.getLong(5));
-                    });
-              }
-            });
+        database
+            .query(LIST_LOCAL_CHANGES)
+            .set("room_id", window.room())
+            .set("after_rev", window.afterRev())
+            .set("to_rev", window.toRev())
+            .all(
+                row -> {
+                  Long rev = SqlValues.longOrNull(row, 1);
+                  return new Row(
+                      rev == null ? null : new ChangeEntry(rev, row.getLong(2)),
+                      new RoomHead(row.getLong(3), row.getLong(4)),
+                      row.getLong(5));
+                });
     return rows.isEmpty()
         ? new LocalChanges(List.of(), RoomHead.START, 0)
         : new LocalChanges(

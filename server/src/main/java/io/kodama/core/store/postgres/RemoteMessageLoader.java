@@ -23,15 +23,12 @@ import java.util.stream.Collectors;
 public final class RemoteMessageLoader {
 
   private static final Sql LOCK = Sql.of(RemoteAppendBatch.class, "lock_rooms");
-  private static final Sql FIND_MISSING_MESSAGES =
-      Sql.of(RemoteMessageLoader.class, "find_missing_messages");
+  private static final Sql FIND_MISSING_MESSAGES = Sql.of("find_missing_messages");
   private static final Sql INSERT_MESSAGES = Sql.of(RemoteAppendBatch.class, "insert_messages");
   private static final Sql SCHEDULE_OFFLOAD = Sql.of(RemoteAppendBatch.class, "schedule_offload");
 
   private static final Sql DETAILS =
-      Sql.combine(
-          Sql.of(RemoteMessageLoader.class, "insert_details"),
-          Sql.of(ChangeBatch.class, "upsert_reactions"));
+      Sql.combine(Sql.of("insert_details"), Sql.of(ChangeBatch.class, "upsert_reactions"));
 
   private final RemoteMessageStore store;
 
@@ -48,10 +45,7 @@ public final class RemoteMessageLoader {
 
   public static void lockRooms(Connection connection, Collection<RoomId> rooms)
       throws SQLException {
-    try (Query statement = LOCK.on(connection)) {
-      statement.setLongs("locked_rooms", rooms, RoomId::value);
-      statement.run();
-    }
+    LOCK.on(connection).setLongs("locked_rooms", rooms, RoomId::value).run();
   }
 
   /**
@@ -67,39 +61,36 @@ public final class RemoteMessageLoader {
     List<Message> messages = missing.isEmpty() ? List.of() : store.readAt(missing);
     if (!messages.isEmpty()) {
       insertRows(connection, messages);
-      try (Query statement = SCHEDULE_OFFLOAD.on(connection)) {
-        MessageRowKey.bind(
-            statement, "room_ids", "seqs", messages.stream().map(MessageRowKey::of).toList());
-        statement.update();
-      }
+      MessageRowKey.bind(
+              SCHEDULE_OFFLOAD.on(connection),
+              "room_ids",
+              "seqs",
+              messages.stream().map(MessageRowKey::of).toList())
+          .update();
     }
     return !messages.isEmpty();
   }
 
   private static List<MessagePosition> findMissing(
       Connection connection, Collection<MessageRowKey> positions) throws SQLException {
-    try (Query statement = FIND_MISSING_MESSAGES.on(connection)) {
-      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
-      return statement.all(Rows::position);
-    }
+    return MessageRowKey.bind(FIND_MISSING_MESSAGES.on(connection), "room_ids", "seqs", positions)
+        .all(Rows::position);
   }
 
   /** Inserts the rows of messages that have none. Their rooms must be locked. */
   void insertRows(Connection connection, List<Message> messages) throws SQLException {
     long writeNumber = WriteNumberAllocator.next(connection);
-    try (Query statement = INSERT_MESSAGES.on(connection)) {
-      MessageColumnBinder.bind(statement, messages);
-      statement.set("number", writeNumber);
-      statement.update();
-    }
+    Query statement = INSERT_MESSAGES.on(connection);
+    MessageColumnBinder.bind(statement, messages);
+    statement.set("number", writeNumber);
+    statement.update();
     List<Message> detailed = messages.stream().filter(message -> !message.isPlain()).toList();
     if (!detailed.isEmpty()) {
       Map<MessagePosition, List<MemberReaction>> reactions = readReactions(detailed);
-      try (Query statement = DETAILS.on(connection)) {
-        MessageColumnBinder.bindDetails(statement, detailed);
-        MessageColumnBinder.bindReactions(statement, reactions);
-        statement.run();
-      }
+      Query details = DETAILS.on(connection);
+      MessageColumnBinder.bindDetails(details, detailed);
+      MessageColumnBinder.bindReactions(details, reactions);
+      details.run();
     }
   }
 

@@ -6,7 +6,6 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,10 +24,8 @@ import java.util.Optional;
  */
 public final class RemoteMessageLocator {
 
-  private static final Sql FIND_MESSAGE_POSITION =
-      Sql.of(RemoteMessageLocator.class, "find_message_position");
-  private static final Sql LIST_ROOMS_WITH_MESSAGES =
-      Sql.of(RemoteMessageLocator.class, "list_rooms_with_messages");
+  private static final Sql FIND_MESSAGE_POSITION = Sql.of("find_message_position");
+  private static final Sql LIST_ROOMS_WITH_MESSAGES = Sql.of("list_rooms_with_messages");
 
   /**
    * The maximum difference between the IDs of two out-of-order messages in a room: one minute in
@@ -50,16 +47,11 @@ public final class RemoteMessageLocator {
   /** Returns the position of a message in one of the user's rooms. */
   public Optional<MessagePosition> find(UserId user, MessageId message) {
     Optional<MessagePosition> local =
-        database.autocommit(
-            "look where message " + message + " stands",
-            connection -> {
-              try (Query statement = FIND_MESSAGE_POSITION.on(connection)) {
-                statement.set("user_id", user.value());
-                statement.set("message_id", message.value());
-                return statement.one(
-                    row -> new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2)));
-              }
-            });
+        database
+            .query(FIND_MESSAGE_POSITION)
+            .set("user_id", user)
+            .set("message_id", message)
+            .one(row -> new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2)));
     return local.or(() -> findRemote(user, message.value()));
   }
 
@@ -91,17 +83,13 @@ public final class RemoteMessageLocator {
 
   private Optional<MessagePosition> findRemote(UserId user, long targetId) {
     List<SearchInterval> rooms =
-        database.autocommit(
-            "list rooms of user " + user,
-            connection -> {
-              try (Query statement = LIST_ROOMS_WITH_MESSAGES.on(connection)) {
-                statement.set("user_id", user.value());
-                return statement.all(
-                    row ->
-                        new SearchInterval(
-                            new RoomId(row.getLong(1)), 0, row.getLong(2) + 1, Long.MAX_VALUE));
-              }
-            });
+        database
+            .query(LIST_ROOMS_WITH_MESSAGES)
+            .set("user_id", user)
+            .all(
+                row ->
+                    new SearchInterval(
+                        new RoomId(row.getLong(1)), 0, row.getLong(2) + 1, Long.MAX_VALUE));
     Optional<MessagePosition> found = Optional.empty();
     for (int from = 0; from < rooms.size() && found.isEmpty(); from += ROOM_BATCH_SIZE) {
       found = findIn(rooms.subList(from, Math.min(from + ROOM_BATCH_SIZE, rooms.size())), targetId);

@@ -6,7 +6,6 @@ import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.sql.Connection;
@@ -35,23 +34,19 @@ import java.util.stream.Gatherers;
  */
 final class RemoteMessageOffloader {
 
-  private static final Sql CLAIM_DUE_OFFLOADS =
-      Sql.of(RemoteMessageOffloader.class, "claim_due_offloads");
-  private static final Sql ANNOUNCE_MOVE = Sql.of(RemoteMessageOffloader.class, "announce_move");
-  private static final Sql IS_ACCEPTING_WRITES =
-      Sql.of(RemoteMessageOffloader.class, "is_accepting_writes");
-  private static final Sql CLAIM_ANNOUNCED_MESSAGES =
-      Sql.of(RemoteMessageOffloader.class, "claim_announced_messages");
-  private static final Sql POSTPONE_OFFLOAD =
-      Sql.of(RemoteMessageOffloader.class, "postpone_offload");
+  private static final Sql CLAIM_DUE_OFFLOADS = Sql.of("claim_due_offloads");
+  private static final Sql ANNOUNCE_MOVE = Sql.of("announce_move");
+  private static final Sql IS_ACCEPTING_WRITES = Sql.of("is_accepting_writes");
+  private static final Sql CLAIM_ANNOUNCED_MESSAGES = Sql.of("claim_announced_messages");
+  private static final Sql POSTPONE_OFFLOAD = Sql.of("postpone_offload");
 
   private static final Sql DELETE =
       Sql.combine(
-          Sql.of(RemoteMessageOffloader.class, "begin_move"),
-          Sql.of(RemoteMessageOffloader.class, "record_move"),
-          Sql.of(RemoteMessageOffloader.class, "retain_details"),
-          Sql.of(RemoteMessageOffloader.class, "delete_details"),
-          Sql.of(RemoteMessageOffloader.class, "delete_moved_messages"));
+          Sql.of("begin_move"),
+          Sql.of("record_move"),
+          Sql.of("retain_details"),
+          Sql.of("delete_details"),
+          Sql.of("delete_moved_messages"));
 
   /** Small enough that writers in the rooms wait only a few hundredths of a second. */
   static final int BATCH_SIZE = 1_000;
@@ -75,15 +70,11 @@ final class RemoteMessageOffloader {
       return false;
     }
     List<MessageRowKey> due =
-        database.autocommit(
-            "look which messages are to leave",
-            connection -> {
-              try (Query statement = CLAIM_DUE_OFFLOADS.on(connection)) {
-                statement.set("stay", remote.localRetention().toMillis());
-                statement.set("limit", BATCH_SIZE);
-                return statement.all(row -> MessageRowKey.of(Rows.position(row)));
-              }
-            });
+        database
+            .query(CLAIM_DUE_OFFLOADS)
+            .set("stay", remote.localRetention().toMillis())
+            .set("limit", BATCH_SIZE)
+            .all(row -> MessageRowKey.of(Rows.position(row)));
     due.stream().collect(Collectors.groupingBy(MessageRowKey::room)).values().stream()
         .gather(Gatherers.windowFixed(MAX_ROOMS_PER_TRANSACTION))
         .forEach(rooms -> move(rooms.stream().flatMap(List::stream).toList()));
@@ -96,10 +87,7 @@ final class RemoteMessageOffloader {
    * @return the number of messages moved
    */
   int move(List<MessageRowKey> positions) {
-    database.write(
-        "announce that messages leave",
-        ANNOUNCE_MOVE,
-        statement -> MessageRowKey.bind(statement, "room_ids", "seqs", positions));
+    MessageRowKey.bind(database.write(ANNOUNCE_MOVE), "room_ids", "seqs", positions).update();
     return database.transact(
         "move " + positions.size() + " messages", connection -> move(connection, positions));
   }
@@ -110,11 +98,9 @@ final class RemoteMessageOffloader {
     if (!acceptsWrites(connection)) {
       return 0;
     }
-    List<Message> messages;
-    try (Query statement = CLAIM_ANNOUNCED_MESSAGES.on(connection)) {
-      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
-      messages = statement.all(Rows::messageWithDetails);
-    }
+    List<Message> messages =
+        MessageRowKey.bind(CLAIM_ANNOUNCED_MESSAGES.on(connection), "room_ids", "seqs", positions)
+            .all(Rows::messageWithDetails);
     Set<MessageRowKey> moved = messages.stream().map(MessageRowKey::of).collect(Collectors.toSet());
     if (!moved.isEmpty()) {
       copy(connection, messages);
@@ -133,9 +119,7 @@ final class RemoteMessageOffloader {
    * already hold locks.
    */
   private static boolean acceptsWrites(Connection connection) throws SQLException {
-    try (Query statement = IS_ACCEPTING_WRITES.on(connection)) {
-      return statement.one(row -> row.getBoolean(1)).orElseThrow();
-    }
+    return IS_ACCEPTING_WRITES.on(connection).single(row -> row.getBoolean(1));
   }
 
   private void copy(Connection connection, List<Message> messages) throws SQLException {
@@ -161,9 +145,6 @@ final class RemoteMessageOffloader {
 
   private static void execute(Connection connection, Sql sql, Collection<MessageRowKey> positions)
       throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      MessageRowKey.bind(statement, "room_ids", "seqs", positions);
-      statement.run();
-    }
+    MessageRowKey.bind(sql.on(connection), "room_ids", "seqs", positions).run();
   }
 }

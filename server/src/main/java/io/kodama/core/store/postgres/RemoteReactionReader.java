@@ -25,8 +25,7 @@ import java.util.Set;
  */
 public final class RemoteReactionReader {
 
-  private static final Sql LIST_LOCAL_REACTIONS =
-      Sql.of(RemoteReactionReader.class, "list_local_reactions");
+  private static final Sql LIST_LOCAL_REACTIONS = Sql.of("list_local_reactions");
 
   /**
    * Selects the reactions of a range of users that were added or removed after one {@code rev}, up
@@ -125,24 +124,23 @@ public final class RemoteReactionReader {
       Connection connection, Collection<MessagePosition> positions, ReactionFilter filter)
       throws SQLException {
     Map<MessagePosition, List<MemberReaction>> found = new HashMap<>();
-    try (Query statement = LIST_LOCAL_REACTIONS.on(connection)) {
-      MessageRowKey.bind(
-          statement, "room_ids", "seqs", positions.stream().map(MessageRowKey::of).toList());
-      statement.set("from_user", filter.fromUser());
-      statement.set("to_user", filter.toUser());
-      statement.set("after_rev", filter.afterRev());
-      statement.set("to_rev", filter.toRev());
-      statement.all(
-          row -> {
-            List<MemberReaction> messageReactions =
-                found.computeIfAbsent(Rows.position(row), _ -> new ArrayList<>());
-            Long user = SqlValues.longOrNull(row, 3);
-            return user != null
-                && messageReactions.add(
-                    new MemberReaction(
-                        new UserId(user), row.getString(4), row.getLong(5), row.getBoolean(6)));
-          });
-    }
+    Query statement = LIST_LOCAL_REACTIONS.on(connection);
+    MessageRowKey.bind(
+        statement, "room_ids", "seqs", positions.stream().map(MessageRowKey::of).toList());
+    statement.set("from_user", filter.fromUser());
+    statement.set("to_user", filter.toUser());
+    statement.set("after_rev", filter.afterRev());
+    statement.set("to_rev", filter.toRev());
+    statement.all(
+        row -> {
+          List<MemberReaction> messageReactions =
+              found.computeIfAbsent(Rows.position(row), _ -> new ArrayList<>());
+          Long user = SqlValues.longOrNull(row, 3);
+          return user != null
+              && messageReactions.add(
+                  new MemberReaction(
+                      new UserId(user), row.getString(4), row.getLong(5), row.getBoolean(6)));
+        });
     return found;
   }
 }

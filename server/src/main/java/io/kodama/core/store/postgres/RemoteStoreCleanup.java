@@ -20,25 +20,18 @@ import java.util.Optional;
  */
 final class RemoteStoreCleanup {
 
-  private static final Sql LIST_ABANDONED_MOVES =
-      Sql.of(RemoteStoreCleanup.class, "list_abandoned_moves");
-  private static final Sql SCHEDULE_ABANDONED_ERASURES =
-      Sql.of(RemoteStoreCleanup.class, "schedule_abandoned_erasures");
-  private static final Sql CLAIM_ERASURES = Sql.of(RemoteStoreCleanup.class, "claim_erasures");
-  private static final Sql LOCK_NEXT_DELETED_ROOM =
-      Sql.of(RemoteStoreCleanup.class, "lock_next_deleted_room");
-  private static final Sql FIND_LAST_SEQS = Sql.of(RemoteStoreCleanup.class, "find_last_seqs");
-  private static final Sql PRESERVE_HELD_MESSAGES =
-      Sql.of(RemoteStoreCleanup.class, "preserve_held_messages");
-  private static final Sql DELETE_THREAD_FOLLOWERS =
-      Sql.of(RemoteStoreCleanup.class, "delete_thread_followers");
+  private static final Sql LIST_ABANDONED_MOVES = Sql.of("list_abandoned_moves");
+  private static final Sql SCHEDULE_ABANDONED_ERASURES = Sql.of("schedule_abandoned_erasures");
+  private static final Sql CLAIM_ERASURES = Sql.of("claim_erasures");
+  private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("lock_next_deleted_room");
+  private static final Sql FIND_LAST_SEQS = Sql.of("find_last_seqs");
+  private static final Sql PRESERVE_HELD_MESSAGES = Sql.of("preserve_held_messages");
+  private static final Sql DELETE_THREAD_FOLLOWERS = Sql.of("delete_thread_followers");
 
   /** Delete the database's remaining data about messages in the external store. */
   private static final List<Sql> DELETE_STATEMENTS =
       List.of(
-          Sql.of(RemoteStoreCleanup.class, "delete_details"),
-          Sql.of(RemoteStoreCleanup.class, "delete_mentions"),
-          Sql.of(RemoteStoreCleanup.class, "delete_imported_messages"));
+          Sql.of("delete_details"), Sql.of("delete_mentions"), Sql.of("delete_imported_messages"));
 
   /** Small enough that each transaction finishes well before the idle-in-transaction timeout. */
   private static final int BATCH_SIZE = 1_000;
@@ -70,19 +63,19 @@ final class RemoteStoreCleanup {
     database.transact(
         "look after moves that did not happen",
         connection -> {
-          List<RoomId> rooms;
-          try (Query statement = LIST_ABANDONED_MOVES.on(connection)) {
-            statement.set("limit", ROOM_BATCH_SIZE);
-            rooms = statement.all(row -> new RoomId(row.getLong(1)));
-          }
+          List<RoomId> rooms =
+              LIST_ABANDONED_MOVES
+                  .on(connection)
+                  .set("limit", ROOM_BATCH_SIZE)
+                  .all(row -> new RoomId(row.getLong(1)));
           if (rooms.isEmpty()) {
             return 0;
           }
           RemoteMessageLoader.lockRooms(connection, rooms);
-          try (Query statement = SCHEDULE_ABANDONED_ERASURES.on(connection)) {
-            statement.setLongs("room_ids", rooms, RoomId::value);
-            return statement.update();
-          }
+          return SCHEDULE_ABANDONED_ERASURES
+              .on(connection)
+              .setLongs("room_ids", rooms, RoomId::value)
+              .update();
         });
   }
 
@@ -109,13 +102,11 @@ final class RemoteStoreCleanup {
 
   private boolean eraseAboveHead(Connection connection, RoomId room) throws SQLException {
     RemoteMessageLoader.lockRooms(connection, List.of(room));
-    Optional<Erasure> end;
-    try (Query statement = FIND_LAST_SEQS.on(connection)) {
-      statement.setLongs("room_ids", List.of(room), RoomId::value);
-      end =
-          statement.one(
-              row -> new Erasure(new MessagePosition(room, row.getLong(2)), row.getLong(3)));
-    }
+    Optional<Erasure> end =
+        FIND_LAST_SEQS
+            .on(connection)
+            .setLongs("room_ids", List.of(room), RoomId::value)
+            .one(row -> new Erasure(new MessagePosition(room, row.getLong(2)), row.getLong(3)));
     if (end.isPresent()) {
       long last = end.get().position().seq();
       RemoteMessageStore store = remote.withDeadline().store();
@@ -138,16 +129,15 @@ final class RemoteStoreCleanup {
    * RemoteMessageOffloader}).
    */
   boolean erase(Connection connection) throws SQLException {
-    List<Erasure> erasures;
-    try (Query statement = CLAIM_ERASURES.on(connection)) {
-      statement.set("limit", BATCH_SIZE);
-      erasures =
-          statement.all(
-              row ->
-                  new Erasure(
-                      new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2)),
-                      row.getLong(3)));
-    }
+    List<Erasure> erasures =
+        CLAIM_ERASURES
+            .on(connection)
+            .set("limit", BATCH_SIZE)
+            .all(
+                row ->
+                    new Erasure(
+                        new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2)),
+                        row.getLong(3)));
     if (!erasures.isEmpty()) {
       long number = erasures.stream().mapToLong(Erasure::number).max().orElseThrow();
       remote
@@ -179,17 +169,16 @@ final class RemoteStoreCleanup {
   private static final long DONE = Long.MAX_VALUE;
 
   private Optional<DeletedRoom> deleteBatch(Connection connection) throws SQLException {
-    Optional<DeletedRoom> next;
-    try (Query statement = LOCK_NEXT_DELETED_ROOM.on(connection)) {
-      next =
-          statement.one(
-              row ->
-                  new DeletedRoom(
-                      new RoomId(row.getLong(1)),
-                      new RoomHead(row.getLong(2), row.getLong(3)),
-                      row.getLong(4),
-                      row.getBoolean(5)));
-    }
+    Optional<DeletedRoom> next =
+        LOCK_NEXT_DELETED_ROOM
+            .on(connection)
+            .one(
+                row ->
+                    new DeletedRoom(
+                        new RoomId(row.getLong(1)),
+                        new RoomHead(row.getLong(2), row.getLong(3)),
+                        row.getLong(4),
+                        row.getBoolean(5)));
     if (next.isEmpty()) {
       return next;
     }
@@ -209,28 +198,20 @@ final class RemoteStoreCleanup {
     long upTo = Math.min(deleted.end().seq(), deleted.heldSeq() + BATCH_SIZE);
     List<Message> messages =
         remote.withDeadline().store().readRange(deleted.room(), deleted.heldSeq() + 1, upTo);
-    try (Query statement = PRESERVE_HELD_MESSAGES.on(connection)) {
-      statement.set("room_id", deleted.room().value());
-      statement.set("held_seq", upTo);
-      MessageColumnBinder.bind(statement, messages);
-      statement.update();
-    }
+    Query statement =
+        PRESERVE_HELD_MESSAGES.on(connection).set("room_id", deleted.room()).set("held_seq", upTo);
+    MessageColumnBinder.bind(statement, messages);
+    statement.update();
   }
 
   /** Deletes a batch of the room's remaining rows. Returns whether more may remain. */
   private static boolean deleteRemainingRows(Connection connection, RoomId room)
       throws SQLException {
-    try (Query statement = DELETE_THREAD_FOLLOWERS.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.update();
-    }
+    DELETE_THREAD_FOLLOWERS.on(connection).set("room_id", room).update();
     boolean hasMore = false;
     for (Sql sql : DELETE_STATEMENTS) {
-      try (Query statement = sql.on(connection)) {
-        statement.set("room_id", room.value());
-        statement.set("limit", BATCH_SIZE);
-        hasMore |= statement.update() >= BATCH_SIZE;
-      }
+      hasMore |=
+          sql.on(connection).set("room_id", room).set("limit", BATCH_SIZE).update() >= BATCH_SIZE;
     }
     return hasMore;
   }

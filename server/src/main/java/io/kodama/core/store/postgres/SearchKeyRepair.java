@@ -1,7 +1,6 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -18,12 +17,10 @@ import java.util.List;
  */
 public final class SearchKeyRepair {
 
-  private static final Sql LIST_USER_NAMES = Sql.of(SearchKeyRepair.class, "list_user_names");
-  private static final Sql UPDATE_USER_SEARCH_KEYS =
-      Sql.of(SearchKeyRepair.class, "update_user_search_keys");
-  private static final Sql LIST_ROOM_NAMES = Sql.of(SearchKeyRepair.class, "list_room_names");
-  private static final Sql UPDATE_ROOM_SEARCH_KEYS =
-      Sql.of(SearchKeyRepair.class, "update_room_search_keys");
+  private static final Sql LIST_USER_NAMES = Sql.of("list_user_names");
+  private static final Sql UPDATE_USER_SEARCH_KEYS = Sql.of("update_user_search_keys");
+  private static final Sql LIST_ROOM_NAMES = Sql.of("list_room_names");
+  private static final Sql UPDATE_ROOM_SEARCH_KEYS = Sql.of("update_room_search_keys");
   private static final int BATCH_SIZE = 500;
   private static final Duration INTERVAL = Duration.ofHours(1);
 
@@ -54,12 +51,12 @@ public final class SearchKeyRepair {
     if (clock.instant().isBefore(nextRun)) {
       return false;
     }
-    List<Name> batch;
-    try (Query statement = (isScanningRooms ? LIST_ROOM_NAMES : LIST_USER_NAMES).on(connection)) {
-      statement.set("after", after);
-      statement.set("limit", BATCH_SIZE);
-      batch = statement.all(Name::read);
-    }
+    List<Name> batch =
+        (isScanningRooms ? LIST_ROOM_NAMES : LIST_USER_NAMES)
+            .on(connection)
+            .set("after", after)
+            .set("limit", BATCH_SIZE)
+            .all(Name::read);
     repair(connection, batch.stream().filter(Name::isOutdated).toList());
     if (!batch.isEmpty()) {
       after = batch.getLast().id();
@@ -77,12 +74,11 @@ public final class SearchKeyRepair {
     if (outdated.isEmpty()) {
       return;
     }
-    try (Query statement =
-        (isScanningRooms ? UPDATE_ROOM_SEARCH_KEYS : UPDATE_USER_SEARCH_KEYS).on(connection)) {
-      statement.setLongs("ids", outdated, Name::id);
-      statement.setTexts("names", outdated, Name::text);
-      statement.setTexts("keys", outdated, Name::key);
-      statement.update();
-    }
+    (isScanningRooms ? UPDATE_ROOM_SEARCH_KEYS : UPDATE_USER_SEARCH_KEYS)
+        .on(connection)
+        .setLongs("ids", outdated, Name::id)
+        .setTexts("names", outdated, Name::text)
+        .setTexts("keys", outdated, Name::key)
+        .update();
   }
 }

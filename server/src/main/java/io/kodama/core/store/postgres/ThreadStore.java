@@ -5,7 +5,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -24,10 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadStore {
 
-  private static final Sql LIST_FOLLOWED_THREADS =
-      Sql.of(ThreadStore.class, "list_followed_threads");
-  private static final Sql FOLLOW = Sql.of(ThreadStore.class, "follow_thread");
-  private static final Sql MARK_THREAD_READ = Sql.of(ThreadStore.class, "mark_thread_read");
+  private static final Sql LIST_FOLLOWED_THREADS = Sql.of("list_followed_threads");
+  private static final Sql FOLLOW = Sql.of("follow_thread");
+  private static final Sql MARK_THREAD_READ = Sql.of("mark_thread_read");
 
   private final ChatDatabase database;
 
@@ -70,18 +68,14 @@ public final class ThreadStore {
   public Slice<ThreadWithUnread> listFollowed(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
     List<MessageReference.Entry<ThreadWithUnread>> rows =
-        database.autocommit(
-            "list threads of user " + user,
-            connection -> {
-              try (Query statement = LIST_FOLLOWED_THREADS.on(connection)) {
-                statement.set("user_id", user.value());
-                statement.set("before_at", before.lastReplyMillis());
-                statement.set("before_room", before.room());
-                statement.set("before_seq", before.seq());
-                statement.set("limit", limit + 1);
-                return statement.all(ThreadStore::listFollowed);
-              }
-            });
+        database
+            .query(LIST_FOLLOWED_THREADS)
+            .set("user_id", user)
+            .set("before_at", before.lastReplyMillis())
+            .set("before_room", before.room())
+            .set("before_seq", before.seq())
+            .set("limit", limit + 1)
+            .all(ThreadStore::readFollowedThread);
     Slice<ThreadWithUnread> page = MessageReference.slice(database, rows, limit);
     return new Slice<>(
         page.items().stream()
@@ -93,7 +87,7 @@ public final class ThreadStore {
         page.nextCursor());
   }
 
-  private static MessageReference.Entry<ThreadWithUnread> listFollowed(ResultSet row)
+  private static MessageReference.Entry<ThreadWithUnread> readFollowedThread(ResultSet row)
       throws SQLException {
     long readSeq = row.getLong(3);
     long unread = row.getLong(4);
@@ -121,15 +115,14 @@ public final class ThreadStore {
         room,
         seq,
         "follow a thread in room " + room,
-        connection -> {
-          try (Query statement = FOLLOW.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("room_id", room.value());
-            statement.set("seq", seq);
-            statement.set("follows", follows);
-            return statement.one(row -> row.getLong(1)).isPresent();
-          }
-        });
+        connection ->
+            FOLLOW
+                .on(connection)
+                .set("user_id", user)
+                .set("room_id", room)
+                .set("seq", seq)
+                .set("follows", follows)
+                .exists());
   }
 
   /**
@@ -142,15 +135,14 @@ public final class ThreadStore {
         room,
         seq,
         "read a thread in room " + room,
-        connection -> {
-          try (Query statement = MARK_THREAD_READ.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("room_id", room.value());
-            statement.set("seq", seq);
-            statement.set("read_seq", readSeq);
-            return statement.one(row -> row.getLong(1)).isPresent();
-          }
-        });
+        connection ->
+            MARK_THREAD_READ
+                .on(connection)
+                .set("user_id", user)
+                .set("room_id", room)
+                .set("seq", seq)
+                .set("read_seq", readSeq)
+                .exists());
   }
 
   /**

@@ -7,7 +7,6 @@ import io.kodama.core.store.postgres.MessageRange.Request;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.sql.Connection;
@@ -32,8 +31,7 @@ import java.util.stream.IntStream;
  */
 public final class TieredMessageReader {
 
-  private static final Sql READ_LOCAL_RANGES =
-      Sql.of(TieredMessageReader.class, "read_local_ranges");
+  private static final Sql READ_LOCAL_RANGES = Sql.of("read_local_ranges");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 3;
 
   /** A few attempts are enough, because a message moves rarely. */
@@ -212,27 +210,26 @@ public final class TieredMessageReader {
 
   private static List<MessageRange> readLocal(Connection connection, List<Request> requested)
       throws SQLException {
-    try (Query statement = READ_LOCAL_RANGES.on(connection)) {
-      statement.setLongs("room_ids", requested, range -> range.room().value());
-      statement.setLongs("after_seqs", requested, Request::after);
-      statement.setLongs("up_to", requested, Request::upTo);
-      statement.setLongs("sizes", requested, range -> (long) range.size());
-      statement.setFlags("are_last", requested, Request::isLast);
-      Map<Integer, List<Row>> rows =
-          statement
-              .all(
-                  row ->
-                      new Row(
-                          row.getInt(RANGE_INDEX_COLUMN) - 1,
-                          row.getLong(RANGE_INDEX_COLUMN + 1),
-                          row.getLong(RANGE_INDEX_COLUMN + 2),
-                          RoomMessageRow.read(row)))
-              .stream()
-              .collect(Collectors.groupingBy(Row::number));
-      return IntStream.range(0, requested.size())
-          .mapToObj(i -> toRange(requested.get(i).room(), rows.getOrDefault(i, List.of())))
-          .toList();
-    }
+    Map<Integer, List<Row>> rows =
+        READ_LOCAL_RANGES
+            .on(connection)
+            .setLongs("room_ids", requested, range -> range.room().value())
+            .setLongs("after_seqs", requested, Request::after)
+            .setLongs("up_to", requested, Request::upTo)
+            .setLongs("sizes", requested, range -> (long) range.size())
+            .setFlags("are_last", requested, Request::isLast)
+            .all(
+                row ->
+                    new Row(
+                        row.getInt(RANGE_INDEX_COLUMN) - 1,
+                        row.getLong(RANGE_INDEX_COLUMN + 1),
+                        row.getLong(RANGE_INDEX_COLUMN + 2),
+                        RoomMessageRow.read(row)))
+            .stream()
+            .collect(Collectors.groupingBy(Row::number));
+    return IntStream.range(0, requested.size())
+        .mapToObj(i -> toRange(requested.get(i).room(), rows.getOrDefault(i, List.of())))
+        .toList();
   }
 
   private static MessageRange toRange(RoomId room, List<Row> rows) {

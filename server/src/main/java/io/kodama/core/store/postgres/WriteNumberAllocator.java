@@ -1,6 +1,5 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SessionPooling;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -21,11 +20,9 @@ import org.postgresql.PGConnection;
  */
 public final class WriteNumberAllocator {
 
-  private static final Sql BEGIN = Sql.of(WriteNumberAllocator.class, "begin_epoch");
-  private static final Sql BEGIN_USE =
-      Sql.combine(BEGIN, Sql.of(WriteNumberAllocator.class, "mark_store_used"));
-  private static final Sql ALLOCATE_WRITE_NUMBER =
-      Sql.of(WriteNumberAllocator.class, "allocate_write_number");
+  private static final Sql BEGIN = Sql.of("begin_epoch");
+  private static final Sql BEGIN_USE = Sql.combine(BEGIN, Sql.of("mark_store_used"));
+  private static final Sql ALLOCATE_WRITE_NUMBER = Sql.of("allocate_write_number");
 
   private final Set<PGConnection> initializedSessions =
       Collections.newSetFromMap(Collections.synchronizedMap(new WeakHashMap<>()));
@@ -47,9 +44,7 @@ public final class WriteNumberAllocator {
   void beginEpoch(Connection connection) throws SQLException {
     PGConnection session = connection.unwrap(PGConnection.class);
     if (!initializedSessions.contains(session)) {
-      try (Query statement = (acceptsNewMessages ? BEGIN_USE : BEGIN).on(connection)) {
-        statement.run();
-      }
+      (acceptsNewMessages ? BEGIN_USE : BEGIN).on(connection).run();
       connection.commit();
       initializedSessions.add(session);
     }
@@ -57,8 +52,6 @@ public final class WriteNumberAllocator {
 
   /** Returns the next write number. The affected rooms must be locked. */
   static long next(Connection connection) throws SQLException {
-    try (Query statement = ALLOCATE_WRITE_NUMBER.on(connection)) {
-      return statement.one(row -> row.getLong(1)).orElseThrow();
-    }
+    return ALLOCATE_WRITE_NUMBER.on(connection).single(row -> row.getLong(1));
   }
 }

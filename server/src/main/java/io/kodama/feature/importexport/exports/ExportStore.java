@@ -3,7 +3,6 @@ package io.kodama.feature.importexport.exports;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
@@ -14,12 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rooms and users for exports to other systems. Thread-safe; calls block. */
 public final class ExportStore {
 
-  private static final Sql LIST_ROOMS_TO_EXPORT = Sql.of(ExportStore.class, "list_rooms_to_export");
-  private static final Sql FIND_ROOMS_BY_NAME_OR_ID =
-      Sql.of(ExportStore.class, "find_rooms_by_name_or_id");
-  private static final Sql LIST_USERS_TO_EXPORT = Sql.of(ExportStore.class, "list_users_to_export");
-  private static final Sql FIND_ACCOUNTS_TO_EXPORT =
-      Sql.of(ExportStore.class, "find_accounts_to_export");
+  private static final Sql LIST_ROOMS_TO_EXPORT = Sql.of("list_rooms_to_export");
+  private static final Sql FIND_ROOMS_BY_NAME_OR_ID = Sql.of("find_rooms_by_name_or_id");
+  private static final Sql LIST_USERS_TO_EXPORT = Sql.of("list_users_to_export");
+  private static final Sql FIND_ACCOUNTS_TO_EXPORT = Sql.of("find_accounts_to_export");
 
   private final ChatDatabase database;
 
@@ -33,57 +30,39 @@ public final class ExportStore {
    * @param member null for all rooms
    */
   public List<RoomId> listRooms(@Nullable UserId member) {
-    return database.autocommit(
-        "list rooms to export",
-        connection -> {
-          try (Query statement = LIST_ROOMS_TO_EXPORT.on(connection)) {
-            statement.set("of_user", member == null ? 0 : member.value());
-            return statement.all(row -> new RoomId(row.getLong(1)));
-          }
-        });
+    return database
+        .query(LIST_ROOMS_TO_EXPORT)
+        .set("of_user", member == null ? 0 : member.value())
+        .all(row -> new RoomId(row.getLong(1)));
   }
 
   /** Returns the rooms with this name, ignoring case, or with this ID. */
   public List<RoomId> findRoomsByNameOrId(String name) {
-    return database.autocommit(
-        "find a room to export",
-        connection -> {
-          try (Query statement = FIND_ROOMS_BY_NAME_OR_ID.on(connection)) {
-            statement.set("name_key", SqlValues.nameKey(name));
-            return statement.all(row -> new RoomId(row.getLong(1)));
-          }
-        });
+    return database
+        .query(FIND_ROOMS_BY_NAME_OR_ID)
+        .set("name_key", SqlValues.nameKey(name))
+        .all(row -> new RoomId(row.getLong(1)));
   }
 
   /** Returns all users, including bots and deactivated users, but not deleted users. */
   public List<UserId> listUsers() {
-    return database.autocommit(
-        "list users to export",
-        connection -> {
-          try (Query statement = LIST_USERS_TO_EXPORT.on(connection)) {
-            return statement.all(row -> new UserId(row.getLong(1)));
-          }
-        });
+    return database.query(LIST_USERS_TO_EXPORT).all(row -> new UserId(row.getLong(1)));
   }
 
   public List<Account> findAccounts(Collection<UserId> users) {
-    return database.autocommit(
-        "find people to export",
-        connection -> {
-          try (Query statement = FIND_ACCOUNTS_TO_EXPORT.on(connection)) {
-            statement.setLongs("user_ids", users, UserId::value);
-            return statement.all(
-                row ->
-                    new Account(
-                        new UserId(row.getLong(1)),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getString(4),
-                        row.getBoolean(5),
-                        row.getBoolean(6),
-                        SqlValues.instant(row, 7)));
-          }
-        });
+    return database
+        .query(FIND_ACCOUNTS_TO_EXPORT)
+        .setLongs("user_ids", users, UserId::value)
+        .all(
+            row ->
+                new Account(
+                    new UserId(row.getLong(1)),
+                    row.getString(2),
+                    row.getString(3),
+                    row.getString(4),
+                    row.getBoolean(5),
+                    row.getBoolean(6),
+                    SqlValues.instant(row, 7)));
   }
 
   /**

@@ -12,6 +12,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Attaches files to a message that an earlier import stored. */
@@ -26,7 +27,7 @@ final class AttachmentBackfill {
   private static final Sql WRITE =
       Sql.combine(
           Sql.of(ChangeBatch.class, "update_room_revs"),
-          Sql.of(AttachmentBackfill.class, "upsert_message_files"),
+          Sql.of("upsert_message_files"),
           Sql.of(ChangeBatch.class, "update_contents"));
 
   private AttachmentBackfill() {}
@@ -44,17 +45,17 @@ final class AttachmentBackfill {
     List<RoomId> room = List.of(position.room());
     AttachmentBatch files = new AttachmentBatch();
     files.add(ids);
-    List<Long> revs;
-    List<Message> found;
-    try (Query statement = READ.on(connection)) {
-      statement.setLongs("locked_rooms", room, RoomId::value);
-      MessageRowKey.bind(statement, "room_ids", "seqs", List.of(position));
-      files.bind(statement);
-      Query.Results results = statement.results();
-      revs = results.next(row -> row.getLong(2));
-      found = results.next(Rows::messageWithDetails);
-      files.read(results);
-    }
+    List<Long> revs = new ArrayList<>();
+    List<Message> found = new ArrayList<>();
+    Query read = READ.on(connection).setLongs("locked_rooms", room, RoomId::value);
+    MessageRowKey.bind(read, "room_ids", "seqs", List.of(position));
+    files.bind(read);
+    read.results(
+        results -> {
+          revs.addAll(results.next(row -> row.getLong(2)));
+          found.addAll(results.next(Rows::messageWithDetails));
+          files.read(results);
+        });
     if (found.isEmpty() || found.getFirst().isDeleted()) {
       return false;
     }
@@ -63,18 +64,19 @@ final class AttachmentBackfill {
     Message completed = files.complete(isPlaceholder ? message.withoutText() : message, ids);
     long rev = revs.getFirst() + 1;
     files.write(connection);
-    try (Query statement = WRITE.on(connection)) {
-      statement.setLongs("changed_rooms", room, RoomId::value);
-      statement.setLongs("last_revs", List.of(rev), next -> next);
-      statement.set("room_id", position.room().value());
-      statement.set("seq", position.seq());
-      statement.set("rev", rev);
-      statement.set("files", AttachmentColumns.write(completed.files()));
-      MessageRowKey.bind(statement, "text_rooms", "text_seqs", List.of(position));
-      statement.setTexts("types", List.of(completed), Message::messageType);
-      statement.setTexts("contents", List.of(completed), Message::content);
-      statement.run();
-    }
+    Query statement =
+        WRITE
+            .on(connection)
+            .setLongs("changed_rooms", room, RoomId::value)
+            .setLongs("last_revs", List.of(rev), next -> next)
+            .set("room_id", position.room())
+            .set("seq", position.seq())
+            .set("rev", rev)
+            .set("files", AttachmentColumns.write(completed.files()));
+    MessageRowKey.bind(statement, "text_rooms", "text_seqs", List.of(position));
+    statement.setTexts("types", List.of(completed), Message::messageType);
+    statement.setTexts("contents", List.of(completed), Message::content);
+    statement.run();
     return true;
   }
 }

@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport.imports;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -15,20 +14,15 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Map.Entry;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -39,40 +33,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImportStore {
 
-  private static final Sql FIND_MAPPINGS = Sql.of(ImportStore.class, "find_mappings");
-  private static final Sql UPSERT_MAPPINGS = Sql.of(ImportStore.class, "upsert_mappings");
-  private static final Sql FIND_MESSAGES = Sql.of(ImportStore.class, "find_imported_messages");
-  private static final Sql INSERT_IMPORTED_MESSAGES =
-      Sql.of(ImportStore.class, "insert_imported_messages");
-  private static final Sql FIND_FILES = Sql.of(ImportStore.class, "find_imported_files");
-  private static final Sql INSERT_IMPORTED_FILE = Sql.of(ImportStore.class, "insert_imported_file");
-  private static final Sql COUNT_MESSAGE_FILES = Sql.of(ImportStore.class, "count_message_files");
-  private static final Sql FIND_USERS_BY_EMAIL = Sql.of(ImportStore.class, "find_users_by_email");
-  private static final Sql FIND_USERS_BY_USERNAME =
-      Sql.of(ImportStore.class, "find_users_by_username");
-  private static final Sql UPDATE_IMPORTED_ACCOUNTS =
-      Sql.of(ImportStore.class, "update_imported_accounts");
-  private static final Sql INSERT_EMPTY_ROOM = Sql.of(ImportStore.class, "insert_empty_room");
-  private static final Sql FIND_DIRECT_ROOM = Sql.of(ImportStore.class, "find_direct_room");
-  private static final Sql INSERT_AUTHORS = Sql.of(ImportStore.class, "insert_authors");
-  private static final Sql UPSERT_IMPORTED_MEMBERS =
-      Sql.of(ImportStore.class, "upsert_imported_members");
-  private static final Sql UPDATE_MEMBER_COUNT = Sql.of(ImportStore.class, "update_member_count");
-  private static final Sql FINISH_ROOM_IMPORT = Sql.of(ImportStore.class, "finish_room_import");
-  private static final Sql BEGIN_ROOM_IMPORT = Sql.of(ImportStore.class, "begin_room_import");
-  private static final Sql IS_ROOM_COMPLETE = Sql.of(ImportStore.class, "is_room_complete");
-  private static final Sql HAS_MEMBERS = Sql.of(ImportStore.class, "has_members");
-  private static final Sql INSERT_NEW_MEMBERS = Sql.of(ImportStore.class, "insert_new_members");
-  private static final Sql HAS_OTHERS = Sql.of(ImportStore.class, "has_messages_outside");
-  private static final Sql SET_REFERENCES = Sql.of(ImportStore.class, "set_references");
-  private static final Sql ADVANCE_READ_MARKERS = Sql.of(ImportStore.class, "advance_read_markers");
-  private static final Sql MARK_IMPORTED_MENTIONS_READ =
-      Sql.of(ImportStore.class, "mark_imported_mentions_read");
-  private static final Sql UPSERT_RUN = Sql.of(ImportStore.class, "upsert_run");
-  private static final Sql FIND_RUN = Sql.of(ImportStore.class, "find_run");
-  private static final Sql DELETE_OLD_RUNS = Sql.of(ImportStore.class, "delete_old_runs");
-  private static final Duration RUN_RETENTION = Duration.ofDays(7);
-  private static final Sql MARK_EDITED = Sql.of(ImportStore.class, "mark_edited");
+  private static final Sql FIND_MAPPINGS = Sql.of("find_mappings");
+  private static final Sql UPSERT_MAPPINGS = Sql.of("upsert_mappings");
+  private static final Sql FIND_MESSAGES = Sql.of("find_imported_messages");
+  private static final Sql INSERT_IMPORTED_MESSAGES = Sql.of("insert_imported_messages");
+  private static final Sql FIND_FILES = Sql.of("find_imported_files");
+  private static final Sql INSERT_IMPORTED_FILE = Sql.of("insert_imported_file");
+  private static final Sql COUNT_MESSAGE_FILES = Sql.of("count_message_files");
+  private static final Sql FIND_USERS_BY_EMAIL = Sql.of("find_users_by_email");
+  private static final Sql FIND_USERS_BY_USERNAME = Sql.of("find_users_by_username");
+  private static final Sql UPDATE_IMPORTED_ACCOUNTS = Sql.of("update_imported_accounts");
+  private static final Sql INSERT_EMPTY_ROOM = Sql.of("insert_empty_room");
+  private static final Sql FIND_DIRECT_ROOM = Sql.of("find_direct_room");
+  private static final Sql INSERT_AUTHORS = Sql.of("insert_authors");
+  private static final Sql UPSERT_IMPORTED_MEMBERS = Sql.of("upsert_imported_members");
+  private static final Sql UPDATE_MEMBER_COUNT = Sql.of("update_member_count");
+  private static final Sql FINISH_ROOM_IMPORT = Sql.of("finish_room_import");
+  private static final Sql BEGIN_ROOM_IMPORT = Sql.of("begin_room_import");
+  private static final Sql IS_ROOM_COMPLETE = Sql.of("is_room_complete");
+  private static final Sql HAS_MEMBERS = Sql.of("has_members");
+  private static final Sql INSERT_NEW_MEMBERS = Sql.of("insert_new_members");
+  private static final Sql HAS_OTHERS = Sql.of("has_messages_outside");
+  private static final Sql SET_REFERENCES = Sql.of("set_references");
+  private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
+  private static final Sql MARK_IMPORTED_MENTIONS_READ = Sql.of("mark_imported_mentions_read");
+  private static final Sql MARK_EDITED = Sql.of("mark_edited");
 
   private final ChatDatabase database;
 
@@ -80,74 +65,51 @@ public final class ImportStore {
     this.database = database;
   }
 
-  private static String toColumnValue(Kind kind) {
-    return kind.name().toLowerCase(Locale.ROOT);
-  }
-
   /** Returns the Kodama IDs of previously imported entities, by source ID. */
   public Map<String, Long> findMappings(Kind kind, Collection<String> externalIds) {
-    return database.autocommit(
-        "find what was imported",
-        connection -> {
-          Map<String, Long> found = new HashMap<>();
-          try (Query statement = FIND_MAPPINGS.on(connection)) {
-            statement.set("kind", toColumnValue(kind));
-            statement.setTexts("external_ids", externalIds, id -> id);
-            statement.all(row -> found.put(row.getString(1), row.getLong(2)));
-          }
-          return found;
-        });
+    return database
+        .query(FIND_MAPPINGS)
+        .set("kind", kind)
+        .setTexts("external_ids", externalIds, id -> id)
+        .toMap(row -> row.getString(1), row -> row.getLong(2));
   }
 
   public void saveMappings(Kind kind, Map<String, Long> ids) {
     List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
-    database.write(
-        "remember what was imported",
-        UPSERT_MAPPINGS,
-        statement -> {
-          statement.set("kind", toColumnValue(kind));
-          statement.setTexts("external_ids", pairs, Entry::getKey);
-          statement.setLongs("ids", pairs, Entry::getValue);
-        });
+    database
+        .write(UPSERT_MAPPINGS)
+        .set("kind", kind)
+        .setTexts("external_ids", pairs, Entry::getKey)
+        .setLongs("ids", pairs, Entry::getValue)
+        .update();
   }
 
   /** Returns the {@code seq} of each previously imported message. */
   public Map<UUID, Long> findImportedMessages(RoomId room, Collection<UUID> clientIds) {
-    return database.autocommit(
-        "find messages that were imported",
-        connection -> {
-          Map<UUID, Long> found = new HashMap<>();
-          try (Query statement = FIND_MESSAGES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setUuids("client_ids", clientIds, id -> id);
-            statement.all(row -> found.put(row.getObject(1, UUID.class), row.getLong(2)));
-          }
-          return found;
-        });
+    return database
+        .query(FIND_MESSAGES)
+        .set("room_id", room)
+        .setUuids("client_ids", clientIds, id -> id)
+        .toMap(row -> row.getObject(1, UUID.class), row -> row.getLong(2));
   }
 
   public void saveImportedMessages(RoomId room, Map<UUID, Long> seqs) {
     List<Entry<UUID, Long>> pairs = List.copyOf(seqs.entrySet());
-    database.write(
-        "remember messages that were imported",
-        INSERT_IMPORTED_MESSAGES,
-        statement -> {
-          statement.set("room_id", room.value());
-          statement.setUuids("client_ids", pairs, Entry::getKey);
-          statement.setLongs("seqs", pairs, Entry::getValue);
-        });
+    database
+        .write(INSERT_IMPORTED_MESSAGES)
+        .set("room_id", room)
+        .setUuids("client_ids", pairs, Entry::getKey)
+        .setLongs("seqs", pairs, Entry::getValue)
+        .update();
   }
 
   /** Returns the previously imported files that are attached to a message. */
   public Set<UUID> findImportedFiles(Collection<UUID> sourceIds) {
-    return database.autocommit(
-        "find files that were imported",
-        connection -> {
-          try (Query statement = FIND_FILES.on(connection)) {
-            statement.setUuids("source_ids", sourceIds, id -> id);
-            return Set.copyOf(statement.all(row -> row.getObject(1, UUID.class)));
-          }
-        });
+    return Set.copyOf(
+        database
+            .query(FIND_FILES)
+            .setUuids("source_ids", sourceIds, id -> id)
+            .all(row -> row.getObject(1, UUID.class)));
   }
 
   /**
@@ -156,13 +118,11 @@ public final class ImportStore {
    * @param sourceId the ID by which a later import recognizes the file
    */
   public void saveImportedFile(UUID sourceId, FileId file) {
-    database.write(
-        "remember a file that was imported",
-        INSERT_IMPORTED_FILE,
-        statement -> {
-          statement.set("source_id", sourceId.toString());
-          statement.set("file_id", file.value());
-        });
+    database
+        .write(INSERT_IMPORTED_FILE)
+        .set("source_id", sourceId.toString())
+        .set("file_id", file)
+        .update();
   }
 
   /** Returns the number of files of each message by {@code seq}, excluding deleted messages. */
@@ -183,17 +143,11 @@ public final class ImportStore {
   }
 
   private Map<Long, Integer> countLocalFiles(RoomId room, Collection<Long> seqs) {
-    return database.autocommit(
-        "count files of messages",
-        connection -> {
-          Map<Long, Integer> found = new HashMap<>();
-          try (Query statement = COUNT_MESSAGE_FILES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setLongs("seqs", seqs, seq -> seq);
-            statement.all(row -> found.put(row.getLong(1), row.getInt(2)));
-          }
-          return found;
-        });
+    return database
+        .query(COUNT_MESSAGE_FILES)
+        .set("room_id", room)
+        .setLongs("seqs", seqs, seq -> seq)
+        .toMap(row -> row.getLong(1), row -> row.getInt(2));
   }
 
   /**
@@ -238,31 +192,23 @@ public final class ImportStore {
   }
 
   private Map<String, UserId> findUsers(Sql sql, String parameter, Collection<String> texts) {
-    return database.autocommit(
-        "find people of an import",
-        connection -> {
-          Map<String, UserId> found = new HashMap<>();
-          try (Query statement = sql.on(connection)) {
-            statement.setTexts(parameter, texts, text -> text);
-            statement.all(row -> found.put(row.getString(1), new UserId(row.getLong(2))));
-          }
-          return found;
-        });
+    return database
+        .query(sql)
+        .setTexts(parameter, texts, text -> text)
+        .toMap(row -> row.getString(1), row -> new UserId(row.getLong(2)));
   }
 
   /** Completes accounts that the import has just created, in one transaction. */
   public void updateAccountDetails(Collection<AccountDetails> accounts) {
-    database.write(
-        "describe imported accounts",
-        UPDATE_IMPORTED_ACCOUNTS,
-        statement -> {
-          statement.setLongs("ids", accounts, account -> account.userId().value());
-          statement.setTexts("emails", accounts, AccountDetails::email);
-          statement.setFlags("deactivated", accounts, AccountDetails::deactivated);
-          statement.setFlags("bots", accounts, AccountDetails::isBot);
-          statement.setFlags("managed", accounts, AccountDetails::isManagedBot);
-          statement.setTimes("created", accounts, AccountDetails::createdAt);
-        });
+    database
+        .write(UPDATE_IMPORTED_ACCOUNTS)
+        .setLongs("ids", accounts, account -> account.userId().value())
+        .setTexts("emails", accounts, AccountDetails::email)
+        .setFlags("deactivated", accounts, AccountDetails::deactivated)
+        .setFlags("bots", accounts, AccountDetails::isBot)
+        .setFlags("managed", accounts, AccountDetails::isManagedBot)
+        .setTimes("created", accounts, AccountDetails::createdAt)
+        .update();
   }
 
   /**
@@ -278,34 +224,36 @@ public final class ImportStore {
         "make a room of an import",
         connection -> {
           RoomId roomId = room.roomId();
-          try (Query statement = INSERT_EMPTY_ROOM.on(connection)) {
-            statement.set("room_id", roomId.value());
-            statement.set("type", room.type().name().toLowerCase(Locale.ROOT));
-            statement.set("name", room.name());
-            statement.set("name_key", room.name() == null ? null : SqlValues.nameKey(room.name()));
-            statement.set("search_key", room.name() == null ? null : NameSearchKey.of(room.name()));
-            statement.setOrNull("low", isDirect ? pair.getFirst() : null);
-            statement.setOrNull("high", isDirect ? pair.getLast() : null);
-            statement.set("now", room.now());
-            if (statement.update() == 0) {
-              roomId = findDirectRoom(connection, pair);
-            }
+          boolean inserted =
+              INSERT_EMPTY_ROOM
+                  .on(connection)
+                  .set("room_id", roomId)
+                  .set("type", room.type())
+                  .set("name", room.name())
+                  .set("name_key", room.name() == null ? null : SqlValues.nameKey(room.name()))
+                  .set("search_key", room.name() == null ? null : NameSearchKey.of(room.name()))
+                  .setOrNull("low", isDirect ? pair.getFirst() : null)
+                  .setOrNull("high", isDirect ? pair.getLast() : null)
+                  .set("now", room.now())
+                  .updateAny();
+          if (!inserted) {
+            roomId = findDirectRoom(connection, pair);
           }
-          try (Query statement = BEGIN_ROOM_IMPORT.on(connection)) {
-            statement.set("external_id", externalId);
-            statement.set("room_id", roomId.value());
-            statement.update();
-          }
+          BEGIN_ROOM_IMPORT
+              .on(connection)
+              .set("external_id", externalId)
+              .set("room_id", roomId)
+              .update();
           return roomId;
         });
   }
 
   private static RoomId findDirectRoom(Connection connection, List<Long> pair) throws SQLException {
-    try (Query statement = FIND_DIRECT_ROOM.on(connection)) {
-      statement.set("low", pair.getFirst());
-      statement.set("high", pair.getLast());
-      return statement.one(row -> new RoomId(row.getLong(1))).orElseThrow();
-    }
+    return FIND_DIRECT_ROOM
+        .on(connection)
+        .set("low", pair.getFirst())
+        .set("high", pair.getLast())
+        .single(row -> new RoomId(row.getLong(1)));
   }
 
   /** Returns whether an import of the room has ever completed. */
@@ -319,26 +267,16 @@ public final class ImportStore {
   }
 
   private boolean queryBoolean(Sql sql, RoomId room) {
-    return database.autocommit(
-        "ask about a room of an import",
-        connection -> {
-          try (Query statement = sql.on(connection)) {
-            statement.set("room_id", room.value());
-            return statement.one(row -> row.getBoolean(1)).orElse(false);
-          }
-        });
+    return database.query(sql).set("room_id", room).one(row -> row.getBoolean(1)).orElse(false);
   }
 
   /** Returns whether any room except these has messages. */
   public boolean hasMessagesOutside(Collection<Long> roomIds) {
-    return database.autocommit(
-        "look for messages outside an import",
-        connection -> {
-          try (Query statement = HAS_OTHERS.on(connection)) {
-            statement.setLongs("room_ids", roomIds, id -> id);
-            return statement.one(row -> row.getBoolean(1)).orElse(false);
-          }
-        });
+    return database
+        .query(HAS_OTHERS)
+        .setLongs("room_ids", roomIds, id -> id)
+        .one(row -> row.getBoolean(1))
+        .orElse(false);
   }
 
   /** Adds the users who have never been members, with all messages marked as read. */
@@ -346,28 +284,23 @@ public final class ImportStore {
     database.transact(
         "have people join a room of an import",
         connection -> {
-          try (Query statement = INSERT_NEW_MEMBERS.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setLongs("user_ids", members, UserId::value);
-            statement.update();
-          }
-          try (Query statement = UPDATE_MEMBER_COUNT.on(connection)) {
-            statement.set("room_id", room.value());
-            return statement.update();
-          }
+          INSERT_NEW_MEMBERS
+              .on(connection)
+              .set("room_id", room)
+              .setLongs("user_ids", members, UserId::value)
+              .update();
+          return UPDATE_MEMBER_COUNT.on(connection).set("room_id", room).update();
         });
   }
 
   /** Allows messages from these authors to be imported without making them members. */
   public void allowAuthors(RoomId room, Collection<UserId> authors, Instant now) {
-    database.write(
-        "admit the writers of an import",
-        INSERT_AUTHORS,
-        statement -> {
-          statement.set("room_id", room.value());
-          statement.setLongs("user_ids", authors, UserId::value);
-          statement.set("now", now);
-        });
+    database
+        .write(INSERT_AUTHORS)
+        .set("room_id", room)
+        .setLongs("user_ids", authors, UserId::value)
+        .set("now", now)
+        .update();
   }
 
   /** Adds the members to a completely imported room, with all messages marked as read. */
@@ -376,35 +309,26 @@ public final class ImportStore {
     database.transact(
         "open a room of an import",
         connection -> {
-          try (Query statement = UPSERT_IMPORTED_MEMBERS.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setLongs("user_ids", members, member -> member.userId().value());
-            statement.setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()));
-            statement.setTimes("joined", members, ImportedMember::joinedAt);
-            statement.update();
-          }
-          try (Query statement = UPDATE_MEMBER_COUNT.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.update();
-          }
-          try (Query statement = FINISH_ROOM_IMPORT.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.set("archived", archived);
-            statement.set("now", now);
-            return statement.update();
-          }
+          UPSERT_IMPORTED_MEMBERS
+              .on(connection)
+              .set("room_id", room)
+              .setLongs("user_ids", members, member -> member.userId().value())
+              .setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()))
+              .setTimes("joined", members, ImportedMember::joinedAt)
+              .update();
+          UPDATE_MEMBER_COUNT.on(connection).set("room_id", room).update();
+          return FINISH_ROOM_IMPORT
+              .on(connection)
+              .set("room_id", room)
+              .set("archived", archived)
+              .set("now", now)
+              .update();
         });
   }
 
   /** Moves the read markers that had reached a {@code seq} to the newest message. */
   public void advanceReadMarkers(RoomId room, long before) {
-    database.write(
-        "have an import read",
-        ADVANCE_READ_MARKERS,
-        statement -> {
-          statement.set("room_id", room.value());
-          statement.set("before", before);
-        });
+    database.write(ADVANCE_READ_MARKERS).set("room_id", room).set("before", before).update();
   }
 
   /** Sets the time of the last edit of messages, by {@code seq}. */
@@ -414,12 +338,12 @@ public final class ImportStore {
         "mark edited messages of an import",
         connection -> {
           ensureLocal(connection, room, times.keySet());
-          try (Query statement = MARK_EDITED.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setLongs("seqs", pairs, Entry::getKey);
-            statement.setTimes("times", pairs, Entry::getValue);
-            return statement.update();
-          }
+          return MARK_EDITED
+              .on(connection)
+              .set("room_id", room)
+              .setLongs("seqs", pairs, Entry::getKey)
+              .setTimes("times", pairs, Entry::getValue)
+              .update();
         });
   }
 
@@ -429,54 +353,18 @@ public final class ImportStore {
         "set mentions and quotes of an import",
         connection -> {
           ensureLocal(connection, room, references.stream().map(References::seq).toList());
-          try (Query statement = SET_REFERENCES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setLongs("seqs", references, References::seq);
-            statement.setTexts(
-                "mentions", references, one -> MessageDetailsCodec.write(one.mentions()));
-            statement.setLongs("quotes", references, References::quoteSeq);
-            statement.update();
-          }
-          try (Query statement = MARK_IMPORTED_MENTIONS_READ.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.setLongs("seqs", references, References::seq);
-            return statement.update();
-          }
-        });
-  }
-
-  public void saveRun(ImportRun run) {
-    database.write(
-        "forget old imports",
-        DELETE_OLD_RUNS,
-        statement -> statement.set("before", run.updatedAt().minus(RUN_RETENTION)));
-    database.write(
-        "note how far an import is",
-        UPSERT_RUN,
-        statement -> {
-          statement.set("run_id", run.id());
-          statement.set("state", SqlValues.toColumnValue(run.state()));
-          statement.set("told", run.told());
-          statement.set("report", run.report());
-          statement.set("now", run.updatedAt());
-        });
-  }
-
-  public Optional<ImportRun> findRun(long id) {
-    return database.autocommit(
-        "ask how far an import is",
-        connection -> {
-          try (Query statement = FIND_RUN.on(connection)) {
-            statement.set("run_id", id);
-            return statement.one(
-                row ->
-                    new ImportRun(
-                        id,
-                        State.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
-                        row.getString(2),
-                        row.getString(3),
-                        SqlValues.instant(row, 4)));
-          }
+          SET_REFERENCES
+              .on(connection)
+              .set("room_id", room)
+              .setLongs("seqs", references, References::seq)
+              .setTexts("mentions", references, one -> MessageDetailsCodec.write(one.mentions()))
+              .setLongs("quotes", references, References::quoteSeq)
+              .update();
+          return MARK_IMPORTED_MENTIONS_READ
+              .on(connection)
+              .set("room_id", room)
+              .setLongs("seqs", references, References::seq)
+              .update();
         });
   }
 
@@ -509,24 +397,4 @@ public final class ImportStore {
 
   /** The users that a message mentions, and the message that it quotes. */
   public record References(long seq, List<Mention> mentions, @Nullable Long quoteSeq) {}
-
-  /** The state of an import that was started in the web app. */
-  public enum State {
-    RUNNING,
-    DONE,
-    FAILED;
-
-    @JsonValue
-    String wireName() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  /**
-   * The status of an import.
-   *
-   * @param told the progress or the failure reason
-   * @param report JSON for the web app
-   */
-  public record ImportRun(long id, State state, String told, String report, Instant updatedAt) {}
 }

@@ -114,16 +114,6 @@ ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, mentions = excluded
 -- name: mark_imported_mentions_read
 UPDATE mentions SET position = 0 WHERE room_id = :room_id AND seq = ANY (:seqs)
 
--- name: upsert_run
-INSERT INTO import_runs (run_id, state, told, report, updated_at) VALUES (:run_id, :state, :told, :report, :now)
-ON CONFLICT (run_id) DO UPDATE SET state = excluded.state, told = excluded.told, report = excluded.report, updated_at = excluded.updated_at
-
--- name: find_run
-SELECT state, told, report, updated_at FROM import_runs WHERE run_id = :run_id
-
--- name: delete_old_runs
-DELETE FROM import_runs WHERE updated_at < :before
-
 -- name: find_imported_files
 SELECT i.source_id FROM imported_files i JOIN files f ON f.file_id = i.file_id
 WHERE i.source_id = ANY (:source_ids::uuid[]) AND f.seq IS NOT NULL

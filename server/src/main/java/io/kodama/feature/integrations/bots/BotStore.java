@@ -28,18 +28,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BotStore {
 
-  private static final Sql INSERT = Sql.of(BotStore.class, "insert_bot");
-  private static final Sql LIST = Sql.of(BotStore.class, "list_bots");
-  private static final Sql FIND = Sql.of(BotStore.class, "find_bot");
-  private static final Sql LIST_BOTS_IN_ROOM = Sql.of(BotStore.class, "list_bots_in_room");
-  private static final Sql UPDATE_BOT = Sql.of(BotStore.class, "update_bot");
-  private static final Sql UPDATE_BOT_ENDPOINT = Sql.of(BotStore.class, "update_bot_endpoint");
-  private static final Sql RECORD_BOT_USE = Sql.of(BotStore.class, "record_bot_use");
-  private static final Sql REVOKE_BOT_TOKENS = Sql.of(BotStore.class, "revoke_bot_tokens");
-  private static final Sql INSERT_TOKEN = Sql.of(BotStore.class, "insert_bot_token");
-  private static final Sql FIND_BOT_BY_TOKEN = Sql.of(BotStore.class, "find_bot_by_token");
-  private static final Sql DELETE = Sql.of(BotStore.class, "delete_bot");
-  private static final Sql RELEASE_BOT_USERNAME = Sql.of(BotStore.class, "release_bot_username");
+  private static final Sql INSERT = Sql.of("insert_bot");
+  private static final Sql LIST = Sql.of("list_bots");
+  private static final Sql FIND = Sql.of("find_bot");
+  private static final Sql LIST_BOTS_IN_ROOM = Sql.of("list_bots_in_room");
+  private static final Sql UPDATE_BOT = Sql.of("update_bot");
+  private static final Sql UPDATE_BOT_ENDPOINT = Sql.of("update_bot_endpoint");
+  private static final Sql RECORD_BOT_USE = Sql.of("record_bot_use");
+  private static final Sql REVOKE_BOT_TOKENS = Sql.of("revoke_bot_tokens");
+  private static final Sql INSERT_TOKEN = Sql.of("insert_bot_token");
+  private static final Sql FIND_BOT_BY_TOKEN = Sql.of("find_bot_by_token");
+  private static final Sql DELETE = Sql.of("delete_bot");
+  private static final Sql RELEASE_BOT_USERNAME = Sql.of("release_bot_username");
 
   private final ChatDatabase database;
 
@@ -56,11 +56,10 @@ public final class BotStore {
           if (UserStore.insert(connection, account, false).isEmpty()) {
             return false;
           }
-          try (Query statement = INSERT.on(connection)) {
-            bind(statement, user, bot);
-            statement.set("now", account.now());
-            statement.update();
-          }
+          Query statement = INSERT.on(connection);
+          bind(statement, user, bot);
+          statement.set("now", account.now());
+          statement.update();
           insertToken(connection, user, token);
           new AuditLogWriter(connection, by, account.now())
               .add(Action.BOT_ADDED, user.toString(), account.username());
@@ -68,61 +67,40 @@ public final class BotStore {
         });
   }
 
-  private static void bind(Query statement, UserId user, Update bot) throws SQLException {
-    statement.set("user_id", user.value());
+  private static void bind(Query statement, UserId user, Update bot) {
+    statement.set("user_id", user);
     bind(statement, bot.callback());
     statement.setTexts("rights", bot.rights(), SqlValues::toColumnValue);
     statement.set("commands", CommandsJson.write(bot.commands()));
   }
 
-  private static void bind(Query statement, @Nullable CallbackEndpoint endpoint)
-      throws SQLException {
+  private static void bind(Query statement, @Nullable CallbackEndpoint endpoint) {
     statement.set("url", endpoint == null ? null : endpoint.url());
     statement.set("secret", endpoint == null ? null : endpoint.secret());
   }
 
   private static void insertToken(Connection connection, UserId user, NewToken token)
       throws SQLException {
-    try (Query statement = INSERT_TOKEN.on(connection)) {
-      statement.set("token_id", token.id());
-      statement.set("hash", token.hash().value());
-      statement.set("user_id", user.value());
-      statement.update();
-    }
+    INSERT_TOKEN
+        .on(connection)
+        .set("token_id", token.id())
+        .set("hash", token.hash().value())
+        .set("user_id", user)
+        .update();
   }
 
   /** Returns all bots, ordered by username. */
   public List<Bot> list() {
-    return database.autocommit(
-        "list bots",
-        connection -> {
-          try (Query statement = LIST.on(connection)) {
-            return statement.all(BotStore::readBot);
-          }
-        });
+    return database.query(LIST).all(BotStore::readBot);
   }
 
   public Optional<Bot> find(UserId user) {
-    return database.autocommit(
-        "find a bot",
-        connection -> {
-          try (Query statement = FIND.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.one(BotStore::readBot);
-          }
-        });
+    return database.query(FIND).set("user_id", user).one(BotStore::readBot);
   }
 
   /** Returns the bots that are members of a room, ordered by username. */
   public List<Bot> listInRoom(RoomId room) {
-    return database.autocommit(
-        "list the bots of a room",
-        connection -> {
-          try (Query statement = LIST_BOTS_IN_ROOM.on(connection)) {
-            statement.set("room_id", room.value());
-            return statement.all(BotStore::readBot);
-          }
-        });
+    return database.query(LIST_BOTS_IN_ROOM).set("room_id", room).all(BotStore::readBot);
   }
 
   private static Bot readBot(ResultSet row) throws SQLException {
@@ -153,11 +131,10 @@ public final class BotStore {
     return database.transact(
         "change a bot",
         connection -> {
-          try (Query statement = UPDATE_BOT.on(connection)) {
-            bind(statement, user, change);
-            if (statement.update() == 0) {
-              return false;
-            }
+          Query statement = UPDATE_BOT.on(connection);
+          bind(statement, user, change);
+          if (statement.update() == 0) {
+            return false;
           }
           if (change.displayName() != null) {
             UserStore.rename(connection, user, change.displayName());
@@ -175,12 +152,10 @@ public final class BotStore {
     return database.transact(
         "renew the token of a bot",
         connection -> {
-          try (Query statement = UPDATE_BOT_ENDPOINT.on(connection)) {
-            statement.set("user_id", user.value());
-            bind(statement, endpoint);
-            if (statement.update() == 0) {
-              return false;
-            }
+          Query statement = UPDATE_BOT_ENDPOINT.on(connection).set("user_id", user);
+          bind(statement, endpoint);
+          if (statement.update() == 0) {
+            return false;
           }
           revokeTokens(connection, user, now);
           insertToken(connection, user, token);
@@ -191,42 +166,26 @@ public final class BotStore {
 
   private static void revokeTokens(Connection connection, UserId user, Instant now)
       throws SQLException {
-    try (Query statement = REVOKE_BOT_TOKENS.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.set("now", now);
-      statement.update();
-    }
+    REVOKE_BOT_TOKENS.on(connection).set("user_id", user).set("now", now).update();
   }
 
   /** Returns the token's bot, or empty if the token is revoked or the bot may not sign in. */
   public Optional<TokenOwner> findByToken(TokenHash token) {
-    return database.autocommit(
-        "find whose token this is",
-        connection -> {
-          try (Query statement = FIND_BOT_BY_TOKEN.on(connection)) {
-            statement.set("hash", token.value());
-            return statement.one(
-                row ->
-                    new TokenOwner(
-                        new UserId(row.getLong(1)),
-                        row.getLong(2),
-                        readRights(row, 3),
-                        SqlValues.instantOrNull(row, 4)));
-          }
-        });
+    return database
+        .query(FIND_BOT_BY_TOKEN)
+        .set("hash", token.value())
+        .one(
+            row ->
+                new TokenOwner(
+                    new UserId(row.getLong(1)),
+                    row.getLong(2),
+                    readRights(row, 3),
+                    SqlValues.instantOrNull(row, 4)));
   }
 
   /** Records the time of last use. */
   public void recordUse(UserId user, Instant now) {
-    database.transact(
-        "note the use of a bot",
-        connection -> {
-          try (Query statement = RECORD_BOT_USE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("now", now);
-            return statement.update();
-          }
-        });
+    database.write(RECORD_BOT_USE).set("user_id", user).set("now", now).update();
   }
 
   /**
@@ -237,17 +196,11 @@ public final class BotStore {
     return database.transact(
         "remove a bot",
         connection -> {
-          try (Query statement = DELETE.on(connection)) {
-            statement.set("user_id", user.value());
-            if (statement.update() == 0) {
-              return false;
-            }
+          if (!DELETE.on(connection).set("user_id", user).updateAny()) {
+            return false;
           }
           revokeTokens(connection, user, now);
-          try (Query statement = RELEASE_BOT_USERNAME.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.update();
-          }
+          RELEASE_BOT_USERNAME.on(connection).set("user_id", user).update();
           new AuditLogWriter(connection, by, now).add(Action.BOT_REMOVED, user.toString());
           return true;
         });

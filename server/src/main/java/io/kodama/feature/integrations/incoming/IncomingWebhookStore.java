@@ -11,14 +11,12 @@ import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,19 +30,15 @@ public final class IncomingWebhookStore {
   /** The maximum number of webhooks per room. */
   public static final int MAX_WEBHOOKS_PER_ROOM = 50;
 
-  private static final Sql INSERT = Sql.of(IncomingWebhookStore.class, "insert_webhook");
-  private static final Sql LIST = Sql.of(IncomingWebhookStore.class, "list_webhooks");
-  private static final Sql LOCK = Sql.of(IncomingWebhookStore.class, "lock_webhook");
-  private static final Sql FIND = Sql.of(IncomingWebhookStore.class, "find_webhook");
-  private static final Sql FIND_WEBHOOK_BY_BOT_ACCOUNT =
-      Sql.of(IncomingWebhookStore.class, "find_webhook_by_bot_account");
-  private static final Sql RECORD_WEBHOOK_USE =
-      Sql.of(IncomingWebhookStore.class, "record_webhook_use");
-  private static final Sql DELETE = Sql.of(IncomingWebhookStore.class, "delete_webhook");
-  private static final Sql LIST_BOT_ACCOUNTS =
-      Sql.of(IncomingWebhookStore.class, "list_bot_accounts");
-  private static final Sql INSERT_BOT_ACCOUNT =
-      Sql.of(IncomingWebhookStore.class, "insert_bot_account");
+  private static final Sql INSERT = Sql.of("insert_webhook");
+  private static final Sql LIST = Sql.of("list_webhooks");
+  private static final Sql LOCK = Sql.of("lock_webhook");
+  private static final Sql FIND = Sql.of("find_webhook");
+  private static final Sql FIND_WEBHOOK_BY_BOT_ACCOUNT = Sql.of("find_webhook_by_bot_account");
+  private static final Sql RECORD_WEBHOOK_USE = Sql.of("record_webhook_use");
+  private static final Sql DELETE = Sql.of("delete_webhook");
+  private static final Sql LIST_BOT_ACCOUNTS = Sql.of("list_bot_accounts");
+  private static final Sql INSERT_BOT_ACCOUNT = Sql.of("insert_bot_account");
 
   private final ChatDatabase database;
 
@@ -57,20 +51,22 @@ public final class IncomingWebhookStore {
     return database.transact(
         "add a webhook",
         connection -> {
-          try (Query statement = INSERT.on(connection)) {
-            statement.set("webhook_id", webhook.id());
-            statement.set("hash", secret.value());
-            statement.set("room_id", webhook.roomId().value());
-            statement.set("name", webhook.name());
-            statement.set("made_by", webhook.madeBy().value());
-            statement.set("now", webhook.createdAt());
-            CallbackEndpoint endpoint = webhook.callback();
-            statement.set("url", endpoint == null ? null : endpoint.url());
-            statement.set("program_secret", endpoint == null ? null : endpoint.secret());
-            statement.set("most", MAX_WEBHOOKS_PER_ROOM);
-            if (statement.update() == 0) {
-              return false;
-            }
+          CallbackEndpoint endpoint = webhook.callback();
+          boolean inserted =
+              INSERT
+                  .on(connection)
+                  .set("webhook_id", webhook.id())
+                  .set("hash", secret.value())
+                  .set("room_id", webhook.roomId())
+                  .set("name", webhook.name())
+                  .set("made_by", webhook.madeBy())
+                  .set("now", webhook.createdAt())
+                  .set("url", endpoint == null ? null : endpoint.url())
+                  .set("program_secret", endpoint == null ? null : endpoint.secret())
+                  .set("most", MAX_WEBHOOKS_PER_ROOM)
+                  .updateAny();
+          if (!inserted) {
+            return false;
           }
           new AuditLogWriter(connection, by, webhook.createdAt())
               .add(Action.WEBHOOK_MADE, webhook.roomId().toString(), webhook.name());
@@ -79,25 +75,11 @@ public final class IncomingWebhookStore {
   }
 
   public List<IncomingWebhook> list(RoomId room) {
-    return database.autocommit(
-        "list webhooks",
-        connection -> {
-          try (Query statement = LIST.on(connection)) {
-            statement.set("room_id", room.value());
-            return statement.all(IncomingWebhookStore::readWebhook);
-          }
-        });
+    return database.query(LIST).set("room_id", room).all(IncomingWebhookStore::readWebhook);
   }
 
   public Optional<IncomingWebhook> find(TokenHash secret) {
-    return database.autocommit(
-        "find a webhook",
-        connection -> {
-          try (Query statement = FIND.on(connection)) {
-            statement.set("hash", secret.value());
-            return statement.one(IncomingWebhookStore::readWebhook);
-          }
-        });
+    return database.query(FIND).set("hash", secret.value()).one(IncomingWebhookStore::readWebhook);
   }
 
   private static IncomingWebhook readWebhook(ResultSet row) throws SQLException {
@@ -113,27 +95,15 @@ public final class IncomingWebhookStore {
 
   /** Returns the webhook that posts as this account. */
   public Optional<IncomingWebhook> findByBotAccount(UserId user) {
-    return database.autocommit(
-        "find the webhook of an account",
-        connection -> {
-          try (Query statement = FIND_WEBHOOK_BY_BOT_ACCOUNT.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.one(IncomingWebhookStore::readWebhook);
-          }
-        });
+    return database
+        .query(FIND_WEBHOOK_BY_BOT_ACCOUNT)
+        .set("user_id", user)
+        .one(IncomingWebhookStore::readWebhook);
   }
 
   /** Records the time of last use. */
   public void recordUse(long id, Instant now) {
-    database.transact(
-        "note the use of a webhook",
-        connection -> {
-          try (Query statement = RECORD_WEBHOOK_USE.on(connection)) {
-            statement.set("webhook_id", id);
-            statement.set("now", now);
-            return statement.update();
-          }
-        });
+    database.write(RECORD_WEBHOOK_USE).set("webhook_id", id).set("now", now).update();
   }
 
   /** Deletes a webhook. Returns false if the room has no such webhook. */
@@ -141,16 +111,17 @@ public final class IncomingWebhookStore {
     return database.transact(
         "remove a webhook",
         connection -> {
-          try (Query statement = DELETE.on(connection)) {
-            statement.set("webhook_id", id);
-            statement.set("room_id", room.value());
-            Optional<String> name = statement.one(row -> row.getString(1));
-            if (name.isPresent()) {
-              new AuditLogWriter(connection, by, now)
-                  .add(Action.WEBHOOK_ENDED, room.toString(), name.get());
-            }
-            return name.isPresent();
+          Optional<String> name =
+              DELETE
+                  .on(connection)
+                  .set("webhook_id", id)
+                  .set("room_id", room)
+                  .one(row -> row.getString(1));
+          if (name.isPresent()) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.WEBHOOK_ENDED, room.toString(), name.get());
           }
+          return name.isPresent();
         });
   }
 
@@ -165,12 +136,10 @@ public final class IncomingWebhookStore {
 
   private static Map<String, UserId> listBotAccounts(Connection connection, long id)
       throws SQLException {
-    Map<String, UserId> botAccounts = new HashMap<>();
-    try (Query statement = LIST_BOT_ACCOUNTS.on(connection)) {
-      statement.set("webhook_id", id);
-      statement.all(row -> botAccounts.put(row.getString(1), new UserId(row.getLong(2))));
-    }
-    return botAccounts;
+    return LIST_BOT_ACCOUNTS
+        .on(connection)
+        .set("webhook_id", id)
+        .toMap(row -> row.getString(1), row -> new UserId(row.getLong(2)));
   }
 
   /**
@@ -184,29 +153,25 @@ public final class IncomingWebhookStore {
     return database.transact(
         "create an account for a webhook",
         connection -> {
-          try (Query statement = LOCK.on(connection)) {
-            statement.set("webhook_id", id);
-            if (statement.one(_ -> true).isEmpty()) {
-              return Optional.empty();
-            }
+          if (LOCK.on(connection).set("webhook_id", id).one(_ -> true).isEmpty()) {
+            return Optional.empty();
           }
           Map<String, UserId> botAccounts = listBotAccounts(connection, id);
           UserId existing = botAccounts.get(account.displayName());
           if (existing != null || botAccounts.size() >= maxAccounts) {
             return Optional.ofNullable(existing);
           }
-          try (Query statement = INSERT_BOT_ACCOUNT.on(connection)) {
-            statement.set("webhook_id", id);
-            statement.set("user_id", account.userId().value());
-            statement.set("username", account.username());
-            statement.set("username_key", SqlValues.nameKey(account.username()));
-            statement.set("name", account.displayName());
-            statement.set("display_key", SqlValues.nameKey(account.displayName()));
-            statement.set(
-                "search_key", NameSearchKey.of(account.displayName(), account.username()));
-            statement.set("now", account.now());
-            statement.update();
-          }
+          INSERT_BOT_ACCOUNT
+              .on(connection)
+              .set("webhook_id", id)
+              .set("user_id", account.userId())
+              .set("username", account.username())
+              .set("username_key", SqlValues.nameKey(account.username()))
+              .set("name", account.displayName())
+              .set("display_key", SqlValues.nameKey(account.displayName()))
+              .set("search_key", NameSearchKey.of(account.displayName(), account.username()))
+              .set("now", account.now())
+              .update();
           return Optional.of(account.userId());
         });
   }

@@ -7,8 +7,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database;
-import io.kodama.platform.db.Query;
+import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -35,32 +34,23 @@ public final class OutgoingWebhookStore {
 
   private static final int MAX_LISTED_FAILURES = 1_000;
 
-  private static final Sql INSERT_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "insert_webhook");
-  private static final Sql LIST_WEBHOOKS = Sql.of(OutgoingWebhookStore.class, "list_webhooks");
-  private static final Sql DELETE_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "delete_webhook");
-  private static final Sql LEASE_NEXT_WEBHOOK =
-      Sql.of(OutgoingWebhookStore.class, "lease_next_webhook");
-  private static final Sql ADVANCE_CHECKPOINT =
-      Sql.of(OutgoingWebhookStore.class, "advance_checkpoint");
-  private static final Sql RELEASE_LEASE = Sql.of(OutgoingWebhookStore.class, "release_lease");
-  private static final Sql LOCK_ADMIN = Sql.of(OutgoingWebhookStore.class, "lock_admin");
-  private static final Sql CONFIRM_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "confirm_webhook");
-  private static final Sql CHECK_LEASE = Sql.of(OutgoingWebhookStore.class, "check_lease");
-  private static final Sql DISABLE_WEBHOOK = Sql.of(OutgoingWebhookStore.class, "disable_webhook");
-  private static final Sql RECORD_FAILED_ATTEMPT =
-      Sql.of(OutgoingWebhookStore.class, "record_failed_attempt");
-  private static final Sql FIND_CHANGE_TIME =
-      Sql.of(OutgoingWebhookStore.class, "find_change_time");
-  private static final Sql UPSERT_FAILED_DELIVERY =
-      Sql.of(OutgoingWebhookStore.class, "upsert_failed_delivery");
-  private static final Sql LIST_FAILED_DELIVERIES =
-      Sql.of(OutgoingWebhookStore.class, "list_failed_deliveries");
-  private static final Sql LIST_REDELIVERIES =
-      Sql.of(OutgoingWebhookStore.class, "list_redeliveries");
-  private static final Sql MARK_FOR_REDELIVERY =
-      Sql.of(OutgoingWebhookStore.class, "mark_for_redelivery");
-  private static final Sql DELETE_FAILED_DELIVERY =
-      Sql.of(OutgoingWebhookStore.class, "delete_failed_delivery");
+  private static final Sql INSERT_WEBHOOK = Sql.of("insert_webhook");
+  private static final Sql LIST_WEBHOOKS = Sql.of("list_webhooks");
+  private static final Sql DELETE_WEBHOOK = Sql.of("delete_webhook");
+  private static final Sql LEASE_NEXT_WEBHOOK = Sql.of("lease_next_webhook");
+  private static final Sql ADVANCE_CHECKPOINT = Sql.of("advance_checkpoint");
+  private static final Sql RELEASE_LEASE = Sql.of("release_lease");
+  private static final Sql LOCK_ADMIN = Sql.of("lock_admin");
+  private static final Sql CONFIRM_WEBHOOK = Sql.of("confirm_webhook");
+  private static final Sql CHECK_LEASE = Sql.of("check_lease");
+  private static final Sql DISABLE_WEBHOOK = Sql.of("disable_webhook");
+  private static final Sql RECORD_FAILED_ATTEMPT = Sql.of("record_failed_attempt");
+  private static final Sql FIND_CHANGE_TIME = Sql.of("find_change_time");
+  private static final Sql UPSERT_FAILED_DELIVERY = Sql.of("upsert_failed_delivery");
+  private static final Sql LIST_FAILED_DELIVERIES = Sql.of("list_failed_deliveries");
+  private static final Sql LIST_REDELIVERIES = Sql.of("list_redeliveries");
+  private static final Sql MARK_FOR_REDELIVERY = Sql.of("mark_for_redelivery");
+  private static final Sql DELETE_FAILED_DELIVERY = Sql.of("delete_failed_delivery");
 
   private final ChatDatabase database;
 
@@ -76,17 +66,19 @@ public final class OutgoingWebhookStore {
           if (!lockAdmin(connection, webhook.roomId(), webhook.madeBy())) {
             return AddResult.NOT_ADMIN;
           }
-          try (Query statement = INSERT_WEBHOOK.on(connection)) {
-            statement.set("listener_id", webhook.id());
-            statement.set("room_id", webhook.roomId().value());
-            statement.set("url", webhook.url());
-            statement.set("secret", secret);
-            statement.set("made_by", webhook.madeBy().value());
-            statement.set("now", webhook.createdAt());
-            statement.set("most", MAX_WEBHOOKS_PER_ROOM);
-            if (statement.update() == 0) {
-              return AddResult.TOO_MANY;
-            }
+          boolean inserted =
+              INSERT_WEBHOOK
+                  .on(connection)
+                  .set("listener_id", webhook.id())
+                  .set("room_id", webhook.roomId())
+                  .set("url", webhook.url())
+                  .set("secret", secret)
+                  .set("made_by", webhook.madeBy())
+                  .set("now", webhook.createdAt())
+                  .set("most", MAX_WEBHOOKS_PER_ROOM)
+                  .updateAny();
+          if (!inserted) {
+            return AddResult.TOO_MANY;
           }
           new AuditLogWriter(connection, by, webhook.createdAt())
               .add(Action.LISTENER_ADDED, webhook.roomId().toString(), webhook.url());
@@ -96,19 +88,14 @@ public final class OutgoingWebhookStore {
 
   private static boolean lockAdmin(Connection connection, RoomId room, UserId user)
       throws SQLException {
-    try (Query statement = LOCK_ADMIN.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("user_id", user.value());
-      return statement.one(_ -> true).isPresent();
-    }
+    return LOCK_ADMIN.on(connection).set("room_id", room).set("user_id", user).exists();
   }
 
   public List<OutgoingWebhook> list(RoomId room) {
-    return select(
-        "list outgoing webhooks",
-        LIST_WEBHOOKS,
-        statement -> statement.set("room_id", room.value()),
-        OutgoingWebhookStore::readWebhook);
+    return database
+        .query(LIST_WEBHOOKS)
+        .set("room_id", room)
+        .all(OutgoingWebhookStore::readWebhook);
   }
 
   private static OutgoingWebhook readWebhook(ResultSet row) throws SQLException {
@@ -129,16 +116,17 @@ public final class OutgoingWebhookStore {
     return database.transact(
         "remove a listener",
         connection -> {
-          try (Query statement = DELETE_WEBHOOK.on(connection)) {
-            statement.set("listener_id", id);
-            statement.set("room_id", room.value());
-            Optional<String> url = statement.one(row -> row.getString(1));
-            if (url.isPresent()) {
-              new AuditLogWriter(connection, by, now)
-                  .add(Action.LISTENER_REMOVED, room.toString(), url.get());
-            }
-            return url.isPresent();
+          Optional<String> url =
+              DELETE_WEBHOOK
+                  .on(connection)
+                  .set("listener_id", id)
+                  .set("room_id", room)
+                  .one(row -> row.getString(1));
+          if (url.isPresent()) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.LISTENER_REMOVED, room.toString(), url.get());
           }
+          return url.isPresent();
         });
   }
 
@@ -150,133 +138,87 @@ public final class OutgoingWebhookStore {
           if (!lockAdmin(connection, room, owner)) {
             return ConfirmResult.NOT_ADMIN;
           }
-          try (Query statement = CONFIRM_WEBHOOK.on(connection)) {
-            statement.set("listener_id", id);
-            statement.set("room_id", room.value());
-            statement.set("user_id", owner.value());
-            statement.set("now", now);
-            Optional<String> url = statement.one(row -> row.getString(1));
-            if (url.isEmpty()) {
-              return ConfirmResult.NOT_FOUND;
-            }
-            new AuditLogWriter(connection, by, now)
-                .add(Action.LISTENER_CONFIRMED, room.toString(), url.get());
-            return ConfirmResult.DONE;
+          Optional<String> url =
+              CONFIRM_WEBHOOK
+                  .on(connection)
+                  .set("listener_id", id)
+                  .set("room_id", room)
+                  .set("user_id", owner)
+                  .set("now", now)
+                  .one(row -> row.getString(1));
+          if (url.isEmpty()) {
+            return ConfirmResult.NOT_FOUND;
           }
+          new AuditLogWriter(connection, by, now)
+              .add(Action.LISTENER_CONFIRMED, room.toString(), url.get());
+          return ConfirmResult.DONE;
         });
   }
 
   /** Leases the active webhook with pending events that has been due for longest. */
   public Optional<LeasedWebhook> leaseNext(Instant now, Instant until, Exclusions excluded) {
-    return database.transact(
-        "take a listener",
-        connection -> {
-          try (Query statement = LEASE_NEXT_WEBHOOK.on(connection)) {
-            statement.set("now", now);
-            statement.set("until", until);
-            statement.setLongs("owners", excluded.owners(), UserId::value);
-            statement.setLongs("room_owners", excluded.rooms(), pair -> pair.owner().value());
-            statement.setLongs("rooms", excluded.rooms(), pair -> pair.room().value());
-            return statement.one(
-                row ->
-                    new LeasedWebhook(
-                        row.getLong(1),
-                        new RoomId(row.getLong(2)),
-                        new UserId(row.getLong(3)),
-                        row.getString(4),
-                        row.getString(5),
-                        new RoomHead(row.getLong(6), row.getLong(7)),
-                        row.getInt(8),
-                        SqlValues.instant(row, 9),
-                        until));
-          }
-        });
+    return database
+        .write(LEASE_NEXT_WEBHOOK)
+        .set("now", now)
+        .set("until", until)
+        .setLongs("owners", excluded.owners(), UserId::value)
+        .setLongs("room_owners", excluded.rooms(), pair -> pair.owner().value())
+        .setLongs("rooms", excluded.rooms(), pair -> pair.room().value())
+        .one(
+            row ->
+                new LeasedWebhook(
+                    row.getLong(1),
+                    new RoomId(row.getLong(2)),
+                    new UserId(row.getLong(3)),
+                    row.getString(4),
+                    row.getString(5),
+                    new RoomHead(row.getLong(6), row.getLong(7)),
+                    row.getInt(8),
+                    SqlValues.instant(row, 9),
+                    until));
   }
 
   /** Whether the lease still holds: the webhook was not paused, deleted or leased again. */
   public boolean isLeaseValid(LeasedWebhook task) {
-    return !select(
-            "check the lease of an outgoing webhook",
-            CHECK_LEASE,
-            statement -> bindLease(statement, task),
-            _ -> true)
-        .isEmpty();
+    return withLease(database.query(CHECK_LEASE), task).exists();
   }
 
-  private static void bindLease(Query statement, LeasedWebhook task) throws SQLException {
-    statement.set("listener_id", task.id());
-    statement.set("lease", task.lease());
+  private static PooledQuery withLease(PooledQuery statement, LeasedWebhook task) {
+    return statement.set("listener_id", task.id()).set("lease", task.lease());
   }
 
   /** Returns when a message last changed; empty when that is not stored. */
   public Optional<Instant> findChangeTime(RoomId room, long seq) {
-    return select(
-            "find when a message changed",
-            FIND_CHANGE_TIME,
-            statement -> {
-              statement.set("room_id", room.value());
-              statement.set("seq", seq);
-            },
-            row -> SqlValues.instant(row, 1))
-        .stream()
-        .findFirst();
-  }
-
-  private <T> List<T> select(
-      String operation, Sql sql, Database.ParameterBinder binder, Query.RowMapper<T> reader) {
-    return database.autocommit(
-        operation,
-        connection -> {
-          try (Query statement = sql.on(connection)) {
-            binder.bind(statement);
-            return statement.all(reader);
-          }
-        });
+    return database
+        .query(FIND_CHANGE_TIME)
+        .set("room_id", room)
+        .set("seq", seq)
+        .one(row -> SqlValues.instant(row, 1));
   }
 
   /** Records the position up to which all events were delivered or skipped. */
   public void advance(long id, RoomHead checkpoint) {
-    database.write(
-        "note what a listener heard",
-        ADVANCE_CHECKPOINT,
-        statement -> {
-          statement.set("listener_id", id);
-          statement.set("seq", checkpoint.seq());
-          statement.set("rev", checkpoint.rev());
-        });
+    database
+        .write(ADVANCE_CHECKPOINT)
+        .set("listener_id", id)
+        .set("seq", checkpoint.seq())
+        .set("rev", checkpoint.rev())
+        .update();
   }
 
   /** Ends the lease, if it still holds. The webhook is due again at the given time. */
   public void release(LeasedWebhook task, Instant due) {
-    database.write(
-        "release a listener",
-        RELEASE_LEASE,
-        statement -> {
-          bindLease(statement, task);
-          statement.set("due_at", due);
-        });
+    withLease(database.write(RELEASE_LEASE), task).set("due_at", due).update();
   }
 
   /** Pauses the webhook as {@link PauseReason#GONE}, if the lease still holds. */
   public void disable(LeasedWebhook task, String error) {
-    database.write(
-        "disable an outgoing webhook",
-        DISABLE_WEBHOOK,
-        statement -> {
-          bindLease(statement, task);
-          statement.set("error", error);
-        });
+    withLease(database.write(DISABLE_WEBHOOK), task).set("error", error).update();
   }
 
   /** Records a failed attempt to deliver the next event. */
   public void recordFailedAttempt(long id, String error) {
-    database.write(
-        "record a failed delivery",
-        RECORD_FAILED_ATTEMPT,
-        statement -> {
-          statement.set("listener_id", id);
-          statement.set("error", error);
-        });
+    database.write(RECORD_FAILED_ATTEMPT).set("listener_id", id).set("error", error).update();
   }
 
   /**
@@ -285,45 +227,37 @@ public final class OutgoingWebhookStore {
    * @param deleteBefore records older than this are deleted
    */
   public void addFailedDelivery(long id, FailedDelivery delivery, Instant deleteBefore) {
-    database.write(
-        "give up what a listener does not hear",
-        UPSERT_FAILED_DELIVERY,
-        statement -> {
-          statement.set("listener_id", id);
-          statement.set("seq", delivery.seq());
-          statement.set("rev", delivery.rev());
-          statement.set("now", delivery.givenUpAt());
-          statement.set("error", delivery.error());
-          statement.set("forgotten", deleteBefore);
-        });
+    database
+        .write(UPSERT_FAILED_DELIVERY)
+        .set("listener_id", id)
+        .set("seq", delivery.seq())
+        .set("rev", delivery.rev())
+        .set("now", delivery.givenUpAt())
+        .set("error", delivery.error())
+        .set("forgotten", deleteBefore)
+        .update();
   }
 
   /** Returns the skipped events. */
   public List<FailedDelivery> listFailedDeliveries(long id, RoomId room) {
-    return select(
-        "list skipped events",
-        LIST_FAILED_DELIVERIES,
-        statement -> {
-          statement.set("listener_id", id);
-          statement.set("room_id", room.value());
-          statement.set("limit", MAX_LISTED_FAILURES);
-        },
-        OutgoingWebhookStore::listFailedDeliveries);
+    return database
+        .query(LIST_FAILED_DELIVERIES)
+        .set("listener_id", id)
+        .set("room_id", room)
+        .set("limit", MAX_LISTED_FAILURES)
+        .all(OutgoingWebhookStore::readFailedDelivery);
   }
 
   /** Returns the first skipped events that are marked for redelivery. */
   public List<FailedDelivery> listRedeliveries(long id, int limit) {
-    return select(
-        "list events to redeliver",
-        LIST_REDELIVERIES,
-        statement -> {
-          statement.set("listener_id", id);
-          statement.set("limit", limit);
-        },
-        OutgoingWebhookStore::listFailedDeliveries);
+    return database
+        .query(LIST_REDELIVERIES)
+        .set("listener_id", id)
+        .set("limit", limit)
+        .all(OutgoingWebhookStore::readFailedDelivery);
   }
 
-  private static FailedDelivery listFailedDeliveries(ResultSet row) throws SQLException {
+  private static FailedDelivery readFailedDelivery(ResultSet row) throws SQLException {
     return new FailedDelivery(
         row.getLong(1),
         row.getLong(2),
@@ -334,26 +268,21 @@ public final class OutgoingWebhookStore {
 
   /** Marks all skipped events for redelivery; returns false when there are none. */
   public boolean markForRedelivery(long id, RoomId room) {
-    return database.write(
-            "have a listener hear it again",
-            MARK_FOR_REDELIVERY,
-            statement -> {
-              statement.set("listener_id", id);
-              statement.set("room_id", room.value());
-            })
-        > 0;
+    return database
+        .write(MARK_FOR_REDELIVERY)
+        .set("listener_id", id)
+        .set("room_id", room)
+        .updateAny();
   }
 
   /** Deletes the record of a skipped event. */
   public void deleteFailedDelivery(long id, FailedDelivery delivery) {
-    database.write(
-        "forget what a listener heard after all",
-        DELETE_FAILED_DELIVERY,
-        statement -> {
-          statement.set("listener_id", id);
-          statement.set("seq", delivery.seq());
-          statement.set("rev", delivery.rev());
-        });
+    database
+        .write(DELETE_FAILED_DELIVERY)
+        .set("listener_id", id)
+        .set("seq", delivery.seq())
+        .set("rev", delivery.rev())
+        .update();
   }
 
   /** The result of {@link #add}. */

@@ -8,7 +8,6 @@ import io.kodama.model.NotificationLevel;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
@@ -28,30 +27,23 @@ import org.jspecify.annotations.Nullable;
 /** Users' devices, push subscriptions and notification preferences. */
 public final class DeviceStore {
 
-  // The PostgreSQL implementation of DeviceStore.
-
   /**
    * The maximum number of push subscriptions per user. Each message costs one request per
    * subscription.
    */
   public static final int MAX_SUBSCRIPTIONS = 20;
 
-  private static final Sql LIST_DEVICES = Sql.of(DeviceStore.class, "list_devices");
-  private static final Sql FREE_ADDRESS = Sql.of(DeviceStore.class, "delete_push_address");
-  private static final Sql UPSERT_PUSH_DEVICE = Sql.of(DeviceStore.class, "upsert_push_device");
-  private static final Sql TRIM = Sql.of(DeviceStore.class, "trim_push_devices");
-  private static final Sql INSERT_PUSH_CHECKPOINTS =
-      Sql.of(DeviceStore.class, "insert_push_checkpoints");
-  private static final Sql UNSUBSCRIBE = Sql.of(DeviceStore.class, "delete_push_device");
-  private static final Sql DELETE_INVALID_PUSH_DEVICE =
-      Sql.of(DeviceStore.class, "delete_invalid_push_device");
-  private static final Sql WISHES = Sql.of(DeviceStore.class, "find_notification_settings");
-  private static final Sql UPSERT_NOTIFICATION_SETTINGS =
-      Sql.of(DeviceStore.class, "upsert_notification_settings");
-  private static final Sql FIND_ROOM_PREFERENCES =
-      Sql.of(DeviceStore.class, "find_room_preferences");
-  private static final Sql UPDATE_ROOM_PREFERENCES =
-      Sql.of(DeviceStore.class, "update_room_preferences");
+  private static final Sql LIST_DEVICES = Sql.of("list_devices");
+  private static final Sql FREE_ADDRESS = Sql.of("delete_push_address");
+  private static final Sql UPSERT_PUSH_DEVICE = Sql.of("upsert_push_device");
+  private static final Sql TRIM = Sql.of("trim_push_devices");
+  private static final Sql INSERT_PUSH_CHECKPOINTS = Sql.of("insert_push_checkpoints");
+  private static final Sql UNSUBSCRIBE = Sql.of("delete_push_device");
+  private static final Sql DELETE_INVALID_PUSH_DEVICE = Sql.of("delete_invalid_push_device");
+  private static final Sql WISHES = Sql.of("find_notification_settings");
+  private static final Sql UPSERT_NOTIFICATION_SETTINGS = Sql.of("upsert_notification_settings");
+  private static final Sql FIND_ROOM_PREFERENCES = Sql.of("find_room_preferences");
+  private static final Sql UPDATE_ROOM_PREFERENCES = Sql.of("update_room_preferences");
 
   private final ChatDatabase database;
 
@@ -61,19 +53,15 @@ public final class DeviceStore {
 
   /** Returns the devices that have a session or a push subscription, ordered by ID. */
   public List<Device> list(UserId user) {
-    return database.autocommit(
-        "read devices",
-        connection -> {
-          try (Query statement = LIST_DEVICES.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.all(
-                row ->
-                    new Device(
-                        new DeviceId(row.getString(1)),
-                        SqlValues.instantOrNull(row, 2),
-                        row.getString(3) == null ? null : parsePushKind(row.getString(3))));
-          }
-        });
+    return database
+        .query(LIST_DEVICES)
+        .set("user_id", user)
+        .all(
+            row ->
+                new Device(
+                    new DeviceId(row.getString(1)),
+                    SqlValues.instantOrNull(row, 2),
+                    row.getString(3) == null ? null : parsePushKind(row.getString(3))));
   }
 
   /**
@@ -93,49 +81,34 @@ public final class DeviceStore {
     database.transact(
         "subscribe a device",
         connection -> {
-          try (Query statement = FREE_ADDRESS.on(connection)) {
-            statement.set("kind", SqlValues.toColumnValue(subscription.kind()));
-            statement.set("address", subscription.address());
-            statement.set("user_id", user.value());
-            statement.set("device_id", device.value());
-            statement.update();
-          }
-          try (Query statement = UPSERT_PUSH_DEVICE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("device_id", device.value());
-            statement.set("kind", SqlValues.toColumnValue(subscription.kind()));
-            statement.set("address", subscription.address());
-            statement.set("public_key", subscription.publicKey());
-            statement.set("secret", subscription.secret());
-            statement.set("language", subscription.language());
-            statement.set("sign_in", sessionDevice == null ? null : sessionDevice.value());
-            statement.set("now", now);
-            statement.set("payload", SqlValues.toColumnValue(subscription.payload()));
-            statement.update();
-          }
-          try (Query statement = TRIM.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("kept", MAX_SUBSCRIPTIONS);
-            statement.update();
-          }
-          try (Query statement = INSERT_PUSH_CHECKPOINTS.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.update();
-          }
+          FREE_ADDRESS
+              .on(connection)
+              .set("kind", subscription.kind())
+              .set("address", subscription.address())
+              .set("user_id", user)
+              .set("device_id", device.value())
+              .update();
+          UPSERT_PUSH_DEVICE
+              .on(connection)
+              .set("user_id", user)
+              .set("device_id", device.value())
+              .set("kind", subscription.kind())
+              .set("address", subscription.address())
+              .set("public_key", subscription.publicKey())
+              .set("secret", subscription.secret())
+              .set("language", subscription.language())
+              .set("sign_in", sessionDevice == null ? null : sessionDevice.value())
+              .set("now", now)
+              .set("payload", subscription.payload())
+              .update();
+          TRIM.on(connection).set("user_id", user).set("kept", MAX_SUBSCRIPTIONS).update();
+          return INSERT_PUSH_CHECKPOINTS.on(connection).set("user_id", user).update();
         });
   }
 
   /** Deletes a device's push subscription, if it has one. */
   public void unsubscribe(UserId user, DeviceId device) {
-    database.autocommit(
-        "unsubscribe a device",
-        connection -> {
-          try (Query statement = UNSUBSCRIBE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("device_id", device.value());
-            return statement.update();
-          }
-        });
+    database.query(UNSUBSCRIBE).set("user_id", user).set("device_id", device.value()).update();
   }
 
   /**
@@ -147,64 +120,47 @@ public final class DeviceStore {
    */
   public boolean deleteInvalidSubscription(
       UserId user, DeviceId device, String address, @Nullable Instant since) {
-    return database.autocommit(
-        "forget a device",
-        connection -> {
-          try (Query statement = DELETE_INVALID_PUSH_DEVICE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("device_id", device.value());
-            statement.set("address", address);
-            statement.set("gone_since", since);
-            return statement.update() > 0;
-          }
-        });
+    return database
+        .query(DELETE_INVALID_PUSH_DEVICE)
+        .set("user_id", user)
+        .set("device_id", device.value())
+        .set("address", address)
+        .set("gone_since", since)
+        .updateAny();
   }
 
   /** Returns the user's global preferences. The default is to notify of everything at any time. */
   public NotificationPreferences getPreferences(UserId user) {
     return database
-        .autocommit(
-            "read notification settings",
-            connection -> {
-              try (Query statement = WISHES.on(connection)) {
-                statement.set("user_id", user.value());
-                return statement.one(
-                    row ->
-                        new NotificationPreferences(
-                            parseLevel(row.getString(1)), readQuietHours(row, 2, 5)));
-              }
-            })
+        .query(WISHES)
+        .set("user_id", user)
+        .one(
+            row ->
+                new NotificationPreferences(
+                    parseLevel(row.getString(1)), readQuietHours(row, 2, 5)))
         .orElse(NotificationPreferences.DEFAULT);
   }
 
   public void setPreferences(UserId user, NotificationPreferences preferences) {
     QuietHours quiet = preferences.quiet();
-    database.autocommit(
-        "set notification settings",
-        connection -> {
-          try (Query statement = UPSERT_NOTIFICATION_SETTINGS.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("notify", SqlValues.toColumnValue(preferences.level()));
-            statement.set("quiet_from", quiet == null ? null : quiet.from());
-            statement.set("quiet_to", quiet == null ? null : quiet.to());
-            statement.set("time_zone", (quiet == null ? ZoneOffset.UTC : quiet.zone()).getId());
-            statement.set("quiet_days", quiet == null ? null : Rows.encodeDays(quiet.days()));
-            return statement.update();
-          }
-        });
+    database
+        .query(UPSERT_NOTIFICATION_SETTINGS)
+        .set("user_id", user)
+        .set("notify", preferences.level())
+        .set("quiet_from", quiet == null ? null : quiet.from())
+        .set("quiet_to", quiet == null ? null : quiet.to())
+        .set("time_zone", (quiet == null ? ZoneOffset.UTC : quiet.zone()).getId())
+        .set("quiet_days", quiet == null ? null : Rows.encodeDays(quiet.days()))
+        .update();
   }
 
   /** Returns a member's preferences for a room, or empty if the user is not a member. */
   public Optional<RoomNotificationSettings> findRoomPreferences(RoomId room, UserId user) {
-    return database.autocommit(
-        "read notification settings of a room",
-        connection -> {
-          try (Query statement = FIND_ROOM_PREFERENCES.on(connection)) {
-            statement.set("room_id", room.value());
-            statement.set("user_id", user.value());
-            return statement.one(row -> RoomNotificationSettings.read(row, 1));
-          }
-        });
+    return database
+        .query(FIND_ROOM_PREFERENCES)
+        .set("room_id", room)
+        .set("user_id", user)
+        .one(row -> RoomNotificationSettings.read(row, 1));
   }
 
   /** Stores a member's preferences for a room. Returns false if the user is not a member. */
@@ -212,17 +168,13 @@ public final class DeviceStore {
       RoomId room, UserId user, RoomNotificationSettings preferences) {
     NotificationLevel level = preferences.level();
     Instant mutedUntil = preferences.mutedUntil();
-    return database.autocommit(
-        "set notification settings of a room",
-        connection -> {
-          try (Query statement = UPDATE_ROOM_PREFERENCES.on(connection)) {
-            statement.set("notify", level == null ? null : SqlValues.toColumnValue(level));
-            statement.set("muted_until", mutedUntil);
-            statement.set("room_id", room.value());
-            statement.set("user_id", user.value());
-            return statement.update() > 0;
-          }
-        });
+    return database
+        .query(UPDATE_ROOM_PREFERENCES)
+        .set("notify", level == null ? null : SqlValues.toColumnValue(level))
+        .set("muted_until", mutedUntil)
+        .set("room_id", room)
+        .set("user_id", user)
+        .updateAny();
   }
 
   static PushKind parsePushKind(String value) {

@@ -3,7 +3,6 @@ package io.kodama.feature.notifications.store;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
@@ -21,17 +20,15 @@ import java.util.TreeMap;
  *
  * <p>Several servers may call concurrently. If a server crashes, its leases expire and another
  * server repeats the work after the last checkpoint.
+ *
+ * <p>Only relevant rooms have a checkpoint row, and each purpose determines when the row is
+ * created. For {@link Purpose#PUSH}, a room gets one as soon as it has a member to notify.
  */
 public final class MessageConsumer {
 
-  // A message consumer with its checkpoints in PostgreSQL. Only relevant rooms have a row, and each
-  // purpose determines when the row is created. For Purpose#PUSH, a room gets one as soon
-  // as it has a member to notify.
-
-  private static final Sql LIST_BACKLOGS = Sql.of(MessageConsumer.class, "list_backlogs");
-  private static final Sql LEASE_ROOMS = Sql.of(MessageConsumer.class, "lease_rooms");
-  private static final Sql ADVANCE_CHECKPOINTS =
-      Sql.of(MessageConsumer.class, "advance_checkpoints");
+  private static final Sql LIST_BACKLOGS = Sql.of("list_backlogs");
+  private static final Sql LEASE_ROOMS = Sql.of("lease_rooms");
+  private static final Sql ADVANCE_CHECKPOINTS = Sql.of("advance_checkpoints");
 
   private final ChatDatabase database;
   private final String name;
@@ -43,19 +40,15 @@ public final class MessageConsumer {
 
   /** Returns up to 10,000 rooms with unprocessed messages or changes. */
   public List<Backlog> listBacklogs() {
-    return database.autocommit(
-        "look for rooms that wait for " + name,
-        connection -> {
-          try (Query statement = LIST_BACKLOGS.on(connection)) {
-            statement.set("name", name);
-            return statement.all(
-                row ->
-                    new Backlog(
-                        new RoomId(row.getLong(1)),
-                        new RoomHead(row.getLong(2), row.getLong(3)),
-                        new RoomHead(row.getLong(4), row.getLong(5))));
-          }
-        });
+    return database
+        .query(LIST_BACKLOGS)
+        .set("name", name)
+        .all(
+            row ->
+                new Backlog(
+                    new RoomId(row.getLong(1)),
+                    new RoomHead(row.getLong(2), row.getLong(3)),
+                    new RoomHead(row.getLong(4), row.getLong(5))));
   }
 
   /**
@@ -63,19 +56,16 @@ public final class MessageConsumer {
    * advanced since they were listed.
    */
   public Set<RoomId> acquire(Collection<Backlog> rooms, Instant now, Instant until) {
-    return database.autocommit(
-        "take rooms for " + name,
-        connection -> {
-          try (Query statement = LEASE_ROOMS.on(connection)) {
-            statement.set("name", name);
-            statement.set("until", until);
-            statement.setLongs("room_ids", rooms, room -> room.roomId().value());
-            statement.setLongs("seqs", rooms, room -> room.checkpoint().seq());
-            statement.setLongs("revs", rooms, room -> room.checkpoint().rev());
-            statement.set("now", now);
-            return new HashSet<>(statement.all(row -> new RoomId(row.getLong(1))));
-          }
-        });
+    return new HashSet<>(
+        database
+            .query(LEASE_ROOMS)
+            .set("name", name)
+            .set("until", until)
+            .setLongs("room_ids", rooms, room -> room.roomId().value())
+            .setLongs("seqs", rooms, room -> room.checkpoint().seq())
+            .setLongs("revs", rooms, room -> room.checkpoint().rev())
+            .set("now", now)
+            .all(row -> new RoomId(row.getLong(1))));
   }
 
   /** Advances the checkpoints of rooms, never backward, and releases their leases. */
@@ -84,17 +74,13 @@ public final class MessageConsumer {
       return;
     }
     Map<RoomId, RoomHead> sorted = new TreeMap<>(checkpoints);
-    database.autocommit(
-        "advance " + name + " in " + checkpoints.size() + " rooms",
-        connection -> {
-          try (Query statement = ADVANCE_CHECKPOINTS.on(connection)) {
-            statement.set("name", name);
-            statement.setLongs("room_ids", sorted.keySet(), RoomId::value);
-            statement.setLongs("seqs", sorted.values(), RoomHead::seq);
-            statement.setLongs("revs", sorted.values(), RoomHead::rev);
-            return statement.update();
-          }
-        });
+    database
+        .query(ADVANCE_CHECKPOINTS)
+        .set("name", name)
+        .setLongs("room_ids", sorted.keySet(), RoomId::value)
+        .setLongs("seqs", sorted.values(), RoomHead::seq)
+        .setLongs("revs", sorted.values(), RoomHead::rev)
+        .update();
   }
 
   /** Identifies a consumer. */

@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.store;
 
+import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
@@ -13,7 +14,6 @@ import io.kodama.model.NotificationLevel;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
@@ -39,28 +39,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingNotificationStore {
 
-  private static final Sql LIST_PUSH_CANDIDATES =
-      Sql.of(PendingNotificationStore.class, "list_push_candidates");
-  private static final Sql LIST_NEWEST_MESSAGES =
-      Sql.of(PendingNotificationStore.class, "list_newest_messages");
+  private static final Sql LIST_PUSH_CANDIDATES = Sql.of("list_push_candidates");
+  private static final Sql LIST_NEWEST_MESSAGES = Sql.of("list_newest_messages");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
-  private static final Sql LIST_THREAD_FOLLOWERS =
-      Sql.of(PendingNotificationStore.class, "list_thread_followers");
-  private static final Sql FIND_KNOWN_NAMES =
-      Sql.of(PendingNotificationStore.class, "find_known_names");
-  private static final Sql UPSERT_NOTIFICATIONS =
-      Sql.of(PendingNotificationStore.class, "upsert_notifications");
-  private static final Sql UPSERT_MENTION_NOTIFICATIONS =
-      Sql.of(PendingNotificationStore.class, "upsert_mention_notifications");
-  private static final Sql DELETE_SENT_NOTIFICATIONS =
-      Sql.of(PendingNotificationStore.class, "delete_sent_notifications");
-  private static final Sql LEASE_DUE_NOTIFICATIONS =
-      Sql.of(PendingNotificationStore.class, "lease_due_notifications");
-  private static final Sql FIND_NOTIFICATION_DETAILS =
-      Sql.of(PendingNotificationStore.class, "find_notification_details");
-  private static final Sql COUNT_UNREAD = Sql.of(PendingNotificationStore.class, "count_unread");
-  private static final Sql RELEASE_NOTIFICATIONS =
-      Sql.of(PendingNotificationStore.class, "release_notifications");
+  private static final Sql LIST_THREAD_FOLLOWERS = Sql.of("list_thread_followers");
+  private static final Sql FIND_KNOWN_NAMES = Sql.of("find_known_names");
+  private static final Sql UPSERT_NOTIFICATIONS = Sql.of("upsert_notifications");
+  private static final Sql UPSERT_MENTION_NOTIFICATIONS = Sql.of("upsert_mention_notifications");
+  private static final Sql DELETE_SENT_NOTIFICATIONS = Sql.of("delete_sent_notifications");
+  private static final Sql LEASE_DUE_NOTIFICATIONS = Sql.of("lease_due_notifications");
+  private static final Sql FIND_NOTIFICATION_DETAILS = Sql.of("find_notification_details");
+  private static final Sql COUNT_UNREAD = Sql.of("count_unread");
+  private static final Sql RELEASE_NOTIFICATIONS = Sql.of("release_notifications");
 
   /** All batch writers use this order, which prevents deadlocks. */
   private static final Comparator<PendingNotification> LOCK_ORDER =
@@ -82,28 +72,25 @@ public final class PendingNotificationStore {
    */
   public List<Candidate> listCandidates(
       Collection<RoomId> rooms, @Nullable Candidate after, Instant now, int limit) {
-    return database.autocommit(
-        "read who may be notified",
-        connection -> {
-          try (Query statement = LIST_PUSH_CANDIDATES.on(connection)) {
-            long room = after == null ? 0 : after.roomId().value();
-            long user = after == null ? 0 : after.userId().value();
-            statement.set("now", now);
-            statement.setLongs("room_ids", rooms, RoomId::value);
-            statement.set("after_room", room);
-            statement.set("after_user", user);
-            statement.set("after_device", after == null ? "" : after.deviceId().value());
-            statement.set("limit", limit);
-            return statement.all(
-                row ->
-                    new Candidate(
-                        new RoomId(row.getLong(1)),
-                        new UserId(row.getLong(2)),
-                        new DeviceId(row.getString(3)),
-                        DeviceStore.parsePushKind(row.getString(4)),
-                        readMember(row, 5)));
-          }
-        });
+
+    long room = after == null ? 0 : after.roomId().value();
+    long user = after == null ? 0 : after.userId().value();
+    return database
+        .query(LIST_PUSH_CANDIDATES)
+        .set("now", now)
+        .setLongs("room_ids", rooms, RoomId::value)
+        .set("after_room", room)
+        .set("after_user", user)
+        .set("after_device", after == null ? "" : after.deviceId().value())
+        .set("limit", limit)
+        .all(
+            row ->
+                new Candidate(
+                    new RoomId(row.getLong(1)),
+                    new UserId(row.getLong(2)),
+                    new DeviceId(row.getString(3)),
+                    DeviceStore.parsePushKind(row.getString(4)),
+                    readMember(row, 5)));
   }
 
   private static Member readMember(ResultSet row, int column) throws SQLException {
@@ -124,39 +111,28 @@ public final class PendingNotificationStore {
       return new RemoteNotificationReader(database, remote.reader())
           .findNewestMessages(ranges, limitEach);
     }
-    return database.autocommit(
-        "read the newest messages of " + ranges.size() + " ranges",
-        connection -> {
-          try (Query statement = LIST_NEWEST_MESSAGES.on(connection)) {
-            statement.setLongs("room_ids", ranges, r -> r.roomId().value());
-            statement.setLongs("after_seqs", ranges, Range::afterSeq);
-            statement.setLongs("to_seqs", ranges, Range::toSeq);
-            statement.set("limit_each", limitEach);
-            Map<Range, List<Message>> newest = new HashMap<>();
-            statement.all(
-                row ->
-                    newest
-                        .computeIfAbsent(
-                            ranges.get(row.getInt(RANGE_INDEX_COLUMN) - 1), _ -> new ArrayList<>())
-                        .add(Rows.messageWithDetails(row)));
-            return newest;
-          }
-        });
+    return database
+        .query(LIST_NEWEST_MESSAGES)
+        .setLongs("room_ids", ranges, r -> r.roomId().value())
+        .setLongs("after_seqs", ranges, Range::afterSeq)
+        .setLongs("to_seqs", ranges, Range::toSeq)
+        .set("limit_each", limitEach)
+        .groupBy(
+            row -> ranges.get(row.getInt(RANGE_INDEX_COLUMN) - 1),
+            row -> Rows.messageWithDetails(row));
   }
 
   /** Returns the given names that resolve to a member of their room. */
   public Set<MentionName> findKnownNames(Set<MentionName> names) {
     List<MentionName> queried = List.copyOf(names);
-    return database.autocommit(
-        "look up " + names.size() + " names",
-        connection -> {
-          try (Query statement = FIND_KNOWN_NAMES.on(connection)) {
-            statement.setLongs("room_ids", queried, name -> name.roomId().value());
-            statement.setLongs("writer_ids", queried, name -> name.author().value());
-            statement.setTexts("names", queried, MentionName::name);
-            return new HashSet<>(statement.all(row -> queried.get(row.getInt(1) - 1)));
-          }
-        });
+    return new HashSet<>(
+        database
+            .query(FIND_KNOWN_NAMES)
+            .setLongs("room_ids", queried, name -> name.roomId().value())
+            .setLongs("writer_ids", queried, name -> name.author().value())
+            .setTexts("names", queried, MentionName::name)
+            .set("max_mentioned", MessageChangeRules.MAX_MENTIONED_USERS)
+            .all(row -> queried.get(row.getInt(1) - 1)));
   }
 
   /** Returns the followers of each thread and the last reply that each has read. */
@@ -164,19 +140,19 @@ public final class PendingNotificationStore {
     return database.autocommit(
         "read who follows " + threads.size() + " threads",
         connection -> {
-          try (Query statement = LIST_THREAD_FOLLOWERS.on(connection)) {
-            statement.setLongs("room_ids", threads, thread -> thread.roomId().value());
-            statement.setLongs("thread_seqs", threads, ThreadKey::seq);
-            Map<ThreadKey, Map<UserId, Long>> followers = new HashMap<>();
-            statement.all(
-                row ->
-                    followers
-                        .computeIfAbsent(
-                            new ThreadKey(new RoomId(row.getLong(1)), row.getLong(2)),
-                            _ -> new HashMap<>())
-                        .put(new UserId(row.getLong(3)), row.getLong(4)));
-            return followers;
-          }
+          Map<ThreadKey, Map<UserId, Long>> followers = new HashMap<>();
+          LIST_THREAD_FOLLOWERS
+              .on(connection)
+              .setLongs("room_ids", threads, thread -> thread.roomId().value())
+              .setLongs("thread_seqs", threads, ThreadKey::seq)
+              .all(
+                  row ->
+                      followers
+                          .computeIfAbsent(
+                              new ThreadKey(new RoomId(row.getLong(1)), row.getLong(2)),
+                              _ -> new HashMap<>())
+                          .put(new UserId(row.getLong(3)), row.getLong(4)));
+          return followers;
         });
   }
 
@@ -190,18 +166,14 @@ public final class PendingNotificationStore {
     }
     List<PendingNotification> ordered = new ArrayList<>(notifications);
     ordered.sort(LOCK_ORDER);
-    database.autocommit(
-        "put " + notifications.size() + " notices",
-        connection -> {
-          try (Query statement = UPSERT_NOTIFICATIONS.on(connection)) {
-            statement.setLongs("room_ids", ordered, n -> n.roomId().value());
-            statement.setLongs("user_ids", ordered, n -> n.userId().value());
-            statement.setTexts("device_ids", ordered, n -> n.deviceId().value());
-            statement.setLongs("newest_seqs", ordered, PendingNotification::newestSeq);
-            statement.setTimes("since", ordered, PendingNotification::since);
-            return statement.update();
-          }
-        });
+    database
+        .query(UPSERT_NOTIFICATIONS)
+        .setLongs("room_ids", ordered, n -> n.roomId().value())
+        .setLongs("user_ids", ordered, n -> n.userId().value())
+        .setTexts("device_ids", ordered, n -> n.deviceId().value())
+        .setLongs("newest_seqs", ordered, PendingNotification::newestSeq)
+        .setTimes("since", ordered, PendingNotification::since)
+        .update();
   }
 
   /**
@@ -212,18 +184,14 @@ public final class PendingNotificationStore {
     if (edits.isEmpty()) {
       return;
     }
-    database.autocommit(
-        "look whom edits name in " + edits.size() + " rooms",
-        connection -> {
-          try (Query statement = UPSERT_MENTION_NOTIFICATIONS.on(connection)) {
-            statement.set("now", now);
-            statement.setLongs("room_ids", edits, e -> e.roomId().value());
-            statement.setLongs("decided_seqs", edits, Edits::processedSeq);
-            statement.setLongs("after_revs", edits, Edits::afterRev);
-            statement.setLongs("to_revs", edits, Edits::toRev);
-            return statement.update();
-          }
-        });
+    database
+        .query(UPSERT_MENTION_NOTIFICATIONS)
+        .set("now", now)
+        .setLongs("room_ids", edits, e -> e.roomId().value())
+        .setLongs("decided_seqs", edits, Edits::processedSeq)
+        .setLongs("after_revs", edits, Edits::afterRev)
+        .setLongs("to_revs", edits, Edits::toRev)
+        .update();
   }
 
   /** Leases due notifications, longest waiting first. */
@@ -231,23 +199,20 @@ public final class PendingNotificationStore {
     return database.transact(
         "take due notices",
         connection -> {
-          try (Query statement = DELETE_SENT_NOTIFICATIONS.on(connection)) {
-            statement.set("now", now);
-            statement.update();
-          }
-          try (Query statement = LEASE_DUE_NOTIFICATIONS.on(connection)) {
-            statement.set("now", now);
-            statement.set("limit", limit);
-            statement.set("until", until);
-            return statement.all(
-                row ->
-                    new Lease(
-                        new RoomId(row.getLong(1)),
-                        new UserId(row.getLong(2)),
-                        new DeviceId(row.getString(3)),
-                        DeviceStore.parsePushKind(row.getString(4)),
-                        until));
-          }
+          DELETE_SENT_NOTIFICATIONS.on(connection).set("now", now).update();
+          return LEASE_DUE_NOTIFICATIONS
+              .on(connection)
+              .set("now", now)
+              .set("limit", limit)
+              .set("until", until)
+              .all(
+                  row ->
+                      new Lease(
+                          new RoomId(row.getLong(1)),
+                          new UserId(row.getLong(2)),
+                          new DeviceId(row.getString(3)),
+                          DeviceStore.parsePushKind(row.getString(4)),
+                          until));
         });
   }
 
@@ -256,18 +221,14 @@ public final class PendingNotificationStore {
    * device or member no longer exists or has disabled notifications.
    */
   public List<NotificationDetails> loadDetails(Collection<Lease> leases, Instant now) {
-    return database.autocommit(
-        "read " + leases.size() + " notices",
-        connection -> {
-          try (Query statement = FIND_NOTIFICATION_DETAILS.on(connection)) {
-            statement.set("now", now);
-            statement.setLongs("room_ids", leases, d -> d.roomId().value());
-            statement.setLongs("user_ids", leases, d -> d.userId().value());
-            statement.setTexts("device_ids", leases, d -> d.deviceId().value());
-            statement.setTimes("until", leases, Lease::until);
-            return statement.all(PendingNotificationStore::readDetails);
-          }
-        });
+    return database
+        .query(FIND_NOTIFICATION_DETAILS)
+        .set("now", now)
+        .setLongs("room_ids", leases, d -> d.roomId().value())
+        .setLongs("user_ids", leases, d -> d.userId().value())
+        .setTexts("device_ids", leases, d -> d.deviceId().value())
+        .setTimes("until", leases, Lease::until)
+        .all(PendingNotificationStore::readDetails);
   }
 
   private static NotificationDetails readDetails(ResultSet row) throws SQLException {
@@ -313,18 +274,18 @@ public final class PendingNotificationStore {
     return database.autocommit(
         "count what " + users.size() + " users have not read",
         connection -> {
-          try (Query statement = COUNT_UNREAD.on(connection)) {
-            statement.setLongs("user_ids", users, UserId::value);
-            statement.set("now", now);
-            statement.set("not_before", notBefore);
-            Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
-            statement.all(
-                row ->
-                    unread
-                        .computeIfAbsent(new UserId(row.getLong(1)), _ -> new HashMap<>())
-                        .put(new RoomId(row.getLong(2)), row.getInt(3)));
-            return unread;
-          }
+          Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
+          COUNT_UNREAD
+              .on(connection)
+              .setLongs("user_ids", users, UserId::value)
+              .set("now", now)
+              .set("not_before", notBefore)
+              .all(
+                  row ->
+                      unread
+                          .computeIfAbsent(new UserId(row.getLong(1)), _ -> new HashMap<>())
+                          .put(new RoomId(row.getLong(2)), row.getInt(3)));
+          return unread;
         });
   }
 
@@ -333,21 +294,17 @@ public final class PendingNotificationStore {
     if (notifications.isEmpty()) {
       return;
     }
-    database.autocommit(
-        "settle " + notifications.size() + " notices",
-        connection -> {
-          try (Query statement = RELEASE_NOTIFICATIONS.on(connection)) {
-            statement.set("now", now);
-            statement.setLongs("room_ids", notifications, s -> s.lease().roomId().value());
-            statement.setLongs("user_ids", notifications, s -> s.lease().userId().value());
-            statement.setTexts("device_ids", notifications, s -> s.lease().deviceId().value());
-            statement.setTimes("until", notifications, s -> s.lease().until());
-            statement.setLongs("told_seqs", notifications, LeaseResult::notifiedSeq);
-            statement.setTimes("due_at", notifications, LeaseResult::dueAt);
-            statement.setLongs("attempts", notifications, s -> (long) s.attempts());
-            return statement.update();
-          }
-        });
+    database
+        .query(RELEASE_NOTIFICATIONS)
+        .set("now", now)
+        .setLongs("room_ids", notifications, s -> s.lease().roomId().value())
+        .setLongs("user_ids", notifications, s -> s.lease().userId().value())
+        .setTexts("device_ids", notifications, s -> s.lease().deviceId().value())
+        .setTimes("until", notifications, s -> s.lease().until())
+        .setLongs("told_seqs", notifications, LeaseResult::notifiedSeq)
+        .setTimes("due_at", notifications, LeaseResult::dueAt)
+        .setLongs("attempts", notifications, s -> (long) s.attempts())
+        .update();
   }
 
   /**

@@ -38,7 +38,7 @@ WHERE f.follows
 
 -- name: find_known_names
 -- The ordinals of the names that resolve: usernames of members, and 'all', which only admins may use in a room with
--- more than 500 other members.
+-- more than :max_mentioned other members.
 SELECT d.number
 FROM unnest(:room_ids::bigint[], :writer_ids::bigint[], :names::text[]) WITH ORDINALITY AS d (room_id, writer_id, name, number)
 WHERE EXISTS (
@@ -46,7 +46,7 @@ WHERE EXISTS (
   WHERE u.username_key = d.name AND m.room_id = d.room_id)
 OR d.name = 'all' AND EXISTS (
   SELECT FROM rooms r JOIN room_members m ON m.room_id = r.room_id AND m.user_id = d.writer_id
-  WHERE r.room_id = d.room_id AND (r.members_count <= 501 OR m.role <> 'member'))
+  WHERE r.room_id = d.room_id AND (r.members_count - 1 <= :max_mentioned OR m.role <> 'member'))
 
 -- name: upsert_notifications
 -- A pending notification is extended to newer messages. One that was already sent stays due at the end of its cooldown.

@@ -9,7 +9,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
@@ -22,8 +21,7 @@ import java.util.Objects;
 /** Reads the messages that notifications need if there is an external store. */
 public final class RemoteNotificationReader {
 
-  private static final Sql LIST_UNREAD_ROOMS =
-      Sql.of(RemoteNotificationReader.class, "list_unread_rooms");
+  private static final Sql LIST_UNREAD_ROOMS = Sql.of("list_unread_rooms");
 
   /** The maximum number of unread messages that are counted per room. */
   private static final int MAX_COUNTED = 100;
@@ -71,25 +69,21 @@ public final class RemoteNotificationReader {
   Map<UserId, Map<RoomId, Integer>> countUnread(
       Collection<UserId> users, Instant now, Instant notBefore) {
     List<UnreadRange> rooms =
-        database.autocommit(
-            "look where " + users.size() + " users have not read",
-            connection -> {
-              try (Query statement = LIST_UNREAD_ROOMS.on(connection)) {
-                statement.setLongs("user_ids", users, UserId::value);
-                statement.set("now", now);
-                statement.set("not_before", notBefore);
-                return statement.all(
-                    row ->
-                        new UnreadRange(
-                            new UserId(row.getLong(1)),
-                            Request.last(
-                                new RoomId(row.getLong(2)),
-                                row.getLong(3),
-                                Long.MAX_VALUE,
-                                MAX_COUNTED),
-                            SqlValues.instant(row, 4)));
-              }
-            });
+        database
+            .query(LIST_UNREAD_ROOMS)
+            .setLongs("user_ids", users, UserId::value)
+            .set("now", now)
+            .set("not_before", notBefore)
+            .all(
+                row ->
+                    new UnreadRange(
+                        new UserId(row.getLong(1)),
+                        Request.last(
+                            new RoomId(row.getLong(2)),
+                            row.getLong(3),
+                            Long.MAX_VALUE,
+                            MAX_COUNTED),
+                        SqlValues.instant(row, 4)));
     Map<Request, List<Message>> messages =
         findNewestMessages(rooms.stream().map(UnreadRange::request).distinct().toList());
     Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();

@@ -9,7 +9,6 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -30,24 +29,18 @@ public final class ExternalIdentityStore {
   /** The maximum number of identities per user. */
   public static final int MAX_IDENTITIES_PER_USER = 20;
 
-  private static final Sql FIND = Sql.of(ExternalIdentityStore.class, "find_identity");
-  private static final Sql INSERT = Sql.of(ExternalIdentityStore.class, "insert_identity");
-  private static final Sql LIST_IDENTITIES = Sql.of(ExternalIdentityStore.class, "list_identities");
-  private static final Sql RECORD_IDENTITY_USE =
-      Sql.of(ExternalIdentityStore.class, "record_identity_use");
-  private static final Sql DELETE = Sql.of(ExternalIdentityStore.class, "delete_identity");
-  private static final Sql SET_EMAIL = Sql.of(ExternalIdentityStore.class, "set_email_if_none");
+  private static final Sql FIND = Sql.of("find_identity");
+  private static final Sql INSERT = Sql.of("insert_identity");
+  private static final Sql LIST_IDENTITIES = Sql.of("list_identities");
+  private static final Sql RECORD_IDENTITY_USE = Sql.of("record_identity_use");
+  private static final Sql DELETE = Sql.of("delete_identity");
+  private static final Sql SET_EMAIL = Sql.of("set_email_if_none");
 
-  private static final Sql INSERT_PENDING_LINK =
-      Sql.of(ExternalIdentityStore.class, "insert_pending_link");
-  private static final Sql LIST_PENDING_LINKS =
-      Sql.of(ExternalIdentityStore.class, "list_pending_links");
-  private static final Sql FIND_PENDING_LINK_USER =
-      Sql.of(ExternalIdentityStore.class, "find_pending_link_user");
-  private static final Sql CLAIM_PENDING_LINK =
-      Sql.of(ExternalIdentityStore.class, "claim_pending_link");
-  private static final Sql DELETE_PENDING_LINK =
-      Sql.of(ExternalIdentityStore.class, "delete_pending_link");
+  private static final Sql INSERT_PENDING_LINK = Sql.of("insert_pending_link");
+  private static final Sql LIST_PENDING_LINKS = Sql.of("list_pending_links");
+  private static final Sql FIND_PENDING_LINK_USER = Sql.of("find_pending_link_user");
+  private static final Sql CLAIM_PENDING_LINK = Sql.of("claim_pending_link");
+  private static final Sql DELETE_PENDING_LINK = Sql.of("delete_pending_link");
 
   private final ChatDatabase database;
 
@@ -61,41 +54,40 @@ public final class ExternalIdentityStore {
 
   public static Optional<Link> find(Connection connection, String issuer, String subject)
       throws SQLException {
-    try (Query statement = FIND.on(connection)) {
-      statement.set("issuer", issuer);
-      statement.set("subject", subject);
-      return statement.one(
-          row ->
-              new Link(
-                  row.getLong(6),
-                  UserStore.readUser(row),
-                  new GroupGrants(
-                      Arrays.stream((Long[]) row.getArray(7).getArray()).map(RoomId::new).toList(),
-                      row.getBoolean(8))));
-    }
+    return FIND.on(connection)
+        .set("issuer", issuer)
+        .set("subject", subject)
+        .one(
+            row ->
+                new Link(
+                    row.getLong(6),
+                    UserStore.readUser(row),
+                    new GroupGrants(
+                        Arrays.stream((Long[]) row.getArray(7).getArray())
+                            .map(RoomId::new)
+                            .toList(),
+                        row.getBoolean(8))));
   }
 
   /** Inserts an identity. Returns whether it was newly linked to the user. */
   public static boolean insert(
       Connection connection, UserId user, NewIdentity identity, Instant now) throws SQLException {
-    try (Query statement = INSERT.on(connection)) {
-      statement.set("identity_id", identity.id());
-      statement.set("issuer", identity.issuer());
-      statement.set("subject", identity.subject());
-      statement.set("user_id", user.value());
-      statement.set("provider", identity.provider());
-      statement.set("label", identity.label());
-      statement.set("now", now);
-      if (statement.update() == 0) {
-        return false;
-      }
+    boolean inserted =
+        INSERT
+            .on(connection)
+            .set("identity_id", identity.id())
+            .set("issuer", identity.issuer())
+            .set("subject", identity.subject())
+            .set("user_id", user)
+            .set("provider", identity.provider())
+            .set("label", identity.label())
+            .set("now", now)
+            .updateAny();
+    if (!inserted) {
+      return false;
     }
     if (identity.email() != null) {
-      try (Query statement = SET_EMAIL.on(connection)) {
-        statement.set("email", identity.email());
-        statement.set("user_id", user.value());
-        statement.update();
-      }
+      SET_EMAIL.on(connection).set("email", identity.email()).set("user_id", user).update();
     }
     return true;
   }
@@ -130,14 +122,15 @@ public final class ExternalIdentityStore {
     return database.transact(
         "meet who was expected",
         connection -> {
-          Optional<UserId> pendingUser;
-          try (Query statement = CLAIM_PENDING_LINK.on(connection)) {
-            statement.set("provider", identity.provider());
-            statement.set("subject", identity.subject());
-            statement.set(
-                "email", identity.email() == null ? null : SqlValues.nameKey(identity.email()));
-            pendingUser = statement.one(row -> new UserId(row.getLong(1)));
-          }
+          Optional<UserId> pendingUser =
+              CLAIM_PENDING_LINK
+                  .on(connection)
+                  .set("provider", identity.provider())
+                  .set("subject", identity.subject())
+                  .set(
+                      "email",
+                      identity.email() == null ? null : SqlValues.nameKey(identity.email()))
+                  .one(row -> new UserId(row.getLong(1)));
           if (pendingUser.isPresent() && insert(connection, pendingUser.get(), identity, now)) {
             new AuditLogWriter(connection, by, now)
                 .add(Action.IDENTITY_LINKED, pendingUser.get().toString(), identity.provider());
@@ -161,29 +154,30 @@ public final class ExternalIdentityStore {
           }
           String email =
               pendingLink.email() == null ? null : SqlValues.nameKey(pendingLink.email());
-          try (Query statement = INSERT_PENDING_LINK.on(connection)) {
-            statement.set("identity_id", pendingLink.id());
-            statement.set("provider", pendingLink.provider());
-            statement.set("subject", pendingLink.subject());
-            statement.set("email", email);
-            statement.set("user_id", user.value());
-            statement.set("now", now);
-            if (statement.update() > 0) {
-              new AuditLogWriter(connection, by, now)
-                  .add(Action.IDENTITY_LINKED, user.toString(), pendingLink.provider());
-              return LinkResult.DONE;
-            }
+          boolean inserted =
+              INSERT_PENDING_LINK
+                  .on(connection)
+                  .set("identity_id", pendingLink.id())
+                  .set("provider", pendingLink.provider())
+                  .set("subject", pendingLink.subject())
+                  .set("email", email)
+                  .set("user_id", user)
+                  .set("now", now)
+                  .updateAny();
+          if (inserted) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.IDENTITY_LINKED, user.toString(), pendingLink.provider());
+            return LinkResult.DONE;
           }
-          try (Query statement = FIND_PENDING_LINK_USER.on(connection)) {
-            statement.set("provider", pendingLink.provider());
-            statement.set("subject", pendingLink.subject());
-            statement.set("email", email);
-            return statement
-                .one(row -> new UserId(row.getLong(1)))
-                .filter(user::equals)
-                .map(_ -> LinkResult.DONE)
-                .orElse(LinkResult.TAKEN);
-          }
+          return FIND_PENDING_LINK_USER
+              .on(connection)
+              .set("provider", pendingLink.provider())
+              .set("subject", pendingLink.subject())
+              .set("email", email)
+              .one(row -> new UserId(row.getLong(1)))
+              .filter(user::equals)
+              .map(_ -> LinkResult.DONE)
+              .orElse(LinkResult.TAKEN);
         });
   }
 
@@ -195,17 +189,17 @@ public final class ExternalIdentityStore {
 
   private static List<PendingLink> listPendingLinks(Connection connection, UserId user)
       throws SQLException {
-    try (Query statement = LIST_PENDING_LINKS.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.all(
-          row ->
-              new PendingLink(
-                  row.getLong(1),
-                  row.getString(2),
-                  row.getString(3),
-                  row.getString(4),
-                  SqlValues.instant(row, 5)));
-    }
+    return LIST_PENDING_LINKS
+        .on(connection)
+        .set("user_id", user)
+        .all(
+            row ->
+                new PendingLink(
+                    row.getLong(1),
+                    row.getString(2),
+                    row.getString(3),
+                    row.getString(4),
+                    SqlValues.instant(row, 5)));
   }
 
   /** Returns a user's identities, oldest first. */
@@ -214,17 +208,17 @@ public final class ExternalIdentityStore {
   }
 
   private static List<Identity> list(Connection connection, UserId user) throws SQLException {
-    try (Query statement = LIST_IDENTITIES.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.all(
-          row ->
-              new Identity(
-                  row.getLong(1),
-                  row.getString(2),
-                  row.getString(3),
-                  SqlValues.instant(row, 4),
-                  SqlValues.instantOrNull(row, 5)));
-    }
+    return LIST_IDENTITIES
+        .on(connection)
+        .set("user_id", user)
+        .all(
+            row ->
+                new Identity(
+                    row.getLong(1),
+                    row.getString(2),
+                    row.getString(3),
+                    SqlValues.instant(row, 4),
+                    SqlValues.instantOrNull(row, 5)));
   }
 
   /** Unlinks an identity or deletes a pending link. */
@@ -233,12 +227,12 @@ public final class ExternalIdentityStore {
         "unlink an identity",
         connection -> {
           int signInMethods = SignInMethods.lockAndCount(connection, user);
-          Optional<String> pendingLink;
-          try (Query statement = DELETE_PENDING_LINK.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("identity_id", id);
-            pendingLink = statement.one(row -> row.getString(1));
-          }
+          Optional<String> pendingLink =
+              DELETE_PENDING_LINK
+                  .on(connection)
+                  .set("user_id", user)
+                  .set("identity_id", id)
+                  .one(row -> row.getString(1));
           if (pendingLink.isPresent()) {
             new AuditLogWriter(connection, by, now)
                 .add(Action.IDENTITY_REMOVED, user.toString(), pendingLink.get());
@@ -252,11 +246,7 @@ public final class ExternalIdentityStore {
           if (signInMethods == 1) {
             return UnlinkResult.ONLY_WAY;
           }
-          try (Query statement = DELETE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("identity_id", id);
-            statement.update();
-          }
+          DELETE.on(connection).set("user_id", user).set("identity_id", id).update();
           new AuditLogWriter(connection, by, now)
               .add(Action.IDENTITY_REMOVED, user.toString(), identity.get().provider());
           return UnlinkResult.DONE;
@@ -270,18 +260,14 @@ public final class ExternalIdentityStore {
    * @param grants the grants that the provider's groups have caused so far
    */
   public void recordUse(long id, String label, GroupGrants grants, Instant now) {
-    database.autocommit(
-        "use an identity",
-        connection -> {
-          try (Query statement = RECORD_IDENTITY_USE.on(connection)) {
-            statement.set("now", now);
-            statement.set("label", label);
-            statement.setLongs("room_ids", grants.rooms(), RoomId::value);
-            statement.set("gave_admin", grants.admin());
-            statement.set("identity_id", id);
-            return statement.update();
-          }
-        });
+    database
+        .query(RECORD_IDENTITY_USE)
+        .set("now", now)
+        .set("label", label)
+        .setLongs("room_ids", grants.rooms(), RoomId::value)
+        .set("gave_admin", grants.admin())
+        .set("identity_id", id)
+        .update();
   }
 
   /**

@@ -7,7 +7,6 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
 import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -23,11 +22,11 @@ public final class PasskeyStore {
   /** The maximum number of passkeys per user. */
   public static final int MAX_PASSKEYS_PER_USER = 20;
 
-  private static final Sql INSERT = Sql.of(PasskeyStore.class, "insert_passkey");
-  private static final Sql LIST_PASSKEYS = Sql.of(PasskeyStore.class, "list_passkeys");
-  private static final Sql FIND = Sql.of(PasskeyStore.class, "find_passkey");
-  private static final Sql RECORD_PASSKEY_USE = Sql.of(PasskeyStore.class, "record_passkey_use");
-  private static final Sql DELETE = Sql.of(PasskeyStore.class, "delete_passkey");
+  private static final Sql INSERT = Sql.of("insert_passkey");
+  private static final Sql LIST_PASSKEYS = Sql.of("list_passkeys");
+  private static final Sql FIND = Sql.of("find_passkey");
+  private static final Sql RECORD_PASSKEY_USE = Sql.of("record_passkey_use");
+  private static final Sql DELETE = Sql.of("delete_passkey");
 
   private final ChatDatabase database;
 
@@ -59,34 +58,29 @@ public final class PasskeyStore {
   public static boolean insert(Connection connection, UserId user, NewPasskey passkey, Instant now)
       throws SQLException {
     Key key = passkey.key();
-    try (Query statement = INSERT.on(connection)) {
-      statement.set("passkey_id", passkey.id());
-      statement.set("user_id", user.value());
-      statement.set("credential_id", key.credentialId());
-      statement.set("public_key", key.data());
-      statement.set("sign_count", key.signCount());
-      statement.set("backup_eligible", key.backupEligible());
-      statement.set("name", passkey.name());
-      statement.set("now", now);
-      return statement.update() > 0;
-    }
+    return INSERT
+        .on(connection)
+        .set("passkey_id", passkey.id())
+        .set("user_id", user)
+        .set("credential_id", key.credentialId())
+        .set("public_key", key.data())
+        .set("sign_count", key.signCount())
+        .set("backup_eligible", key.backupEligible())
+        .set("name", passkey.name())
+        .set("now", now)
+        .updateAny();
   }
 
   public Optional<StoredPasskey> find(String credentialId) {
-    return database.autocommit(
-        "find a passkey",
-        connection -> {
-          try (Query statement = FIND.on(connection)) {
-            statement.set("credential_id", credentialId);
-            return statement.one(
-                row ->
-                    new StoredPasskey(
-                        row.getLong(1),
-                        new UserId(row.getLong(2)),
-                        new Key(
-                            credentialId, row.getString(3), row.getLong(4), row.getBoolean(5))));
-          }
-        });
+    return database
+        .query(FIND)
+        .set("credential_id", credentialId)
+        .one(
+            row ->
+                new StoredPasskey(
+                    row.getLong(1),
+                    new UserId(row.getLong(2)),
+                    new Key(credentialId, row.getString(3), row.getLong(4), row.getBoolean(5))));
   }
 
   /** Returns a user's passkeys, oldest first. */
@@ -95,17 +89,17 @@ public final class PasskeyStore {
   }
 
   private static List<Passkey> list(Connection connection, UserId user) throws SQLException {
-    try (Query statement = LIST_PASSKEYS.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.all(
-          row ->
-              new Passkey(
-                  row.getLong(1),
-                  row.getString(2),
-                  row.getString(3),
-                  SqlValues.instant(row, 4),
-                  SqlValues.instantOrNull(row, 5)));
-    }
+    return LIST_PASSKEYS
+        .on(connection)
+        .set("user_id", user)
+        .all(
+            row ->
+                new Passkey(
+                    row.getLong(1),
+                    row.getString(2),
+                    row.getString(3),
+                    SqlValues.instant(row, 4),
+                    SqlValues.instantOrNull(row, 5)));
   }
 
   public UnlinkResult delete(UserId user, long id, Actor by, Instant now) {
@@ -119,11 +113,7 @@ public final class PasskeyStore {
           if (signInMethods == 1) {
             return UnlinkResult.ONLY_WAY;
           }
-          try (Query statement = DELETE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("passkey_id", id);
-            statement.update();
-          }
+          DELETE.on(connection).set("user_id", user).set("passkey_id", id).update();
           new AuditLogWriter(connection, by, now).add(Action.PASSKEY_REMOVED, user.toString());
           return UnlinkResult.DONE;
         });
@@ -131,16 +121,12 @@ public final class PasskeyStore {
 
   /** Records a sign-in with the passkey. */
   public void recordUse(long id, long signCount, Instant now) {
-    database.autocommit(
-        "use a passkey",
-        connection -> {
-          try (Query statement = RECORD_PASSKEY_USE.on(connection)) {
-            statement.set("sign_count", signCount);
-            statement.set("now", now);
-            statement.set("passkey_id", id);
-            return statement.update();
-          }
-        });
+    database
+        .query(RECORD_PASSKEY_USE)
+        .set("sign_count", signCount)
+        .set("now", now)
+        .set("passkey_id", id)
+        .update();
   }
 
   /**

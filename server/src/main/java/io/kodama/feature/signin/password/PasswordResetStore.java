@@ -10,7 +10,6 @@ import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,9 +19,9 @@ import java.util.Optional;
 /** Password reset codes, identified by their hash. */
 public final class PasswordResetStore {
 
-  private static final Sql INSERT = Sql.of(PasswordResetStore.class, "insert_reset");
-  private static final Sql FIND_RESET = Sql.of(PasswordResetStore.class, "find_reset");
-  private static final Sql REDEEM_RESET = Sql.of(PasswordResetStore.class, "redeem_reset");
+  private static final Sql INSERT = Sql.of("insert_reset");
+  private static final Sql FIND_RESET = Sql.of("find_reset");
+  private static final Sql REDEEM_RESET = Sql.of("redeem_reset");
 
   private final ChatDatabase database;
 
@@ -36,15 +35,17 @@ public final class PasswordResetStore {
         "add a code for a new password",
         connection -> {
           long epoch = TokenStore.getEpoch(connection, by.userId());
-          try (Query statement = INSERT.on(connection)) {
-            statement.set("issuer", by.credential().delegatedTo(user, epoch).encode());
-            statement.set("hash", code.value());
-            statement.set("now", now);
-            statement.set("expires_at", expiresAt);
-            statement.set("user_id", user.value());
-            if (statement.update() == 0) {
-              return false;
-            }
+          boolean inserted =
+              INSERT
+                  .on(connection)
+                  .set("issuer", by.credential().delegatedTo(user, epoch).encode())
+                  .set("hash", code.value())
+                  .set("now", now)
+                  .set("expires_at", expiresAt)
+                  .set("user_id", user)
+                  .updateAny();
+          if (!inserted) {
+            return false;
           }
           new AuditLogWriter(connection, by, now).add(Action.RESET_MADE, user.toString());
           return true;
@@ -60,12 +61,10 @@ public final class PasswordResetStore {
 
   private static Optional<Link> queryLink(
       Connection connection, Sql sql, TokenHash code, Instant now) throws SQLException {
-    try (Query statement = sql.on(connection)) {
-      statement.set("hash", code.value());
-      statement.set("now", now);
-      return statement.one(
-          row -> new Link(UserStore.readUser(row), Credential.parse(row.getString(6))));
-    }
+    return sql.on(connection)
+        .set("hash", code.value())
+        .set("now", now)
+        .one(row -> new Link(UserStore.readUser(row), Credential.parse(row.getString(6))));
   }
 
   /**

@@ -10,7 +10,6 @@ import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -26,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Users' long-lived credentials of all kinds. Thread-safe; calls block. */
 public final class CredentialStore {
 
-  private static final Sql INSERT = Sql.of(CredentialStore.class, "insert_issued_tokens");
-  private static final Sql LIST = Sql.of(CredentialStore.class, "list_credentials");
-  private static final Sql REVOKE_CREDENTIAL = Sql.of(CredentialStore.class, "revoke_credential");
+  private static final Sql INSERT = Sql.of("insert_issued_tokens");
+  private static final Sql LIST = Sql.of("list_credentials");
+  private static final Sql REVOKE_CREDENTIAL = Sql.of("revoke_credential");
 
   private final ChatDatabase database;
 
@@ -49,14 +48,14 @@ public final class CredentialStore {
         connection -> {
           new AuditLogWriter(connection, by, now)
               .addAll(Action.TOKEN_ISSUED, owners, "expires at " + expiresAt);
-          try (Query statement = INSERT.on(connection)) {
-            statement.setLongs("token_ids", tokens, Credential::id);
-            statement.setLongs("user_ids", owners, UserId::value);
-            statement.setTexts("issuers", tokens, token -> token.withOwner(null).encode());
-            statement.set("now", now);
-            statement.set("expires_at", expiresAt);
-            return statement.update();
-          }
+          return INSERT
+              .on(connection)
+              .setLongs("token_ids", tokens, Credential::id)
+              .setLongs("user_ids", owners, UserId::value)
+              .setTexts("issuers", tokens, token -> token.withOwner(null).encode())
+              .set("now", now)
+              .set("expires_at", expiresAt)
+              .update();
         });
   }
 
@@ -76,17 +75,13 @@ public final class CredentialStore {
   }
 
   private List<Entry> read(UserId user, long before, int limit, Instant now) {
-    return database.autocommit(
-        "list credentials",
-        connection -> {
-          try (Query statement = LIST.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("now", now);
-            statement.set("before", before);
-            statement.set("limit", limit);
-            return statement.all(CredentialStore::readEntry);
-          }
-        });
+    return database
+        .query(LIST)
+        .set("user_id", user)
+        .set("now", now)
+        .set("before", before)
+        .set("limit", limit)
+        .all(CredentialStore::readEntry);
   }
 
   private static Entry readEntry(ResultSet row) throws SQLException {
@@ -107,12 +102,7 @@ public final class CredentialStore {
     database.transact(
         "revoke a credential",
         connection -> {
-          try (Query statement = REVOKE_CREDENTIAL.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("id", id);
-            statement.set("now", now);
-            statement.run();
-          }
+          REVOKE_CREDENTIAL.on(connection).set("user_id", user).set("id", id).set("now", now).run();
           new AuditLogWriter(connection, by, now)
               .add(Action.CREDENTIAL_REVOKED, user.toString(), Long.toString(id));
           return true;

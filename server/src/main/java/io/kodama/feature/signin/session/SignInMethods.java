@@ -1,7 +1,6 @@
 package io.kodama.feature.signin.session;
 
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,10 +8,8 @@ import java.sql.SQLException;
 /** Counts an account's sign-in methods: its password, external identities and passkeys. */
 public final class SignInMethods {
 
-  private static final Sql LOCK_SIGN_IN_METHODS =
-      Sql.of(SignInMethods.class, "lock_sign_in_methods");
-  private static final Sql COUNT_SIGN_IN_METHODS =
-      Sql.of(SignInMethods.class, "count_sign_in_methods");
+  private static final Sql LOCK_SIGN_IN_METHODS = Sql.of("lock_sign_in_methods");
+  private static final Sql COUNT_SIGN_IN_METHODS = Sql.of("count_sign_in_methods");
 
   private SignInMethods() {}
 
@@ -21,13 +18,11 @@ public final class SignInMethods {
    * the result of the first.
    */
   public static int lockAndCount(Connection connection, UserId user) throws SQLException {
-    try (Query statement = LOCK_SIGN_IN_METHODS.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.one(row -> row.getLong(1));
-    }
-    try (Query statement = COUNT_SIGN_IN_METHODS.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.one(row -> row.getInt(1)).orElse(0);
-    }
+    LOCK_SIGN_IN_METHODS.on(connection).set("user_id", user).one(row -> row.getLong(1));
+    return COUNT_SIGN_IN_METHODS
+        .on(connection)
+        .set("user_id", user)
+        .one(row -> row.getInt(1))
+        .orElse(0);
   }
 }

@@ -6,7 +6,6 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,12 +16,12 @@ import java.util.Optional;
 /** Users' two-factor authentication secrets and recovery codes. */
 public final class TwoFactorStore {
 
-  private static final Sql FIND_ENROLLMENT = Sql.of(TwoFactorStore.class, "find_enrollment");
-  private static final Sql DELETE_ENROLLMENT = Sql.of(TwoFactorStore.class, "delete_enrollment");
-  private static final Sql INSERT_ENROLLMENT = Sql.of(TwoFactorStore.class, "insert_enrollment");
-  private static final Sql INSERT_RECOVERY = Sql.of(TwoFactorStore.class, "insert_recovery_codes");
-  private static final Sql USE_CODE = Sql.of(TwoFactorStore.class, "use_code");
-  private static final Sql USE_RECOVERY = Sql.of(TwoFactorStore.class, "use_recovery_code");
+  private static final Sql FIND_ENROLLMENT = Sql.of("find_enrollment");
+  private static final Sql DELETE_ENROLLMENT = Sql.of("delete_enrollment");
+  private static final Sql INSERT_ENROLLMENT = Sql.of("insert_enrollment");
+  private static final Sql INSERT_RECOVERY = Sql.of("insert_recovery_codes");
+  private static final Sql USE_CODE = Sql.of("use_code");
+  private static final Sql USE_RECOVERY = Sql.of("use_recovery_code");
 
   private final ChatDatabase database;
 
@@ -32,14 +31,10 @@ public final class TwoFactorStore {
 
   /** Returns a user's enrollment, or empty if two-factor authentication is disabled. */
   public Optional<Enrollment> find(UserId user) {
-    return database.autocommit(
-        "find a second step",
-        connection -> {
-          try (Query statement = FIND_ENROLLMENT.on(connection)) {
-            statement.set("user_id", user.value());
-            return statement.one(row -> new Enrollment(row.getString(1), row.getInt(2)));
-          }
-        });
+    return database
+        .query(FIND_ENROLLMENT)
+        .set("user_id", user)
+        .one(row -> new Enrollment(row.getString(1), row.getInt(2)));
   }
 
   /**
@@ -58,18 +53,18 @@ public final class TwoFactorStore {
         "turn a second step on",
         connection -> {
           delete(connection, user);
-          try (Query statement = INSERT_ENROLLMENT.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("secret", secret);
-            statement.set("last_code", lastTimeStep);
-            statement.set("now", now);
-            statement.update();
-          }
-          try (Query statement = INSERT_RECOVERY.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.setTexts("hashes", recovery, TokenHash::value);
-            statement.update();
-          }
+          INSERT_ENROLLMENT
+              .on(connection)
+              .set("user_id", user)
+              .set("secret", secret)
+              .set("last_code", lastTimeStep)
+              .set("now", now)
+              .update();
+          INSERT_RECOVERY
+              .on(connection)
+              .set("user_id", user)
+              .setTexts("hashes", recovery, TokenHash::value)
+              .update();
           new AuditLogWriter(connection, by, now).add(Action.SECOND_STEP_ON, user.toString());
           return true;
         });
@@ -89,23 +84,12 @@ public final class TwoFactorStore {
   }
 
   private static boolean delete(Connection connection, UserId user) throws SQLException {
-    try (Query statement = DELETE_ENROLLMENT.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.update() > 0;
-    }
+    return DELETE_ENROLLMENT.on(connection).set("user_id", user).updateAny();
   }
 
   /** Consumes the code of a time step. Returns false if that or a later code was already used. */
   public boolean useCode(UserId user, long timeStep) {
-    return database.autocommit(
-        "use a code",
-        connection -> {
-          try (Query statement = USE_CODE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("code", timeStep);
-            return statement.update() > 0;
-          }
-        });
+    return database.query(USE_CODE).set("user_id", user).set("code", timeStep).updateAny();
   }
 
   /** Consumes a recovery code. Returns false if the user has no such code. */
@@ -113,12 +97,12 @@ public final class TwoFactorStore {
     return database.transact(
         "use a recovery code",
         connection -> {
-          try (Query statement = USE_RECOVERY.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("hash", code.value());
-            if (statement.update() == 0) {
-              return false;
-            }
+          if (!USE_RECOVERY
+              .on(connection)
+              .set("user_id", user)
+              .set("hash", code.value())
+              .updateAny()) {
+            return false;
           }
           new AuditLogWriter(connection, by, now).add(Action.RECOVERY_CODE_USED, user.toString());
           return true;

@@ -1,6 +1,5 @@
 package io.kodama.platform.db.embedded;
 
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -61,9 +60,9 @@ public final class BaseBackup {
   private static final Pattern FIRST_WAL_FILE =
       Pattern.compile("START WAL LOCATION: .* \\(file (\\w+)\\)");
 
-  private static final Sql RETAIN_WAL = Sql.of(BaseBackup.class, "retain_wal");
-  private static final Sql START_BACKUP = Sql.of(BaseBackup.class, "start_backup");
-  private static final Sql STOP_BACKUP = Sql.of(BaseBackup.class, "stop_backup");
+  private static final Sql RETAIN_WAL = Sql.of("retain_wal");
+  private static final Sql START_BACKUP = Sql.of("start_backup");
+  private static final Sql STOP_BACKUP = Sql.of("stop_backup");
 
   private final Path data;
   private final Target target;
@@ -85,8 +84,8 @@ public final class BaseBackup {
     BaseBackup copy = new BaseBackup(postgres.resolve("data"), target);
     try (Connection connection =
         DriverManager.getConnection(running.jdbcUrl(), running.user(), running.password())) {
-      execute(connection, RETAIN_WAL);
-      execute(connection, START_BACKUP);
+      RETAIN_WAL.on(connection).run();
+      START_BACKUP.on(connection).run();
       copy.copyDirectory(copy.data);
       copy.copyFile(CONTROL_FILE);
       copy.finish(connection);
@@ -138,12 +137,6 @@ public final class BaseBackup {
     }
   }
 
-  private static void execute(Connection connection, Sql sql) throws SQLException {
-    try (Query query = sql.on(connection)) {
-      query.one(row -> row.getString(1));
-    }
-  }
-
   /**
    * The result of stopping the backup.
    *
@@ -153,10 +146,10 @@ public final class BaseBackup {
   private record StopResult(String label, String last) {}
 
   private void finish(Connection connection) throws SQLException, IOException {
-    StopResult end;
-    try (Query query = STOP_BACKUP.on(connection)) {
-      end = query.one(row -> new StopResult(row.getString(1), row.getString(2))).orElseThrow();
-    }
+    StopResult end =
+        STOP_BACKUP
+            .on(connection)
+            .single(row -> new StopResult(row.getString(1), row.getString(2)));
     String label = end.label();
     String last = end.last();
     Matcher first = FIRST_WAL_FILE.matcher(label);

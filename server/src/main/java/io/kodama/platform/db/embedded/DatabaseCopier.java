@@ -1,6 +1,5 @@
 package io.kodama.platform.db.embedded;
 
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,11 +22,11 @@ import org.slf4j.LoggerFactory;
 final class DatabaseCopier {
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseCopier.class);
-  private static final Sql CLEAR_TABLES = Sql.of(DatabaseCopier.class, "clear_tables");
-  private static final Sql ENABLE_TRIGGERS = Sql.of(DatabaseCopier.class, "enable_triggers");
-  private static final Sql LIST_TABLES = Sql.of(DatabaseCopier.class, "list_tables");
-  private static final Sql LIST_SEQUENCES = Sql.of(DatabaseCopier.class, "list_sequences");
-  private static final Sql SET_SEQUENCE = Sql.of(DatabaseCopier.class, "set_sequence");
+  private static final Sql CLEAR_TABLES = Sql.of("clear_tables");
+  private static final Sql ENABLE_TRIGGERS = Sql.of("enable_triggers");
+  private static final Sql LIST_TABLES = Sql.of("list_tables");
+  private static final Sql LIST_SEQUENCES = Sql.of("list_sequences");
+  private static final Sql SET_SEQUENCE = Sql.of("set_sequence");
 
   private final Connection source;
   private final Connection target;
@@ -73,20 +72,20 @@ final class DatabaseCopier {
   }
 
   private void run() throws SQLException {
-    executeOnTarget(
-        CLEAR_TABLES); // also disables triggers, which already ran when the rows were first written
+    // Also disables triggers, which already ran when the rows were first written.
+    CLEAR_TABLES.on(target).run();
     for (Table table : listTables(source)) {
       long rows = copy(table);
       LOG.debug("{}: {} rows", table.name(), rows);
     }
-    executeOnTarget(ENABLE_TRIGGERS);
+    ENABLE_TRIGGERS.on(target).run();
     copySequences();
   }
 
   private static List<Table> listTables(Connection database) throws SQLException {
-    try (Query query = LIST_TABLES.on(database)) {
-      return query.all(row -> new Table(row.getString(1), row.getLong(2), row.getString(3)));
-    }
+    return LIST_TABLES
+        .on(database)
+        .all(row -> new Table(row.getString(1), row.getLong(2), row.getString(3)));
   }
 
   private long copy(Table table) throws SQLException {
@@ -122,22 +121,14 @@ final class DatabaseCopier {
 
   private void copySequences() throws SQLException {
     record Place(String sequence, long value) {}
-    List<Place> places;
-    try (Query query = LIST_SEQUENCES.on(source)) {
-      places = query.all(row -> new Place(row.getString(1), row.getLong(2)));
-    }
+    List<Place> places =
+        LIST_SEQUENCES.on(source).all(row -> new Place(row.getString(1), row.getLong(2)));
     for (Place place : places) {
-      try (Query query = SET_SEQUENCE.on(target)) {
-        query.set("sequence", place.sequence());
-        query.set("value", place.value());
-        query.one(row -> row.getLong(1));
-      }
-    }
-  }
-
-  private void executeOnTarget(Sql sql) throws SQLException {
-    try (Query query = sql.on(target)) {
-      query.run();
+      SET_SEQUENCE
+          .on(target)
+          .set("sequence", place.sequence())
+          .set("value", place.value())
+          .one(row -> row.getLong(1));
     }
   }
 }

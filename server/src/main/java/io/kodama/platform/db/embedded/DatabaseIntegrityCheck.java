@@ -1,13 +1,11 @@
 package io.kodama.platform.db.embedded;
 
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.Map;
 
 /** Reads the entire database so that PostgreSQL verifies the checksum of every page. */
@@ -15,9 +13,8 @@ public final class DatabaseIntegrityCheck {
 
   private static final String MESSAGES = "messages";
 
-  private static final Sql DISABLE_INDEX_SCANS =
-      Sql.of(DatabaseIntegrityCheck.class, "disable_index_scans");
-  private static final Sql COUNT = Sql.of(DatabaseIntegrityCheck.class, "count_rows");
+  private static final Sql DISABLE_INDEX_SCANS = Sql.of("disable_index_scans");
+  private static final Sql COUNT = Sql.of("count_rows");
 
   private DatabaseIntegrityCheck() {}
 
@@ -39,10 +36,6 @@ public final class DatabaseIntegrityCheck {
   }
 
   private static Map<String, Long> queryCounts(Connection connection, Sql sql) throws SQLException {
-    Map<String, Long> counts = new HashMap<>();
-    try (Query query = sql.on(connection)) {
-      query.all(row -> counts.put(row.getString(1), row.getLong(2)));
-    }
-    return counts;
+    return sql.on(connection).toMap(row -> row.getString(1), row -> row.getLong(2));
   }
 }

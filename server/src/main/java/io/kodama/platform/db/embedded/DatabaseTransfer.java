@@ -3,7 +3,6 @@ package io.kodama.platform.db.embedded;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.JdbcHostFilter;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.HostResolver;
 import java.io.IOException;
@@ -20,10 +19,9 @@ import java.util.function.LongConsumer;
 public final class DatabaseTransfer {
 
   private static final String INSTALLATION_ID_KEY = "installation.id";
-  private static final Sql GET_NEWEST_MESSAGE_ID =
-      Sql.of(DatabaseTransfer.class, "get_newest_message_id");
-  private static final Sql HAS_USERS = Sql.of(DatabaseTransfer.class, "has_users");
-  private static final Sql OWNS_TABLES = Sql.of(DatabaseTransfer.class, "owns_tables");
+  private static final Sql GET_NEWEST_MESSAGE_ID = Sql.of("get_newest_message_id");
+  private static final Sql HAS_USERS = Sql.of("has_users");
+  private static final Sql OWNS_TABLES = Sql.of("owns_tables");
 
   private final Database from;
   private final Database to;
@@ -36,12 +34,12 @@ public final class DatabaseTransfer {
 
   /** Returns whether the target's user owns all tables, which replacing their contents requires. */
   public boolean ownsTarget() {
-    return queryOne(to, OWNS_TABLES, row -> row.getBoolean(1));
+    return to.query(OWNS_TABLES).single(row -> row.getBoolean(1));
   }
 
   /** Returns whether the target is empty or contains only an earlier copy of the source. */
   public boolean canReplaceTarget() {
-    if (!queryOne(to, HAS_USERS, row -> row.getBoolean(1))) {
+    if (!to.query(HAS_USERS).single(row -> row.getBoolean(1))) {
       return true;
     }
     String own = UUID.randomUUID().toString();
@@ -52,17 +50,7 @@ public final class DatabaseTransfer {
   }
 
   private static long newestMessageId(Database database) {
-    return queryOne(database, GET_NEWEST_MESSAGE_ID, row -> row.getLong(1));
-  }
-
-  private static <T> T queryOne(Database database, Sql sql, Query.RowMapper<T> reader) {
-    return database.autocommit(
-        "look at a database",
-        connection -> {
-          try (Query query = sql.on(connection)) {
-            return query.one(reader).orElseThrow();
-          }
-        });
+    return database.query(GET_NEWEST_MESSAGE_ID).single(row -> row.getLong(1));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.kodama.platform.db.embedded;
 
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
@@ -27,9 +26,8 @@ import org.slf4j.LoggerFactory;
 final class PostgresMajorUpgrade {
 
   private static final Logger LOG = LoggerFactory.getLogger(PostgresMajorUpgrade.class);
-  private static final Sql HAS_SCHEMA = Sql.of(PostgresMajorUpgrade.class, "has_schema");
-  private static final Sql GET_SCHEMA_VERSION =
-      Sql.of(PostgresMajorUpgrade.class, "get_schema_version");
+  private static final Sql HAS_SCHEMA = Sql.of("has_schema");
+  private static final Sql GET_SCHEMA_VERSION = Sql.of("get_schema_version");
 
   /** Measured with small messages and all their indexes. A slow disk takes longer. */
   private static final long BYTES_PER_SECOND = 15_000_000;
@@ -175,14 +173,10 @@ final class PostgresMajorUpgrade {
   }
 
   private static Optional<String> schemaOf(Connection database) throws SQLException {
-    try (Query query = HAS_SCHEMA.on(database)) {
-      if (query.one(row -> row.getBoolean(1)).equals(Optional.of(false))) {
-        return Optional.empty();
-      }
+    if (HAS_SCHEMA.on(database).one(row -> row.getBoolean(1)).equals(Optional.of(false))) {
+      return Optional.empty();
     }
-    try (Query query = GET_SCHEMA_VERSION.on(database)) {
-      return query.one(row -> row.getString(1));
-    }
+    return GET_SCHEMA_VERSION.on(database).one(row -> row.getString(1));
   }
 
   private static Connection connect(RunningPostgres server) throws SQLException {

@@ -13,7 +13,6 @@ import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnstorableException;
@@ -68,13 +67,11 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
     long remaining =
         store.database.transact(
             "count",
-            connection -> {
-              try (Query count =
-                  Sql.parse("SELECT count(*) FROM messages WHERE room_id = :room").on(connection)) {
-                count.set("room", room.value());
-                return count.one(row -> row.getLong(1)).orElseThrow();
-              }
-            });
+            connection ->
+                Sql.parse("SELECT count(*) FROM messages WHERE room_id = :room")
+                    .on(connection)
+                    .set("room", room.value())
+                    .single(row -> row.getLong(1)));
     assertThat(remaining).isZero();
   }
 
@@ -127,9 +124,11 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
     return store.database.transact(
         "hold the room",
         connection -> {
-          try (var statement = Sql.of(MembershipChange.class, "lock_room").on(connection)) {
-            statement.set("room_id", room.value());
-            statement.one(row -> row.getLong(1));
+          try {
+            Sql.of(MembershipChange.class, "lock_room")
+                .on(connection)
+                .set("room_id", room)
+                .one(row -> row.getLong(1));
             StoreFixture.setIdleTimeout(connection, idleTimeout);
             locked.countDown();
             proceed.await();

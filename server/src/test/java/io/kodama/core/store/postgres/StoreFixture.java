@@ -20,7 +20,6 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -124,12 +123,12 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   /** Simulates elapsed time for pending moves and erasures. */
   void elapse(Duration time) {
     for (String table : List.of("remote_departures", "remote_erasures")) {
-      database.write(
-          "let time pass",
-          Sql.parse(
-              "UPDATE %s SET since = since - interval '%d seconds'"
-                  .formatted(table, time.toSeconds())),
-          _ -> {});
+      database
+          .write(
+              Sql.parse(
+                  "UPDATE %s SET since = since - interval '%d seconds'"
+                      .formatted(table, time.toSeconds())))
+          .update();
     }
   }
 
@@ -142,13 +141,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
 
   /** Returns the single number that a query produces. */
   long count(String sql) {
-    return database.autocommit(
-        "count",
-        connection -> {
-          try (Query statement = Sql.parse(sql).on(connection)) {
-            return statement.one(row -> row.getLong(1)).orElseThrow();
-          }
-        });
+    return database.query(Sql.parse(sql)).single(row -> row.getLong(1));
   }
 
   public List<UserId> users(int count) {

@@ -257,10 +257,12 @@ class TierMigrationIT {
   @Test
   void shouldMigrateMicrosecondTimestamps() {
     store.send(room, ann, "m");
-    store.database.write(
-        "add some microseconds",
-        Sql.parse("UPDATE messages SET accepted_at = accepted_at + interval '456 microseconds'"),
-        _ -> {});
+    store
+        .database
+        .write(
+            Sql.parse(
+                "UPDATE messages SET accepted_at = accepted_at + interval '456 microseconds'"))
+        .update();
     store.database.useRemoteStore(remote, true, Duration.ofMinutes(1));
 
     assertThat(moveAll(Direction.OUT)).isEqualTo(1);

@@ -1,0 +1,14 @@
+-- name: find_publishers
+SELECT room_id, events_from FROM rooms WHERE room_id = ANY (:room_ids) AND events_from IS NOT NULL
+
+-- name: find_live_event_access
+-- A row for each pair, in their order. LIMIT: as in append_messages.
+SELECT r.room_type, r.archived_at IS NOT NULL, r.events_from, m.role
+FROM unnest(:room_ids::bigint[], :user_ids::bigint[]) WITH ORDINALITY AS d (room_id, user_id, place)
+LEFT JOIN LATERAL (SELECT room_type, archived_at, events_from FROM rooms WHERE room_id = d.room_id LIMIT 1) r ON true
+LEFT JOIN LATERAL (
+  SELECT role FROM room_members WHERE room_id = d.room_id AND user_id = d.user_id AND left_at IS NULL LIMIT 1) m ON true
+ORDER BY d.place
+
+-- name: update_publishers
+UPDATE rooms SET events_from = :events_from WHERE room_id = :room_id AND events_from IS DISTINCT FROM :events_from

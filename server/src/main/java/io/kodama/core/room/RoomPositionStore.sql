@@ -1,0 +1,24 @@
+-- name: list_user_positions
+-- All rooms of some users, most recently active first.
+SELECT r.room_id, r.last_seq, r.last_rev, m.read_seq, r.archived_at IS NOT NULL, m.user_id
+FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+WHERE m.user_id = ANY (:user_ids) AND m.left_at IS NULL
+ORDER BY coalesce(r.last_message_at, r.created_at) DESC, r.room_id DESC
+
+-- name: find_positions_in_rooms
+SELECT r.room_id, r.last_seq, r.last_rev, m.read_seq, r.archived_at IS NOT NULL
+FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+WHERE m.user_id = :user_id AND m.left_at IS NULL AND m.room_id = ANY (:room_ids)
+
+-- name: advance_read_markers
+-- Advances read markers, never past the newest message. Returns those that moved, and whether each is beyond the
+-- furthest position that the user had ever read. The mentions that a marker passes stay unread.
+UPDATE room_members m SET read_seq = least(d.seq, r.last_seq), mention_floor = coalesce(m.mention_floor, m.read_seq)
+FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :seqs::bigint[]) AS d (room_id, user_id, seq)
+  JOIN rooms r ON r.room_id = d.room_id
+WHERE m.room_id = d.room_id AND m.user_id = d.user_id AND m.left_at IS NULL AND m.read_seq < least(d.seq, r.last_seq)
+RETURNING m.room_id, m.user_id, m.read_seq, m.read_seq > coalesce(m.furthest_seq, 0)
+
+-- name: mark_unread
+UPDATE room_members SET furthest_seq = greatest(furthest_seq, read_seq), read_seq = :seq::bigint - 1
+WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND read_seq >= :seq

@@ -1,0 +1,71 @@
+package io.kodama.feature.importexport;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The status of imports that were started in the web app. Thread-safe; calls block. */
+public final class ImportRunStore {
+
+  private static final Sql UPSERT_RUN = Sql.of("upsert_run");
+  private static final Sql FIND_RUN = Sql.of("find_run");
+  private static final Sql DELETE_OLD_RUNS = Sql.of("delete_old_runs");
+  private static final Duration RUN_RETENTION = Duration.ofDays(7);
+
+  private final ChatDatabase database;
+
+  public ImportRunStore(ChatDatabase database) {
+    this.database = database;
+  }
+
+  public void saveRun(ImportRun run) {
+    database.write(DELETE_OLD_RUNS).set("before", run.updatedAt().minus(RUN_RETENTION)).update();
+    database
+        .write(UPSERT_RUN)
+        .set("run_id", run.id())
+        .set("state", run.state())
+        .set("told", run.told())
+        .set("report", run.report())
+        .set("now", run.updatedAt())
+        .update();
+  }
+
+  public Optional<ImportRun> findRun(long id) {
+    return database
+        .query(FIND_RUN)
+        .set("run_id", id)
+        .one(
+            row ->
+                new ImportRun(
+                    id,
+                    State.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
+                    row.getString(2),
+                    row.getString(3),
+                    SqlValues.instant(row, 4)));
+  }
+
+  /** The state of an import that was started in the web app. */
+  public enum State {
+    RUNNING,
+    DONE,
+    FAILED;
+
+    @JsonValue
+    String wireName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The status of an import.
+   *
+   * @param told the progress or the failure reason
+   * @param report JSON for the web app
+   */
+  public record ImportRun(long id, State state, String told, String report, Instant updatedAt) {}
+}

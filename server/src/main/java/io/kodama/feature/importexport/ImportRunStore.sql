@@ -1,0 +1,9 @@
+-- name: upsert_run
+INSERT INTO import_runs (run_id, state, told, report, updated_at) VALUES (:run_id, :state, :told, :report, :now)
+ON CONFLICT (run_id) DO UPDATE SET state = excluded.state, told = excluded.told, report = excluded.report, updated_at = excluded.updated_at
+
+-- name: find_run
+SELECT state, told, report, updated_at FROM import_runs WHERE run_id = :run_id
+
+-- name: delete_old_runs
+DELETE FROM import_runs WHERE updated_at < :before
