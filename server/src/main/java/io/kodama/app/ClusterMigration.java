@@ -23,26 +23,13 @@ import java.util.function.Consumer;
 /**
  * Migrates an embedded server's data to a cluster. Run it first while the server is in use, to
  * verify and time the migration, and again after the server has stopped.
+ *
+ * @param from the configuration of the embedded server, whose installation is open
+ * @param to the configuration of the cluster, whose nodes must not be running yet
+ * @param progress receives progress messages
  */
-public final class ClusterMigration {
-
-  private final Installation installation;
-  private final Config from;
-  private final Config to;
-  private final Consumer<String> progress;
-
-  /**
-   * @param from the configuration of the embedded server, whose installation is open
-   * @param to the configuration of the cluster, whose nodes must not be running yet
-   * @param progress receives progress messages
-   */
-  public ClusterMigration(
-      Installation installation, Config from, Config to, Consumer<String> progress) {
-    this.installation = installation;
-    this.from = from;
-    this.to = to;
-    this.progress = progress;
-  }
+public record ClusterMigration(
+    Installation installation, Config from, Config to, Consumer<String> progress) {
 
   /** Runs the migration. It can be repeated until users write in the cluster. */
   public void run() throws StartupException {

@@ -61,7 +61,7 @@ final class EmbeddedComposition implements ServerPorts {
   private final MemoryLiveEventBus live;
   private final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   private final MemoryRateLimiter limiter = new MemoryRateLimiter(System::nanoTime);
-  private final SingleWorkerRegistry roster = new SingleWorkerRegistry();
+  private final SingleWorkerRegistry workerRegistry = new SingleWorkerRegistry();
   private final MemoryProcessSampleRegistry board = new MemoryProcessSampleRegistry();
 
   private EmbeddedComposition(
@@ -211,7 +211,7 @@ final class EmbeddedComposition implements ServerPorts {
 
   @Override
   public WorkerRegistry workerRoster() {
-    return roster;
+    return workerRegistry;
   }
 
   @Override

@@ -13,15 +13,9 @@ import org.slf4j.LoggerFactory;
  * Notifies senders of drafts that were acked by the ingest log but later rejected. HTTP senders
  * have no connection and are not notified. Thread-safe and non-blocking.
  */
-final class LateRejectionNotifier implements Consumer<RejectedDraft> {
+record LateRejectionNotifier(Delivery delivery) implements Consumer<RejectedDraft> {
 
   private static final Logger LOG = LoggerFactory.getLogger(LateRejectionNotifier.class);
-
-  private final Delivery delivery;
-
-  LateRejectionNotifier(Delivery delivery) {
-    this.delivery = delivery;
-  }
 
   @Override
   public void accept(RejectedDraft rejected) {

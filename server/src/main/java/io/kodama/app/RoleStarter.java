@@ -16,26 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Starts the gateway and the worker. Called by the thread that starts the server. */
-final class RoleStarter {
+record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metrics metrics) {
 
   private static final InstantSource CLOCK = InstantSource.system();
 
   /** How long a gateway may take to start receiving. */
   private static final Duration GATEWAY_OPEN_TIMEOUT = Duration.ofSeconds(30);
-
-  private final Config config;
-  private final ServerPorts ports;
-  private final AccessTokens tokens;
-
-  private final Metrics metrics;
-
-  RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metrics metrics) {
-    this.config = config;
-    this.ports = ports;
-    this.tokens = tokens;
-
-    this.metrics = metrics;
-  }
 
   /**
    * Opens a gateway that receives all messages committed from now on. The caller drains and closes

@@ -18,17 +18,9 @@ import java.util.Optional;
  * their password is public and one may be the administrator. An account whose password was changed
  * is left untouched. Blocks for one password hash per account that has a password.
  */
-public final class DemoAccounts {
+public record DemoAccounts(UserStore users, InstantSource clock) {
 
   private static final Duration HASH_TIMEOUT = Duration.ofSeconds(30);
-
-  private final UserStore users;
-  private final InstantSource clock;
-
-  public DemoAccounts(UserStore users, InstantSource clock) {
-    this.users = users;
-    this.clock = clock;
-  }
 
   /**
    * Disables the accounts. Their messages are kept.

@@ -58,7 +58,8 @@ import java.util.function.LongSupplier;
  * <p>As on any empty server, the first demo user becomes the administrator if no user has
  * registered before. That never happens on a server in use, because the password is public.
  */
-public final class DemoSeeder {
+public record DemoSeeder(
+    Ports ports, AccountService accounts, LongSupplier ids, InstantSource clock) {
 
   /** The password of all demo users. */
   public static final String PASSWORD = "kodama-demo";
@@ -81,18 +82,6 @@ public final class DemoSeeder {
   private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-
-  private final Ports ports;
-  private final AccountService accounts;
-  private final LongSupplier ids;
-  private final InstantSource clock;
-
-  public DemoSeeder(Ports ports, AccountService accounts, LongSupplier ids, InstantSource clock) {
-    this.ports = ports;
-    this.accounts = accounts;
-    this.ids = ids;
-    this.clock = clock;
-  }
 
   /**
    * Adds the parts of the script that are missing.

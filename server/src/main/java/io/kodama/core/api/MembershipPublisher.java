@@ -7,18 +7,8 @@ import io.kodama.model.UserId;
 import java.util.List;
 
 /** Publishes joins and leaves to the user's own connections and to the other room members. */
-public final class MembershipPublisher {
-
-  private final RoomStore rooms;
-  private final RoomChangePublisher publisher;
-  private final MembershipNotifier membershipNotifier;
-
-  public MembershipPublisher(
-      RoomStore rooms, RoomChangePublisher publisher, MembershipNotifier membershipNotifier) {
-    this.rooms = rooms;
-    this.publisher = publisher;
-    this.membershipNotifier = membershipNotifier;
-  }
+public record MembershipPublisher(
+    RoomStore rooms, RoomChangePublisher publisher, MembershipNotifier membershipNotifier) {
 
   public void publishJoined(UserId user, List<RoomId> joined) {
     for (RoomId id : joined) {

@@ -13,13 +13,7 @@ import io.kodama.model.UserId;
  * Checks access to rooms. Non-members get 404, so they cannot learn that a room exists. Any user
  * can find and join a channel, but all other operations on it also return 404 to non-members.
  */
-public final class RoomAccess {
-
-  private final RoomStore rooms;
-
-  public RoomAccess(RoomStore rooms) {
-    this.rooms = rooms;
-  }
+public record RoomAccess(RoomStore rooms) {
 
   /** Returns the user's membership, or throws 404. */
   public Membership requireMember(RoomId room, UserId user) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * all of them. The wait is bounded. A gateway that missed a change picks it up when it reconciles
  * with the store.
  */
-public final class RoomChangePublisher {
+public record RoomChangePublisher(Delivery delivery) {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoomChangePublisher.class);
 
@@ -34,12 +34,6 @@ public final class RoomChangePublisher {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private static final int BATCH_SIZE = 1_000;
-
-  private final Delivery delivery;
-
-  public RoomChangePublisher(Delivery delivery) {
-    this.delivery = delivery;
-  }
 
   public void publish(RoomChange change) {
     publish(List.of(change));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes audit log entries for one actor and timestamp, in the transaction that makes the change.
  */
-public final class AuditLogWriter {
+public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
 
   private static final Sql INSERT_AUDIT_ENTRIES = Sql.of("insert_audit_entries");
 
@@ -36,16 +36,6 @@ public final class AuditLogWriter {
           Action.BOT_RENEWED,
           Action.PASSKEY_ADDED,
           Action.IDENTITY_LINKED);
-
-  private final Connection connection;
-  private final Actor actor;
-  private final Instant now;
-
-  public AuditLogWriter(Connection connection, Actor actor, Instant now) {
-    this.connection = connection;
-    this.actor = actor;
-    this.now = now;
-  }
 
   public void add(Action action, String target) throws SQLException {
     add(action, target, null);

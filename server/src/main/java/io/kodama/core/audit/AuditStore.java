@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The audit log of administrative actions, registrations and rejected sign-ins. The other stores
  * audit a change in the transaction that makes it. Only events that change nothing are added here.
  */
-public final class AuditStore {
+public record AuditStore(ChatDatabase database) {
 
   private static final Sql LIST_AUDIT_ENTRIES = Sql.of("list_audit_entries");
 
@@ -25,12 +25,6 @@ public final class AuditStore {
   private static final Instant MIN_TIME = Instant.EPOCH;
 
   private static final Instant MAX_TIME = Instant.parse("9999-01-01T00:00:00Z");
-
-  private final ChatDatabase database;
-
-  public AuditStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public void add(Actor actor, Action action, String target, Instant now) {
     database.autocommit(
@@ -92,10 +86,7 @@ public final class AuditStore {
       @Nullable UserId person,
       @Nullable String action,
       @Nullable Instant since,
-      @Nullable Instant until) {
-
-    public static final Filter ALL = new Filter(null, null, null, null);
-  }
+      @Nullable Instant until) {}
 
   /** The audited actions. Later releases may add more. */
   public enum Action {

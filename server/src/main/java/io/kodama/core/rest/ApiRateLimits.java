@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Enforces rate limits by throwing a {@link ApiException}. Blocks briefly. */
-public final class ApiRateLimits {
+public record ApiRateLimits(RateLimiter limiter, Rate login, Rate rooms, Rate messages) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -20,18 +20,6 @@ public final class ApiRateLimits {
 
   /** Slash commands and button presses per user. Each causes a request to an integration. */
   private static final Rate BOT_INTERACTION_RATE = Rate.perSecond(5, 30);
-
-  private final RateLimiter limiter;
-  private final Rate login;
-  private final Rate rooms;
-  private final Rate messages;
-
-  public ApiRateLimits(RateLimiter limiter, Rate login, Rate rooms, Rate messages) {
-    this.limiter = limiter;
-    this.login = login;
-    this.rooms = rooms;
-    this.messages = messages;
-  }
 
   /** Counts a password attempt by a signed-in user. */
   public void checkPasswordAttempt(UserId user) {

@@ -19,22 +19,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates callers and checks their permissions. Thread-safe; may block on the database. */
-public final class RequestAuthenticator {
+public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, UserStore users) {
 
   /** The header that identifies the user on whose behalf an application acts. */
   private static final String ON_BEHALF_OF_HEADER = "Kodama-User";
 
   private static final String SCHEME = "Bearer ";
-
-  private final AccessTokens tokens;
-  private final ApiKeyService apiKeys;
-  private final UserStore users;
-
-  public RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, UserStore users) {
-    this.tokens = tokens;
-    this.apiKeys = apiKeys;
-    this.users = users;
-  }
 
   /**
    * Authenticates the caller and checks the endpoint's permission.

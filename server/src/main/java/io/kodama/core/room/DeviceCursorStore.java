@@ -9,16 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /** The delivery position that each device has acknowledged in each room. */
-public final class DeviceCursorStore {
+public record DeviceCursorStore(ChatDatabase database) {
 
   private static final Sql LIST_DEVICE_CURSORS = Sql.of("list_device_cursors");
   private static final Sql ADVANCE = Sql.of("advance_cursors");
-
-  private final ChatDatabase database;
-
-  public DeviceCursorStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Returns the device's cursor for every room of the user. The acknowledged position is 0 if there

@@ -17,17 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The permissions to publish and receive live events in rooms. */
-final class LiveEventAccessStore {
+record LiveEventAccessStore(ChatDatabase database) {
 
   private static final Sql FIND_PUBLISHERS = Sql.of("find_publishers");
   private static final Sql FIND_LIVE_EVENT_ACCESS = Sql.of("find_live_event_access");
   private static final Sql UPDATE_PUBLISHERS = Sql.of("update_publishers");
-
-  private final ChatDatabase database;
-
-  LiveEventAccessStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   Map<RoomId, EventPublishers> findPublishers(Collection<RoomId> rooms) {
     return database

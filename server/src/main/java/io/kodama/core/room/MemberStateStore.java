@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unread mentions are derived from the table of mentions and two columns of the member's row, so
  * sending {@code @all} writes one row regardless of the room's size.
  */
-public final class MemberStateStore {
+public record MemberStateStore(ChatDatabase database) {
 
   /** The maximum number of unread mentions that are returned for one room. */
   public static final int MAX_MENTIONS = 100;
@@ -33,12 +33,6 @@ public final class MemberStateStore {
   private static final Sql UPDATE = Sql.of("update_mentions");
 
   private static final long NO_MESSAGE = Long.MAX_VALUE;
-
-  private final ChatDatabase database;
-
-  public MemberStateStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   private record Row(
       RoomId room,

@@ -18,18 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes the events of one room, on one connection. An event is written by the
  * transaction that makes the change, which holds the room's row lock.
  */
-final class RoomEventLog {
+record RoomEventLog(Connection connection, RoomId room) {
 
   private static final Sql INSERT_EVENT = Sql.of("insert_event");
   private static final Sql LIST_EVENTS = Sql.of("list_events");
-
-  private final Connection connection;
-  private final RoomId room;
-
-  RoomEventLog(Connection connection, RoomId room) {
-    this.connection = connection;
-    this.room = room;
-  }
 
   void recordJoin(UserId user, UserId by, Instant now) throws SQLException {
     add(Kind.JOINED, user, by, null, now);

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a user's room list, most recently active room first. */
-final class RoomListReader {
+record RoomListReader(ChatDatabase database) {
 
   private static final Sql LIST_USER_ROOMS = Sql.of("list_user_rooms");
 
@@ -28,12 +28,6 @@ final class RoomListReader {
    * the newest message.
    */
   private static final int PEER_COLUMN = 10 + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
-
-  private final ChatDatabase database;
-
-  RoomListReader(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * A row of the room list.

@@ -16,18 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The positions of members in their rooms: the room's head and the member's read marker. */
-final class RoomPositionStore {
+record RoomPositionStore(ChatDatabase database) {
 
   private static final Sql LIST_USER_POSITIONS = Sql.of("list_user_positions");
   private static final Sql FIND_POSITIONS_IN_ROOMS = Sql.of("find_positions_in_rooms");
   private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
   private static final Sql MARK_UNREAD = Sql.of("mark_unread");
-
-  private final ChatDatabase database;
-
-  RoomPositionStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   List<List<RoomPosition>> listPositions(List<UserId> users) {
     Map<UserId, List<RoomPosition>> positions =

@@ -14,16 +14,10 @@ import java.util.Map.Entry;
  * Maps the IDs that applications assign to their users and rooms to Kodama IDs. Thread-safe; calls
  * block.
  */
-public final class ExternalIdStore {
+public record ExternalIdStore(ChatDatabase database) {
 
   private static final Sql CLAIM = Sql.of("claim_external_ids");
   private static final Sql FIND = Sql.of("find_external_ids");
-
-  private final ChatDatabase database;
-
-  public ExternalIdStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns the Kodama IDs of the known external IDs. */
   public Map<String, Long> find(Kind kind, Collection<String> externalIds) {

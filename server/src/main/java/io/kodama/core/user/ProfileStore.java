@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** User profiles and avatars. Each write is one transaction. */
-public final class ProfileStore {
+public record ProfileStore(ChatDatabase database) {
 
   private static final Sql FIND_PROFILES = Sql.of("find_profiles");
   private static final Sql LOCK = Sql.of("lock_profile");
@@ -35,12 +35,6 @@ public final class ProfileStore {
   private static final Sql FIND_AVATAR = Sql.of("find_avatar");
   private static final Sql LIST_RECENT_PROFILE_CHANGES = Sql.of("list_recent_profile_changes");
   private static final int MAX_RECENT_CHANGES = 10_000;
-
-  private final ChatDatabase database;
-
-  public ProfileStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns the profiles of bots, deactivated users and users who have filled one in. */
   public Map<UserId, Profile> findProfiles(Collection<UserId> users) {

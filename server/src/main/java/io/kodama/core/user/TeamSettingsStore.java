@@ -25,19 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The server-wide settings that administrators can change. They are stored in a single-row table.
  */
-public final class TeamSettingsStore {
+public record TeamSettingsStore(ChatDatabase database) {
 
   private static final Sql READ = Sql.of("read_settings");
   private static final Sql LOCK = Sql.of("lock_settings");
   private static final Sql UPDATE_SETTINGS = Sql.of("update_settings");
 
   private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("revoke_self_registrations");
-
-  private final ChatDatabase database;
-
-  public TeamSettingsStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public TeamOverrides read() {
     return database.autocommit("read the server's settings", connection -> read(connection, READ));

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Refresh tokens and API keys. Only their hashes are stored. */
-public final class TokenStore {
+public record TokenStore(ChatDatabase database) {
 
   private static final Sql INSERT_SESSION = Sql.of("insert_session");
   private static final Sql REVOKE_FAMILY_BY_TOKEN = Sql.of("revoke_family_by_token");
@@ -39,12 +39,6 @@ public final class TokenStore {
   private static final Sql FIND_KEY = Sql.of("find_api_key");
   private static final Sql LIST_KEYS = Sql.of("list_api_keys");
   private static final Sql REVOKE_KEY = Sql.of("revoke_api_key");
-
-  private final ChatDatabase database;
-
-  public TokenStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Starts a refresh token family, which is one session on one device. Returns false if the user is

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Users and their password hashes, which the caller computes. Usernames are unique, ignoring case.
  */
-public final class UserStore {
+public record UserStore(ChatDatabase database) {
 
   private static final Sql INSERT = Sql.of("insert_user");
 
@@ -51,12 +51,6 @@ public final class UserStore {
   private static final Sql FIND_ACCOUNT_STATUSES =
       Sql.of(CredentialRevocation.class, "find_account_statuses");
   private static final Sql PROMOTE_TO_ADMIN = Sql.of("promote_to_admin");
-
-  private final ChatDatabase database;
-
-  public UserStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public static Optional<User> insert(
       Connection connection, NewUser user, boolean hasOtherSignInMethod) throws SQLException {

@@ -29,31 +29,16 @@ import org.slf4j.LoggerFactory;
   EmailFeature.class,
   IntegrationsFeature.class
 })
-public final class AdminFeature implements Feature {
+public record AdminFeature(
+    CoreServices core,
+    UsersFeature users,
+    SignInFeature signIn,
+    RoomsFeature rooms,
+    EmailFeature email,
+    IntegrationsFeature integrations)
+    implements Feature {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdminFeature.class);
-
-  private final CoreServices core;
-  private final UsersFeature users;
-  private final SignInFeature signIn;
-  private final RoomsFeature rooms;
-  private final EmailFeature email;
-  private final IntegrationsFeature integrations;
-
-  public AdminFeature(
-      CoreServices core,
-      UsersFeature users,
-      SignInFeature signIn,
-      RoomsFeature rooms,
-      EmailFeature email,
-      IntegrationsFeature integrations) {
-    this.core = core;
-    this.users = users;
-    this.signIn = signIn;
-    this.rooms = rooms;
-    this.email = email;
-    this.integrations = integrations;
-  }
 
   @Override
   public void start() {

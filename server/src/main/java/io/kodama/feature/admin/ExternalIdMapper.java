@@ -16,15 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps application-supplied external ids to internal ids, which makes create requests idempotent.
  */
-final class ExternalIdMapper {
+record ExternalIdMapper(ExternalIdStore store) {
 
   private static final int MAX_LENGTH = 255;
-
-  private final ExternalIdStore store;
-
-  ExternalIdMapper(ExternalIdStore store) {
-    this.store = store;
-  }
 
   /** Returns the internal ids of the external ids that are already mapped. */
   Map<String, Long> findExisting(Kind kind, Stream<@Nullable String> requested) {

@@ -27,20 +27,10 @@ import org.slf4j.LoggerFactory;
  * Copies files from one blob store to another while the server is in use. Files already at the
  * destination are skipped, so it can be run repeatedly. Blocking and not thread-safe.
  */
-public final class BlobMigrator {
+public record BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlobMigrator.class);
   private static final int BATCH_SIZE = 100;
-
-  private final BlobStore from;
-  private final BlobStore to;
-  private final FileStore store;
-
-  public BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
-    this.from = from;
-    this.to = to;
-    this.store = store;
-  }
 
   /**
    * Counts of files.

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * File metadata. A file belongs to its room. Only the uploader can see it until it is attached to a
  * message; then all members can. It is deleted with its message. The content is in a blob store.
  */
-public final class FileStore {
+public record FileStore(ChatDatabase database) {
 
   private static final Sql INSERT_FILE = Sql.of("insert_file");
   private static final Sql REGISTER_PENDING_FILE = Sql.of("register_pending_file");
@@ -37,12 +37,6 @@ public final class FileStore {
   private static final Sql DELETE_UNATTACHED_FILES = Sql.of("delete_unattached_files");
   private static final Sql LIST_DELETED_FILES = Sql.of("list_deleted_files");
   private static final Sql MARK_FILES_PURGED = Sql.of("mark_files_purged");
-
-  private final ChatDatabase database;
-
-  public FileStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Records that a file's content is about to be stored. The content is deleted unless the file is

@@ -18,8 +18,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Enforces the server-wide and per-user storage quotas, including for concurrent uploads.
  * Thread-safe and blocking. Has no cost when no quota is set.
+ *
+ * @param rules supplies the current server settings
  */
-public final class StorageQuotas {
+public record StorageQuotas(
+    StorageUsageStore usage, Supplier<TeamConfig> rules, InstantSource clock) {
 
   private static final Logger LOG = LoggerFactory.getLogger(StorageQuotas.class);
 
@@ -28,19 +31,6 @@ public final class StorageQuotas {
 
   private static final Duration RESERVATION_TTL = Duration.ofMinutes(10);
   private static final Duration RENEWAL_INTERVAL = RESERVATION_TTL.dividedBy(5);
-
-  private final StorageUsageStore usage;
-  private final Supplier<TeamConfig> rules;
-  private final InstantSource clock;
-
-  /**
-   * @param rules supplies the current server settings
-   */
-  public StorageQuotas(StorageUsageStore usage, Supplier<TeamConfig> rules, InstantSource clock) {
-    this.usage = usage;
-    this.rules = rules;
-    this.clock = clock;
-  }
 
   /** Returns the server-wide and per-user quotas. */
   private static Quota quotaOf(TeamConfig rules) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Triggers record every added or deleted file.
  */
-public final class StorageUsageStore {
+public record StorageUsageStore(ChatDatabase database) {
 
   private static final Sql GET_USAGE = Sql.of("get_usage");
   private static final Sql AGGREGATE_USAGE = Sql.of("aggregate_usage");
@@ -25,12 +25,6 @@ public final class StorageUsageStore {
   private static final Sql RESERVE_STORAGE = Sql.of("reserve_storage");
   private static final Sql RELEASE_RESERVATION = Sql.of("release_reservation");
   private static final int BATCH_SIZE = 10_000;
-
-  private final ChatDatabase database;
-
-  public StorageUsageStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public Usage totalUsage() {
     return readUsage("all", 0);

@@ -23,17 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Extracts display metadata from files and generates their thumbnails. Thread-safe and blocking.
  */
-final class ThumbnailService {
+record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
 
   private static final String PDF_TYPE = "application/pdf";
-
-  private final BlobStore blobStore;
-  private final ThumbnailGenerator previews;
-
-  ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
-    this.blobStore = blobStore;
-    this.previews = previews;
-  }
 
   /**
    * Warms up the thumbnail generator if the file will need it.

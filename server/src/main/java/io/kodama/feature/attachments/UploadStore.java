@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Resumable uploads, which arrive in parts over several requests and possibly several servers. Only
  * the newest request may append to an upload: it fences off all earlier ones.
  */
-public final class UploadStore {
+public record UploadStore(ChatDatabase database) {
 
   /** The maximum number of uploads per user. Another one evicts the least recently used. */
   public static final int MAX_UPLOADS_PER_USER = 200;
@@ -33,12 +33,6 @@ public final class UploadStore {
   private static final Sql COMPLETE = Sql.of("complete_upload");
   private static final Sql LIST_EXPIRED_UPLOADS = Sql.of("list_expired_uploads");
   private static final Sql DELETE_UPLOAD = Sql.of("delete_upload");
-
-  private final ChatDatabase database;
-
-  public UploadStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public void add(Upload upload) {
     database.autocommit(

@@ -14,15 +14,8 @@ import java.util.Optional;
 
 /** Message retention, legal holds and the export of one user's data. */
 @DependsOn({AttachmentsFeature.class, UsersFeature.class})
-public final class ComplianceFeature implements Feature {
-
-  private final CoreServices core;
-  private final AttachmentsFeature attachments;
-
-  public ComplianceFeature(CoreServices core, AttachmentsFeature attachments) {
-    this.core = core;
-    this.attachments = attachments;
-  }
+public record ComplianceFeature(CoreServices core, AttachmentsFeature attachments)
+    implements Feature {
 
   @Override
   public void start() {

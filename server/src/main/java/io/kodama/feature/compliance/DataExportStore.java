@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * of bounded size. The last chunk has no {@link Chunk#next}. Each chunk is a separate query, so
  * that no query runs long.
  */
-public final class DataExportStore {
+public record DataExportStore(ChatDatabase database) {
 
   /** The cursor of the first chunk. */
   public static final long START = 0;
@@ -53,12 +53,6 @@ public final class DataExportStore {
    * sparse.
    */
   private static final int SCAN_WINDOW = 20_000;
-
-  private final ChatDatabase database;
-
-  public DataExportStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns a user's email address. */
   public Optional<String> findEmail(UserId user) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * administrators until the last applicable hold is released. Triggers preserve the held data,
  * regardless of which statement or server would remove it.
  */
-public final class LegalHoldStore {
+public record LegalHoldStore(ChatDatabase database) {
 
   private static final Sql FIND_ROOM_NAME = Sql.of("find_room_name");
   private static final Sql FIND_USER_NAME = Sql.of("find_user_name");
@@ -37,12 +37,6 @@ public final class LegalHoldStore {
 
   /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int BATCH_SIZE = 2_000;
-
-  private final ChatDatabase database;
-
-  public LegalHoldStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Places a hold on a room. Returns empty if the room does not exist. */
   public Optional<LegalHold> create(RoomId room, String reason, Actor by, Instant now) {

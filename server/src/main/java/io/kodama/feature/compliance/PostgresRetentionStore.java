@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The PostgreSQL implementation of {@link RetentionStore}. */
-public final class PostgresRetentionStore implements RetentionStore {
+public record PostgresRetentionStore(ChatDatabase database) implements RetentionStore {
 
   private static final Sql FIND_RETENTION_DAYS = Sql.of("find_retention_days");
   private static final Sql UPSERT_RETENTION_DAYS = Sql.of("upsert_retention_days");
@@ -39,12 +39,6 @@ public final class PostgresRetentionStore implements RetentionStore {
 
   /** Small enough that writers in the room wait a few hundredths of a second at most. */
   private static final int BATCH_SIZE = 200;
-
-  private final ChatDatabase database;
-
-  public PostgresRetentionStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   @Override
   public OptionalInt findRetentionDays(RoomId room) {

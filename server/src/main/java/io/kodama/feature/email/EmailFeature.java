@@ -17,17 +17,8 @@ import java.util.Optional;
 
 /** Outgoing email: invitations, password resets and address verification. */
 @DependsOn({SignInFeature.class, InvitationsFeature.class})
-public final class EmailFeature implements Feature {
-
-  private final CoreServices core;
-  private final SignInFeature signIn;
-  private final InvitationsFeature invitations;
-
-  public EmailFeature(CoreServices core, SignInFeature signIn, InvitationsFeature invitations) {
-    this.core = core;
-    this.signIn = signIn;
-    this.invitations = invitations;
-  }
+public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsFeature invitations)
+    implements Feature {
 
   /** Returns the email queue, or empty if no mail server is configured. */
   public Optional<EmailOutbox> outbox() {

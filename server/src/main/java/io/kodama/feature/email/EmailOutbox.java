@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * secrets, because codes are generated when an email is composed. Several processes may poll the
  * queue concurrently.
  */
-public final class EmailOutbox {
+public record EmailOutbox(ChatDatabase database) {
 
   /** The maximum number of queued emails. */
   public static final int MAX_QUEUE_SIZE = 20_000;
@@ -55,12 +55,6 @@ public final class EmailOutbox {
 
   /** The audit log actor for the mail sender. */
   private static final Actor MAIL_ACTOR = new Actor(null, "mail", "");
-
-  private final ChatDatabase database;
-
-  public EmailOutbox(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Queues a password reset request. The account is looked up later, after the response has been

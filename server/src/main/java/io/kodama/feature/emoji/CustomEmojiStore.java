@@ -16,7 +16,7 @@ import java.util.Optional;
  * Custom emoji and their images. Each call is one transaction. Images are stored in PostgreSQL, so
  * that every backup includes them.
  */
-public final class CustomEmojiStore {
+public record CustomEmojiStore(ChatDatabase database) {
 
   /** The maximum number of custom emoji. */
   public static final int MAX_EMOJI = 2_000;
@@ -27,12 +27,6 @@ public final class CustomEmojiStore {
   private static final Sql UPSERT_EMOJI = Sql.of("upsert_emoji");
   private static final Sql DELETE = Sql.of("delete_emoji");
   private static final Sql FIND_EMOJI_IMAGE = Sql.of("find_emoji_image");
-
-  private final ChatDatabase database;
-
-  public CustomEmojiStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns all custom emoji, ordered by name. */
   public List<Emoji> list() {

@@ -5,13 +5,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 
 /** Custom emoji. */
-public final class EmojiFeature implements Feature {
-
-  private final CoreServices core;
-
-  public EmojiFeature(CoreServices core) {
-    this.core = core;
-  }
+public record EmojiFeature(CoreServices core) implements Feature {
 
   @Override
   public void registerRoutes(ApiContext api) {

@@ -10,18 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The state of server-wide exports, shared by all API servers and kept for a week. */
-final class ExportRunStore {
+record ExportRunStore(ChatDatabase database) {
 
   private static final Sql SAVE = Sql.of("save_export_run");
   private static final Sql FIND = Sql.of("find_export_run");
   private static final Sql CLAIM = Sql.of("claim_export_run");
   private static final Duration RETENTION = Duration.ofDays(7);
-
-  private final ChatDatabase database;
-
-  ExportRunStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Inserts or replaces an export. */
   void save(ExportRun run) {

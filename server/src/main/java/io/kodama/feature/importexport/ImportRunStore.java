@@ -10,18 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The status of imports that were started in the web app. Thread-safe; calls block. */
-public final class ImportRunStore {
+public record ImportRunStore(ChatDatabase database) {
 
   private static final Sql UPSERT_RUN = Sql.of("upsert_run");
   private static final Sql FIND_RUN = Sql.of("find_run");
   private static final Sql DELETE_OLD_RUNS = Sql.of("delete_old_runs");
   private static final Duration RUN_RETENTION = Duration.ofDays(7);
-
-  private final ChatDatabase database;
-
-  public ImportRunStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public void saveRun(ImportRun run) {
     database.write(DELETE_OLD_RUNS).set("before", run.updatedAt().minus(RUN_RETENTION)).update();

@@ -5,13 +5,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 
 /** Invitation links. */
-public final class InvitationsFeature implements Feature {
-
-  private final CoreServices core;
-
-  public InvitationsFeature(CoreServices core) {
-    this.core = core;
-  }
+public record InvitationsFeature(CoreServices core) implements Feature {
 
   public InvitationService service() {
     return new InvitationService(new InviteStore(core.database()), core.ids(), core.clock());

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Invitations, identified by the hash of their code. Each write is one transaction. */
-public final class InviteStore {
+public record InviteStore(ChatDatabase database) {
 
   /** The maximum number of active invitations per user. */
   public static final int MAX_ACTIVE_PER_USER = 1_000;
@@ -28,12 +28,6 @@ public final class InviteStore {
   private static final Sql LIST = Sql.of("list_invites");
   private static final Sql REPLACE_INVITE_CODE = Sql.of("replace_invite_code");
   private static final Sql REVOKE_INVITE = Sql.of("revoke_invite");
-
-  private final ChatDatabase database;
-
-  public InviteStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Stores a new invitation. Returns false if its user already has {@link #MAX_ACTIVE_PER_USER}.

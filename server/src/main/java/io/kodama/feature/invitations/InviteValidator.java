@@ -13,20 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the fields of a request that creates invitations. */
-public final class InviteValidator {
+public record InviteValidator(TeamSettingsService rules, RoomAccess access) {
   private static final int MAX_ROOMS = 100;
 
   private static final Duration MAX_LIFETIME = Duration.ofDays(30);
 
   private static final Duration DEFAULT_LIFETIME = Duration.ofDays(7);
-
-  private final TeamSettingsService rules;
-  private final RoomAccess access;
-
-  public InviteValidator(TeamSettingsService rules, RoomAccess access) {
-    this.rules = rules;
-    this.access = access;
-  }
 
   static long requireInRange(@Nullable Long value, String name, long max, long defaultValue) {
     if (value != null && (value < 1 || value > max)) {

@@ -8,13 +8,7 @@ import io.kodama.core.feature.Feature;
  * The Model Context Protocol endpoint for AI assistants. Its tools call the routes of the features
  * that are listed before it.
  */
-public final class McpFeature implements Feature {
-
-  private final CoreServices core;
-
-  public McpFeature(CoreServices core) {
-    this.core = core;
-  }
+public record McpFeature(CoreServices core) implements Feature {
 
   @Override
   public void registerRoutes(ApiContext api) {

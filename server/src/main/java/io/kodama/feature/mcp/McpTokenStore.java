@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The access tokens that users create for MCP clients. Thread-safe; calls block. */
-public final class McpTokenStore {
+public record McpTokenStore(ChatDatabase database) {
 
   /** The maximum number of tokens per user. */
   public static final int MAX_TOKENS_PER_USER = 20;
@@ -27,12 +27,6 @@ public final class McpTokenStore {
   private static final Sql FIND_MCP_TOKEN = Sql.of("find_mcp_token");
   private static final Sql RECORD_MCP_TOKEN_USE = Sql.of("record_mcp_token_use");
   private static final Sql DELETE_MCP_TOKEN = Sql.of("delete_mcp_token");
-
-  private final ChatDatabase database;
-
-  public McpTokenStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Stores a new token. Returns false if the user already has {@link #MAX_TOKENS_PER_USER}. */
   public boolean add(McpToken mcpToken, TokenHash token, Actor by) {

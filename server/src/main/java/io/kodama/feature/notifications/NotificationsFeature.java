@@ -25,15 +25,9 @@ import io.kodama.platform.runtime.StartupException;
 import java.util.List;
 
 /** Push notifications, devices and notification settings. */
-public final class NotificationsFeature implements Feature {
+public record NotificationsFeature(CoreServices core) implements Feature {
 
   private static final String VAPID_KEY = "push.vapid-key";
-
-  private final CoreServices core;
-
-  public NotificationsFeature(CoreServices core) {
-    this.core = core;
-  }
 
   @Override
   public void start() throws StartupException {

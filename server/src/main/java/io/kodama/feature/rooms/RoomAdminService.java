@@ -21,26 +21,12 @@ import java.util.Optional;
  * Renames, archives, transfers and deletes rooms, and notifies their members. The caller must have
  * checked permissions. Thread-safe and blocking.
  */
-public final class RoomAdminService {
-
-  private final RoomAdminStore store;
-  private final RoomStore rooms;
-  private final RoomChangePublisher publisher;
-  private final MembershipNotifier membershipNotifier;
-  private final InstantSource clock;
-
-  public RoomAdminService(
-      RoomAdminStore store,
-      RoomStore rooms,
-      RoomChangePublisher publisher,
-      MembershipNotifier membershipNotifier,
-      InstantSource clock) {
-    this.store = store;
-    this.rooms = rooms;
-    this.publisher = publisher;
-    this.membershipNotifier = membershipNotifier;
-    this.clock = clock;
-  }
+public record RoomAdminService(
+    RoomAdminStore store,
+    RoomStore rooms,
+    RoomChangePublisher publisher,
+    MembershipNotifier membershipNotifier,
+    InstantSource clock) {
 
   public void rename(RoomId room, String name, UserId actor) {
     rooms.rename(room, name, actor, clock.instant());

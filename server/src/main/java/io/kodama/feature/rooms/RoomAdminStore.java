@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Administration of channels and groups: ownership and archiving, but never message content. Direct
  * rooms are excluded from all results. Each write is one transaction.
  */
-public final class RoomAdminStore {
+public record RoomAdminStore(ChatDatabase database) {
 
   private static final Sql LIST = Sql.of("list_rooms");
   private static final Sql LIST_LARGEST_ROOMS = Sql.of("list_largest_rooms");
@@ -42,12 +42,6 @@ public final class RoomAdminStore {
   private static final Sql DEMOTE_OWNER = Sql.of("demote_owner");
   private static final Sql SET_OWNER = Sql.of("set_owner");
   private static final Sql ARCHIVE = Sql.of("archive_room");
-
-  private final ChatDatabase database;
-
-  public RoomAdminStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Lists rooms whose normalized name contains a text, or all rooms if the text is empty.

@@ -9,13 +9,7 @@ import io.kodama.feature.attachments.AttachmentsFeature;
 
 /** Rooms and channels: creating, joining, members, archiving and administration. */
 @DependsOn(AttachmentsFeature.class)
-public final class RoomsFeature implements Feature {
-
-  private final CoreServices core;
-
-  public RoomsFeature(CoreServices core) {
-    this.core = core;
-  }
+public record RoomsFeature(CoreServices core) implements Feature {
 
   public RoomAdminService administration(ApiContext api) {
     return new RoomAdminService(

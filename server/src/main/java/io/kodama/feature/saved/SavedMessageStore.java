@@ -22,17 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Each user's private list of saved messages. Saved messages of a room that the user has left are
  * hidden until the user rejoins.
  */
-public final class SavedMessageStore {
+public record SavedMessageStore(ChatDatabase database) {
 
   private static final Sql SAVE = Sql.of("save_message");
   private static final Sql DELETE_SAVED_MESSAGE = Sql.of("delete_saved_message");
   private static final Sql LIST_SAVED_MESSAGES = Sql.of("list_saved_messages");
-
-  private final ChatDatabase database;
-
-  public SavedMessageStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public SaveResult save(UserId user, MessageId message) {
     Work<SaveResult> save =

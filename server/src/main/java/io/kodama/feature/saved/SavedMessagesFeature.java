@@ -9,15 +9,9 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 
 /** Messages that users save for later. */
-public final class SavedMessagesFeature implements Feature {
+public record SavedMessagesFeature(CoreServices core) implements Feature {
 
   private static final int EXPORT_PAGE_SIZE = 200;
-
-  private final CoreServices core;
-
-  public SavedMessagesFeature(CoreServices core) {
-    this.core = core;
-  }
 
   @Override
   public void registerRoutes(ApiContext api) {

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL implementation of {@link SearchStore}. */
-public final class PostgresSearchStore implements SearchStore {
+public record PostgresSearchStore(ChatDatabase database) implements SearchStore {
 
   private static final Sql GET_INDEX_GENERATION = Sql.of("get_index_generation");
   private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("increment_index_generation");
@@ -39,12 +39,6 @@ public final class PostgresSearchStore implements SearchStore {
 
   /** Must match the limit in the SQL statements. */
   private static final int MAX_MESSAGES_PER_RANGE = 10_000;
-
-  private final ChatDatabase database;
-
-  public PostgresSearchStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   @Override
   public long indexGeneration() {

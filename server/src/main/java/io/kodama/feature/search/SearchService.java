@@ -28,25 +28,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches messages for a user. The index only supplies candidates. Results are read from the store
  * and filtered by the user's current room memberships. Thread-safe and blocking.
+ *
+ * @param indexes supplies the index to query
  */
-public final class SearchService {
+public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
 
   /** Extra candidates per round, because some have changed since they were indexed. */
   private static final int EXTRA_CANDIDATES = 5;
 
   /** After this many rounds a short page is returned, and the next page continues from there. */
   private static final int MAX_ROUNDS = 10;
-
-  private final SearchStore store;
-  private final Supplier<ActiveIndex> indexes;
-
-  /**
-   * @param indexes supplies the index to query
-   */
-  public SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
-    this.store = store;
-    this.indexes = indexes;
-  }
 
   /** The sort order. */
   public enum Order {

@@ -24,23 +24,11 @@ import org.jspecify.annotations.Nullable;
  * and revokes them when the user leaves those groups. Other changes are preserved: rooms that the
  * user was invited to or left, and rights granted by an administrator.
  */
-final class GroupSynchronizer {
-
-  private final RoomStore rooms;
-  private final UserAdminService userService;
-  private final MembershipPublisher membershipPublisher;
-  private final InstantSource clock;
-
-  GroupSynchronizer(
-      RoomStore rooms,
-      UserAdminService userService,
-      MembershipPublisher membershipPublisher,
-      InstantSource clock) {
-    this.rooms = rooms;
-    this.userService = userService;
-    this.membershipPublisher = membershipPublisher;
-    this.clock = clock;
-  }
+record GroupSynchronizer(
+    RoomStore rooms,
+    UserAdminService userService,
+    MembershipPublisher membershipPublisher,
+    InstantSource clock) {
 
   /**
    * Synchronizes the user's access with the groups.

@@ -15,26 +15,12 @@ import org.jspecify.annotations.Nullable;
  * cannot lock out the owner or gain permanent access. A user without a password reauthenticates
  * with a passkey.
  */
-public final class Reauthenticator {
-
-  private final AccountService accounts;
-  private final ExternalIdentityService identities;
-  private final PasskeyService passkeys;
-  private final ApiRateLimits limits;
-  private final PublicUrls links;
-
-  public Reauthenticator(
-      AccountService accounts,
-      ExternalIdentityService identities,
-      PasskeyService passkeys,
-      ApiRateLimits limits,
-      PublicUrls links) {
-    this.accounts = accounts;
-    this.identities = identities;
-    this.passkeys = passkeys;
-    this.limits = limits;
-    this.links = links;
-  }
+public record Reauthenticator(
+    AccountService accounts,
+    ExternalIdentityService identities,
+    PasskeyService passkeys,
+    ApiRateLimits limits,
+    PublicUrls links) {
 
   /**
    * @param password empty if the user has none

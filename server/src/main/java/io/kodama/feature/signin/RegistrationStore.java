@@ -25,18 +25,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates an account together with its first sign-in method and its invitation, in one transaction.
  */
-public final class RegistrationStore {
+public record RegistrationStore(ChatDatabase database) {
   private static final Sql LOCK_FIRST = Sql.of("lock_first_user");
 
   private static final Sql HAS_NO_ADMIN = Sql.of("has_no_admin");
 
   private static final Sql SET_EMAIL = Sql.of("set_email");
-
-  private final ChatDatabase database;
-
-  public RegistrationStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Creates a user. The first user of a server without an administrator becomes its administrator.

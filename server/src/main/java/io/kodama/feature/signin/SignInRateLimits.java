@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * Blocks briefly, and throws a {@link ApiException} when a limit is exceeded.
+ *
+ * @param rate the limit for sign-ins and registrations, per network and per username
  */
-public final class SignInRateLimits {
+public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService accounts) {
 
   /** The limit per {@link ClientAddress#site} for a username that is under attack. */
   private static final Rate UNKNOWN_SITE_RATE = new Rate(6, Duration.ofHours(1), 3);
@@ -36,19 +38,6 @@ public final class SignInRateLimits {
 
   /** Log lines per network, so that an attacker cannot flood the log. */
   private static final Rate LOG_RATE = Rate.perMinute(1, 1);
-
-  private final ApiRateLimits limits;
-  private final Rate rate;
-  private final AccountService accounts;
-
-  /**
-   * @param rate the limit for sign-ins and registrations, per network and per username
-   */
-  public SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService accounts) {
-    this.limits = limits;
-    this.rate = rate;
-    this.accounts = accounts;
-  }
 
   /** Counts a registration attempt against the caller's network. */
   public void checkNetwork(ApiRequest call) {

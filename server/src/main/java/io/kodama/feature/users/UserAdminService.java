@@ -20,17 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Administers user accounts. A change of role or status takes effect in this process when the call
  * returns, and in all others within a second. Thread-safe and blocking.
  */
-public final class UserAdminService {
-
-  private final UserAdminStore store;
-  private final RevocationCache revocations;
-  private final InstantSource clock;
-
-  public UserAdminService(UserAdminStore store, RevocationCache revocations, InstantSource clock) {
-    this.store = store;
-    this.revocations = revocations;
-    this.clock = clock;
-  }
+public record UserAdminService(
+    UserAdminStore store, RevocationCache revocations, InstantSource clock) {
 
   /** Searches by any part of a name or email address, newest first. */
   public Slice<UserDetails> page(String query, @Nullable String cursor, int limit) {

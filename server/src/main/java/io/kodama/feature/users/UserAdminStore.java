@@ -33,7 +33,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** User administration. Each write is one transaction. */
-public final class UserAdminStore {
+public record UserAdminStore(ChatDatabase database) {
 
   private static final Sql LIST_USERS = Sql.of("list_users");
   private static final Sql FIND_EMAIL_STATUSES = Sql.of("find_email_statuses");
@@ -47,12 +47,6 @@ public final class UserAdminStore {
   private static final int DELETE_BATCH_SIZE = 500;
 
   private static final int SCAN_BATCH_SIZE = 1_000;
-
-  private final ChatDatabase database;
-
-  public UserAdminStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Lists users whose name or email address contains a text, ignoring case, newest first. Bots are

@@ -6,13 +6,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.platform.runtime.StartupException;
 
 /** The user directory, profiles, avatars and user lists in CSV. */
-public final class UsersFeature implements Feature {
-
-  private final CoreServices core;
-
-  public UsersFeature(CoreServices core) {
-    this.core = core;
-  }
+public record UsersFeature(CoreServices core) implements Feature {
 
   public UserAdminService administration() {
     return new UserAdminService(

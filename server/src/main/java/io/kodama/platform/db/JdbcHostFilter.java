@@ -11,16 +11,10 @@ import java.util.regex.Pattern;
  * Removes unresolvable hosts from a JDBC URL. The driver resolves hosts in sequence, so a lookup
  * that hangs would delay the hosts after it. Thread-safe; may block for a second.
  */
-public final class JdbcHostFilter {
+public record JdbcHostFilter(HostResolver lookup) {
 
   private static final Pattern URL = Pattern.compile("(jdbc:postgresql://)([^/?]+)(.*)");
   private static final Pattern PORT = Pattern.compile(":\\d+$");
-
-  private final HostResolver lookup;
-
-  public JdbcHostFilter(HostResolver lookup) {
-    this.lookup = lookup;
-  }
 
   /**
    * Returns the URL with only the resolvable hosts, or unchanged if all or none of them resolve.

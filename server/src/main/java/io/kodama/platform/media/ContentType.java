@@ -17,9 +17,6 @@ public final class ContentType {
   /** The number of leading bytes used for detection. */
   public static final int SNIFF_LENGTH = 64 * 1024;
 
-  /** The type of unrecognized content. */
-  public static final String UNKNOWN = "application/octet-stream";
-
   /** Containers for several audio and video formats, which only the file name distinguishes. */
   private static final Set<String> CONTAINERS =
       Set.of("application/x-matroska", "application/ogg", "application/mp4", "video/quicktime");

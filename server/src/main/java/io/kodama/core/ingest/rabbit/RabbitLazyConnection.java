@@ -76,11 +76,6 @@ final class RabbitLazyConnection implements AutoCloseable {
     return Optional.ofNullable(connection).filter(RabbitConnection::isOpen);
   }
 
-  /** Forcibly closes an unresponsive connection. Operations in progress fail. */
-  void forceClose() {
-    current().ifPresent(RabbitConnection::forceClose);
-  }
-
   /** Idempotent. Does not wait for a connection attempt in progress, whose result is discarded. */
   @Override
   public void close() {

@@ -14,19 +14,11 @@ import java.util.concurrent.CompletableFuture;
  * Reads online statuses. One command covers any number of users, so the responses to two reads
  * arrive in the order in which Redis executed them. Thread-safe.
  */
-final class PresenceStatusReader {
+record PresenceStatusReader(RedisClients redis, InstantSource clock) {
 
   private static final LuaScript STATES = LuaScript.load("presence_states");
   private static final long ONLINE = -1;
   private static final long UNKNOWN = 0;
-
-  private final RedisClients redis;
-  private final InstantSource clock;
-
-  PresenceStatusReader(RedisClients redis, InstantSource clock) {
-    this.redis = redis;
-    this.clock = clock;
-  }
 
   CompletableFuture<List<Status>> read(List<UserId> users) {
     return redis

@@ -13,18 +13,12 @@ import java.util.Collections;
 import java.util.List;
 
 /** Reads pages of a subset of a room's messages, so their {@code seq} has gaps. */
-final class FilteredPageReader {
+record FilteredPageReader(ChatDatabase database) {
 
   private static final Sql LIST_REPLIES_AFTER = Sql.of("list_replies_after");
   private static final Sql LIST_REPLIES_BEFORE = Sql.of("list_replies_before");
   private static final Sql LIST_TIMELINE_AFTER = Sql.of("list_timeline_after");
   private static final Sql LIST_TIMELINE_BEFORE = Sql.of("list_timeline_before");
-
-  private final ChatDatabase database;
-
-  FilteredPageReader(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * The bounds of a page.

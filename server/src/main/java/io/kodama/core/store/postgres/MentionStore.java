@@ -18,15 +18,9 @@ import org.jspecify.annotations.Nullable;
  * page therefore costs a few lookups regardless of the length of the history. Messages without
  * mentions cost nothing.
  */
-public final class MentionStore {
+public record MentionStore(ChatDatabase database) {
 
   private static final Sql LIST_USER_MENTIONS = Sql.of("list_user_mentions");
-
-  private final ChatDatabase database;
-
-  public MentionStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Lists the messages in the user's rooms that mention the user, newest first. Includes other

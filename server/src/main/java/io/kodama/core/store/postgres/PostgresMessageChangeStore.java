@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL implementation of {@link MessageChangeStore}. */
-public final class PostgresMessageChangeStore implements MessageChangeStore {
+public record PostgresMessageChangeStore(ChatDatabase database) implements MessageChangeStore {
 
   private static final Sql LIST_CHANGES_AFTER = Sql.of("list_changes_after");
   private static final Sql LIST_REACTION_CHANGES = Sql.of("list_reaction_changes");
@@ -32,12 +32,6 @@ public final class PostgresMessageChangeStore implements MessageChangeStore {
   private static final Sql LIST_READER_REACTIONS = Sql.of("list_reader_reactions");
   private static final Sql LIST_PINNED_MESSAGES = Sql.of("list_pinned_messages");
   private static final Sql LIST_REACTORS = Sql.of("list_reactors");
-
-  private final ChatDatabase database;
-
-  public PostgresMessageChangeStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   @Override
   public List<Outcome> apply(List<ChangeRequest> changes) {

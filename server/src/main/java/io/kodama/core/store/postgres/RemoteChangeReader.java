@@ -75,7 +75,7 @@ public final class RemoteChangeReader {
         && lastRemoteRev(room) > 0; // otherwise the room has just been deleted
   }
 
-  /** Implements {@link io.kodama.core.store.MessageChangeStore#after}. */
+  /** Implements {@link io.kodama.core.store.MessageChangeStore#listChangesAfter}. */
   ChangePage listChangesAfter(RoomId room, long rev, long minSeq, int limit) {
     Found found = find(new RevisionRange(room, rev, Long.MAX_VALUE, minSeq), limit + 1);
     return ChangePage.first(found.messages(), limit, found.lastRev());
@@ -89,8 +89,8 @@ public final class RemoteChangeReader {
   }
 
   /**
-   * Implements {@link io.kodama.core.store.MessageChangeStore#ownReactions} for the messages that
-   * have moved to the external store.
+   * Implements {@link io.kodama.core.store.MessageChangeStore#listReactionChanges} for the messages
+   * that have moved to the external store.
    */
   List<OwnReaction> listReactionChanges(RoomId room, long afterRev, long toRev) {
     long remoteRev = lastRemoteRev(room);

@@ -22,7 +22,7 @@ import java.util.Optional;
  * first. Where it ends close to the target's time, the surrounding messages are scanned. A message
  * that is in none of the rooms costs one read per room and step, plus those short scans.
  */
-public final class RemoteMessageLocator {
+public record RemoteMessageLocator(ChatDatabase database, TieredMessageReader reader) {
 
   private static final Sql FIND_MESSAGE_POSITION = Sql.of("find_message_position");
   private static final Sql LIST_ROOMS_WITH_MESSAGES = Sql.of("list_rooms_with_messages");
@@ -35,14 +35,6 @@ public final class RemoteMessageLocator {
 
   private static final int ROOM_BATCH_SIZE = 200;
   private static final int SCAN_BATCH_SIZE = 200;
-
-  private final ChatDatabase database;
-  private final TieredMessageReader reader;
-
-  public RemoteMessageLocator(ChatDatabase database, TieredMessageReader reader) {
-    this.database = database;
-    this.reader = reader;
-  }
 
   /** Returns the position of a message in one of the user's rooms. */
   public Optional<MessagePosition> find(UserId user, MessageId message) {

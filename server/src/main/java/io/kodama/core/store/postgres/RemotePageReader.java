@@ -9,13 +9,7 @@ import io.kodama.model.RoomId;
 import java.util.List;
 
 /** Reads history pages if there is an external store. */
-final class RemotePageReader {
-
-  private final TieredMessageReader reader;
-
-  RemotePageReader(TieredMessageReader reader) {
-    this.reader = reader;
-  }
+record RemotePageReader(TieredMessageReader reader) {
 
   MessagePage readPage(RoomId room, PageRange range, int limit, RoomHead known) {
     Request request = toRequest(room, range, limit);

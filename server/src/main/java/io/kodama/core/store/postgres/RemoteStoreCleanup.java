@@ -18,7 +18,7 @@ import java.util.Optional;
  * rooms. Also moves messages to the external store when their time in the database has expired. The
  * {@link DatabaseSweeper} runs it one step at a time. Work that a crash interrupts is repeated.
  */
-final class RemoteStoreCleanup {
+record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
 
   private static final Sql LIST_ABANDONED_MOVES = Sql.of("list_abandoned_moves");
   private static final Sql SCHEDULE_ABANDONED_ERASURES = Sql.of("schedule_abandoned_erasures");
@@ -40,14 +40,6 @@ final class RemoteStoreCleanup {
 
   /** Larger than any append batch. */
   private static final int MAX_APPEND_SIZE = 10_000;
-
-  private final ChatDatabase database;
-  private final RemoteTier remote;
-
-  RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
-    this.database = database;
-    this.remote = remote;
-  }
 
   /** Runs one step. Returns whether more work may remain. */
   boolean step() {

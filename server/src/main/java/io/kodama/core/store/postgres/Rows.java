@@ -33,10 +33,6 @@ public final class Rows {
 
   private Rows() {}
 
-  static Message message(ResultSet row) throws SQLException {
-    return message(row, 0);
-  }
-
   /**
    * Reads a message whose eight columns start after an offset. The room ID is always the first
    * column.

@@ -21,17 +21,11 @@ import org.jspecify.annotations.Nullable;
  * author of the root message from the first reply on. Methods that are given a reply act on its
  * thread.
  */
-public final class ThreadStore {
+public record ThreadStore(ChatDatabase database) {
 
   private static final Sql LIST_FOLLOWED_THREADS = Sql.of("list_followed_threads");
   private static final Sql FOLLOW = Sql.of("follow_thread");
   private static final Sql MARK_THREAD_READ = Sql.of("mark_thread_read");
-
-  private final ChatDatabase database;
-
-  public ThreadStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * The position at which a page ended.

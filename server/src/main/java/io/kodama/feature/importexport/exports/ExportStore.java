@@ -11,18 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rooms and users for exports to other systems. Thread-safe; calls block. */
-public final class ExportStore {
+public record ExportStore(ChatDatabase database) {
 
   private static final Sql LIST_ROOMS_TO_EXPORT = Sql.of("list_rooms_to_export");
   private static final Sql FIND_ROOMS_BY_NAME_OR_ID = Sql.of("find_rooms_by_name_or_id");
   private static final Sql LIST_USERS_TO_EXPORT = Sql.of("list_users_to_export");
   private static final Sql FIND_ACCOUNTS_TO_EXPORT = Sql.of("find_accounts_to_export");
-
-  private final ChatDatabase database;
-
-  public ExportStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Returns the rooms of a member.

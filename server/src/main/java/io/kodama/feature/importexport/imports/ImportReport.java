@@ -139,10 +139,6 @@ public final class ImportReport {
     return Arrays.stream(Result.values()).mapToLong(result -> count(kind, result)).sum();
   }
 
-  public Map<SkipReason, Long> reasons() {
-    return Map.copyOf(reasons);
-  }
-
   /** Returns true if no record failed. */
   public boolean isComplete() {
     return Arrays.stream(Kind.values()).allMatch(kind -> count(kind, Result.FAILED) == 0);

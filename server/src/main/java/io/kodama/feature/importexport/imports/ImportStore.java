@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Writes data that is imported from other chat systems, and tracks what earlier imports stored.
  * Thread-safe; calls block.
  */
-public final class ImportStore {
+public record ImportStore(ChatDatabase database) {
 
   private static final Sql FIND_MAPPINGS = Sql.of("find_mappings");
   private static final Sql UPSERT_MAPPINGS = Sql.of("upsert_mappings");
@@ -58,12 +58,6 @@ public final class ImportStore {
   private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
   private static final Sql MARK_IMPORTED_MENTIONS_READ = Sql.of("mark_imported_mentions_read");
   private static final Sql MARK_EDITED = Sql.of("mark_edited");
-
-  private final ChatDatabase database;
-
-  public ImportStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns the Kodama IDs of previously imported entities, by source ID. */
   public Map<String, Long> findMappings(Kind kind, Collection<String> externalIds) {

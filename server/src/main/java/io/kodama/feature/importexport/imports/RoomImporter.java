@@ -31,19 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Creates and finalizes the rooms of an export. A new room gets its members only after all its
  * messages are stored, so that members are not notified of each message. Not thread-safe.
  */
-final class RoomImporter {
+record RoomImporter(
+    Importer.Dependencies ports, ImportAccountMatcher accounts, ImportReport report) {
 
   private static final int MAX_NAME_LENGTH = 100;
-
-  private final Importer.Dependencies ports;
-  private final ImportAccountMatcher accounts;
-  private final ImportReport report;
-
-  RoomImporter(Importer.Dependencies ports, ImportAccountMatcher accounts, ImportReport report) {
-    this.ports = ports;
-    this.accounts = accounts;
-    this.report = report;
-  }
 
   /**
    * The room that messages are imported into.

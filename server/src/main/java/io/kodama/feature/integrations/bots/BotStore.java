@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bot accounts, each with one valid token. Thread-safe; calls block. Each write is one transaction.
  */
-public final class BotStore {
+public record BotStore(ChatDatabase database) {
 
   private static final Sql INSERT = Sql.of("insert_bot");
   private static final Sql LIST = Sql.of("list_bots");
@@ -40,12 +40,6 @@ public final class BotStore {
   private static final Sql FIND_BOT_BY_TOKEN = Sql.of("find_bot_by_token");
   private static final Sql DELETE = Sql.of("delete_bot");
   private static final Sql RELEASE_BOT_USERNAME = Sql.of("release_bot_username");
-
-  private final ChatDatabase database;
-
-  public BotStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Creates a bot with the names of the given account. Returns false if the username is taken. */
   public boolean create(NewUser account, Update bot, NewToken token, Actor by) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Incoming webhooks: URLs at which integrations post messages to a room. Thread-safe; calls block.
  */
-public final class IncomingWebhookStore {
+public record IncomingWebhookStore(ChatDatabase database) {
 
   /** The maximum number of webhooks per room. */
   public static final int MAX_WEBHOOKS_PER_ROOM = 50;
@@ -39,12 +39,6 @@ public final class IncomingWebhookStore {
   private static final Sql DELETE = Sql.of("delete_webhook");
   private static final Sql LIST_BOT_ACCOUNTS = Sql.of("list_bot_accounts");
   private static final Sql INSERT_BOT_ACCOUNT = Sql.of("insert_bot_account");
-
-  private final ChatDatabase database;
-
-  public IncomingWebhookStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Stores a new webhook. Returns false if its room already has {@link #MAX_WEBHOOKS_PER_ROOM}. */
   public boolean add(IncomingWebhook webhook, TokenHash secret, Actor by) {

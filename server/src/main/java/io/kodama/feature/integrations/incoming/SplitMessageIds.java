@@ -20,17 +20,9 @@ import java.util.stream.IntStream;
  * <p>A text that fits into one message always gets a new id, because a rejection leaves nothing
  * stored and integrations do repeat messages on purpose. Thread-safe; blocks on the store.
  */
-final class SplitMessageIds {
+record SplitMessageIds(MessageStore messages, InstantSource clock) {
 
   private static final Duration WINDOW = Duration.ofMinutes(1);
-
-  private final MessageStore messages;
-  private final InstantSource clock;
-
-  SplitMessageIds(MessageStore messages, InstantSource clock) {
-    this.messages = messages;
-    this.clock = clock;
-  }
 
   List<UUID> clientIds(RoomId room, UserId sender, byte[] text, int count) {
     if (count == 1) {

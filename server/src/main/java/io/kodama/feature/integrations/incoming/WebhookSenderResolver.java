@@ -26,28 +26,14 @@ import java.util.Optional;
  * has to exist and join before the intake sees the message. A message that the intake would reject
  * is therefore rejected here first, and leaves no account behind. Thread-safe and blocking.
  */
-public final class WebhookSenderResolver {
+public record WebhookSenderResolver(
+    IncomingWebhookService webhooks,
+    RoomStore rooms,
+    RoomChangePublisher publisher,
+    MembershipNotifier membershipNotifier,
+    InstantSource clock) {
 
   private static final Map<String, Optional<UserId>> EVERYONE = Map.of("all", Optional.empty());
-
-  private final IncomingWebhookService webhooks;
-  private final RoomStore rooms;
-  private final RoomChangePublisher publisher;
-  private final MembershipNotifier membershipNotifier;
-  private final InstantSource clock;
-
-  public WebhookSenderResolver(
-      IncomingWebhookService webhooks,
-      RoomStore rooms,
-      RoomChangePublisher publisher,
-      MembershipNotifier membershipNotifier,
-      InstantSource clock) {
-    this.webhooks = webhooks;
-    this.rooms = rooms;
-    this.publisher = publisher;
-    this.membershipNotifier = membershipNotifier;
-    this.clock = clock;
-  }
 
   /**
    * Returns the member of the webhook's room that posts under a sender name.

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * being a room admin, or is deactivated or deleted. Only {@link #confirm} resumes it. Thread-safe;
  * calls block.
  */
-public final class OutgoingWebhookStore {
+public record OutgoingWebhookStore(ChatDatabase database) {
 
   /** The maximum number of webhooks per room. */
   public static final int MAX_WEBHOOKS_PER_ROOM = 20;
@@ -51,12 +51,6 @@ public final class OutgoingWebhookStore {
   private static final Sql LIST_REDELIVERIES = Sql.of("list_redeliveries");
   private static final Sql MARK_FOR_REDELIVERY = Sql.of("mark_for_redelivery");
   private static final Sql DELETE_FAILED_DELIVERY = Sql.of("delete_failed_delivery");
-
-  private final ChatDatabase database;
-
-  public OutgoingWebhookStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Stores a webhook. It receives all subsequent events. */
   public AddResult add(OutgoingWebhook webhook, String secret, Actor by) {

@@ -25,7 +25,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Users' devices, push subscriptions and notification preferences. */
-public final class DeviceStore {
+public record DeviceStore(ChatDatabase database) {
 
   /**
    * The maximum number of push subscriptions per user. Each message costs one request per
@@ -44,12 +44,6 @@ public final class DeviceStore {
   private static final Sql UPSERT_NOTIFICATION_SETTINGS = Sql.of("upsert_notification_settings");
   private static final Sql FIND_ROOM_PREFERENCES = Sql.of("find_room_preferences");
   private static final Sql UPDATE_ROOM_PREFERENCES = Sql.of("update_room_preferences");
-
-  private final ChatDatabase database;
-
-  public DeviceStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns the devices that have a session or a push subscription, ordered by ID. */
   public List<Device> list(UserId user) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Several servers may call concurrently. Work is leased: if a server crashes, another server
  * takes over and may repeat the work.
  */
-public final class PendingNotificationStore {
+public record PendingNotificationStore(ChatDatabase database) {
 
   private static final Sql LIST_PUSH_CANDIDATES = Sql.of("list_push_candidates");
   private static final Sql LIST_NEWEST_MESSAGES = Sql.of("list_newest_messages");
@@ -57,12 +57,6 @@ public final class PendingNotificationStore {
       Comparator.comparing(PendingNotification::roomId)
           .thenComparing(PendingNotification::userId)
           .thenComparing(notification -> notification.deviceId().value());
-
-  private final ChatDatabase database;
-
-  public PendingNotificationStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Lists the devices of members who have notifications enabled for these rooms, using keyset

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * identify an identity permanently; names and email addresses at the identity provider can be
  * reassigned.
  */
-public final class ExternalIdentityStore {
+public record ExternalIdentityStore(ChatDatabase database) {
 
   /** The maximum number of identities per user. */
   public static final int MAX_IDENTITIES_PER_USER = 20;
@@ -41,12 +41,6 @@ public final class ExternalIdentityStore {
   private static final Sql FIND_PENDING_LINK_USER = Sql.of("find_pending_link_user");
   private static final Sql CLAIM_PENDING_LINK = Sql.of("claim_pending_link");
   private static final Sql DELETE_PENDING_LINK = Sql.of("delete_pending_link");
-
-  private final ChatDatabase database;
-
-  public ExternalIdentityStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   public Optional<Link> find(String issuer, String subject) {
     return database.autocommit("find an identity", connection -> find(connection, issuer, subject));
@@ -307,10 +301,7 @@ public final class ExternalIdentityStore {
    *
    * @param admin whether a group made the user an administrator
    */
-  public record GroupGrants(List<RoomId> rooms, boolean admin) {
-
-    public static final GroupGrants NONE = new GroupGrants(List.of(), false);
-  }
+  public record GroupGrants(List<RoomId> rooms, boolean admin) {}
 
   /**
    * A linked identity.

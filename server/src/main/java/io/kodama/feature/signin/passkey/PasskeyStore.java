@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The public data of passkeys. */
-public final class PasskeyStore {
+public record PasskeyStore(ChatDatabase database) {
 
   /** The maximum number of passkeys per user. */
   public static final int MAX_PASSKEYS_PER_USER = 20;
@@ -27,12 +27,6 @@ public final class PasskeyStore {
   private static final Sql FIND = Sql.of("find_passkey");
   private static final Sql RECORD_PASSKEY_USE = Sql.of("record_passkey_use");
   private static final Sql DELETE = Sql.of("delete_passkey");
-
-  private final ChatDatabase database;
-
-  public PasskeyStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Stores a new passkey. Returns false if it is already registered or the user has {@link

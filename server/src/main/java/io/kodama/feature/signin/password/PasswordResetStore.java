@@ -17,17 +17,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Password reset codes, identified by their hash. */
-public final class PasswordResetStore {
+public record PasswordResetStore(ChatDatabase database) {
 
   private static final Sql INSERT = Sql.of("insert_reset");
   private static final Sql FIND_RESET = Sql.of("find_reset");
   private static final Sql REDEEM_RESET = Sql.of("redeem_reset");
-
-  private final ChatDatabase database;
-
-  public PasswordResetStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Stores a new code. Returns false if the user does not exist. */
   public boolean add(UserId user, TokenHash code, Instant expiresAt, Actor by, Instant now) {

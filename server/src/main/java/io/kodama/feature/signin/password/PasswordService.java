@@ -16,15 +16,7 @@ import org.jspecify.annotations.Nullable;
  * other forms, created by earlier versions, remain valid and are replaced at the next successful
  * check. Thread-safe and blocking; call only on virtual threads.
  */
-public final class PasswordService {
-
-  private final PasswordHasher hasher;
-  private final UserStore users;
-
-  public PasswordService(PasswordHasher hasher, UserStore users) {
-    this.hasher = hasher;
-    this.users = users;
-  }
+public record PasswordService(PasswordHasher hasher, UserStore users) {
 
   /** The result of {@link #hashNewPassword}. */
   public sealed interface HashResult {

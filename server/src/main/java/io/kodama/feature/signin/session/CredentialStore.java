@@ -23,17 +23,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Users' long-lived credentials of all kinds. Thread-safe; calls block. */
-public final class CredentialStore {
+public record CredentialStore(ChatDatabase database) {
 
   private static final Sql INSERT = Sql.of("insert_issued_tokens");
   private static final Sql LIST = Sql.of("list_credentials");
   private static final Sql REVOKE_CREDENTIAL = Sql.of("revoke_credential");
-
-  private final ChatDatabase database;
-
-  public CredentialStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /**
    * Records access tokens so that they can be listed and revoked, and audits each.

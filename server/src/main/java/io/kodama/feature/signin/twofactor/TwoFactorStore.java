@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Users' two-factor authentication secrets and recovery codes. */
-public final class TwoFactorStore {
+public record TwoFactorStore(ChatDatabase database) {
 
   private static final Sql FIND_ENROLLMENT = Sql.of("find_enrollment");
   private static final Sql DELETE_ENROLLMENT = Sql.of("delete_enrollment");
@@ -22,12 +22,6 @@ public final class TwoFactorStore {
   private static final Sql INSERT_RECOVERY = Sql.of("insert_recovery_codes");
   private static final Sql USE_CODE = Sql.of("use_code");
   private static final Sql USE_RECOVERY = Sql.of("use_recovery_code");
-
-  private final ChatDatabase database;
-
-  public TwoFactorStore(ChatDatabase database) {
-    this.database = database;
-  }
 
   /** Returns a user's enrollment, or empty if two-factor authentication is disabled. */
   public Optional<Enrollment> find(UserId user) {

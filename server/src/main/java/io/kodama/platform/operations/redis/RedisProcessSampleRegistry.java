@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * the last write; the next reader removes a process that has stopped publishing</td><td>a few
  * kilobytes per process</td></tr> </table>
  */
-public final class RedisProcessSampleRegistry implements ProcessSampleRegistry {
+public record RedisProcessSampleRegistry(RedisClients redis, InstantSource clock)
+    implements ProcessSampleRegistry {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisProcessSampleRegistry.class);
   private static final String KEY = "kodama:samples";
@@ -47,14 +48,6 @@ public final class RedisProcessSampleRegistry implements ProcessSampleRegistry {
                   .addSerializer(Instant.class, new InstantWriter())
                   .addDeserializer(Instant.class, new InstantReader()))
           .build();
-
-  private final RedisClients redis;
-  private final InstantSource clock;
-
-  public RedisProcessSampleRegistry(RedisClients redis, InstantSource clock) {
-    this.redis = redis;
-    this.clock = clock;
-  }
 
   @Override
   public CompletionStage<Void> publish(ProcessSample sample) {
