@@ -14,26 +14,26 @@ final class TeamNamePoller implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-  private final TeamSettingsService rules;
+  private final TeamSettingsService teamSettings;
   private final Consumer<String> listener;
   private final PeriodicTask pollTask;
 
-  private TeamNamePoller(TeamSettingsService rules, Consumer<String> listener) {
-    this.rules = rules;
+  private TeamNamePoller(TeamSettingsService teamSettings, Consumer<String> listener) {
+    this.teamSettings = teamSettings;
     this.listener = listener;
     pollTask = new PeriodicTask("team-name", POLL_INTERVAL, this::publish);
   }
 
-  static TeamNamePoller start(Consumer<String> listener, TeamSettingsService rules) {
-    TeamNamePoller poller = new TeamNamePoller(rules, listener);
-    rules.addChangeListener(poller::publish);
+  static TeamNamePoller start(Consumer<String> listener, TeamSettingsService teamSettings) {
+    TeamNamePoller poller = new TeamNamePoller(teamSettings, listener);
+    teamSettings.addChangeListener(poller::publish);
     poller.pollTask.start();
     return poller;
   }
 
   /** Synchronized, so that the name read last is published last. */
   private synchronized void publish() {
-    listener.accept(rules.current().name());
+    listener.accept(teamSettings.current().name());
   }
 
   @Override

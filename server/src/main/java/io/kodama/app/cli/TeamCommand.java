@@ -132,9 +132,9 @@ final class TeamCommand implements Runnable {
         throw new StartupException(
             "email-domains needs a mail server (mail.host), as addresses are proved by a letter");
       }
-      TeamSettingsService rules = settingsService(installation, config);
-      rules.update(requested, Actor.OPERATOR);
-      TeamConfig current = rules.current();
+      TeamSettingsService teamSettings = settingsService(installation, config);
+      teamSettings.update(requested, Actor.OPERATOR);
+      TeamConfig current = teamSettings.current();
       if (!current.with(requested).equals(current)) {
         throw new StartupException(
             "the configuration of the server says otherwise, and holds: change it there");

@@ -28,13 +28,13 @@ public final class HistoryRoutes implements Routes {
   private final MessageStore messages;
   private final MessageChangeStore changes;
   private final RoomAccess access;
-  private final ServerStatus facts;
+  private final ServerStatus status;
 
-  public HistoryRoutes(CoreStores stores, RoomAccess access, ServerStatus facts) {
+  public HistoryRoutes(CoreStores stores, RoomAccess access, ServerStatus status) {
     this.messages = stores.messages();
     this.changes = stores.changes();
     this.access = access;
-    this.facts = facts;
+    this.status = status;
   }
 
   @Override
@@ -67,25 +67,26 @@ public final class HistoryRoutes implements Routes {
    */
   private record PageSource(RoomId room, @Nullable MessageSelection selection, RoomHead known) {}
 
-  private ApiResponse page(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    Long around = call.queryNumber("around_seq");
-    PageRange range = parseRange(call.queryNumber("after_seq"), call.queryNumber("before_seq"));
-    MessageSelection selection = parseSelection(call);
-    int limit = call.limit(200, 50);
+  private ApiResponse page(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    Long around = request.queryNumber("around_seq");
+    PageRange range =
+        parseRange(request.queryNumber("after_seq"), request.queryNumber("before_seq"));
+    MessageSelection selection = parseSelection(request);
+    int limit = request.limit(200, 50);
     if (around != null && !(range instanceof PageRange.Newest)) {
       throw ApiException.invalid("around_seq goes with no other place");
     }
     long startNanos = System.nanoTime();
-    RoomHead head = access.requireMember(room, call.userId()).head();
+    RoomHead head = access.requireMember(room, request.userId()).head();
     if (selection instanceof MessageSelection.InThread(long seq)) {
       requireMessage(seq, head);
     }
     PageSource source = new PageSource(room, selection, head);
     HistoryResponse history =
         around == null ? page(source, range, limit) : pageAround(source, around, limit);
-    List<Message> visible = changes.withOwnReactions(call.userId(), history.messages());
-    facts.recordHistoryRead(Duration.ofNanos(System.nanoTime() - startNanos));
+    List<Message> visible = changes.withOwnReactions(request.userId(), history.messages());
+    status.recordHistoryRead(Duration.ofNanos(System.nanoTime() - startNanos));
     return ApiResponse.ok(history.withMessages(visible));
   }
 
@@ -96,9 +97,9 @@ public final class HistoryRoutes implements Routes {
     return before == null ? new PageRange.After(after) : new PageRange.Between(after, before);
   }
 
-  private static @Nullable MessageSelection parseSelection(ApiRequest call) {
-    Long thread = call.queryNumber("thread_seq");
-    boolean inRoom = call.queryFlag("in_room");
+  private static @Nullable MessageSelection parseSelection(ApiRequest request) {
+    Long thread = request.queryNumber("thread_seq");
+    boolean inRoom = request.queryFlag("in_room");
     if (thread != null && inRoom) {
       throw ApiException.invalid("thread_seq and in_room exclude each other");
     }
@@ -155,14 +156,14 @@ public final class HistoryRoutes implements Routes {
         hasAfter);
   }
 
-  private ApiResponse getMessage(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    long seq = call.seqInPath();
-    access.requireMember(room, call.userId());
+  private ApiResponse getMessage(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    long seq = request.seqInPath();
+    access.requireMember(room, request.userId());
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
     if (found.isEmpty()) {
       throw ApiException.notFound("message");
     }
-    return ApiResponse.ok(changes.withOwnReactions(call.userId(), found).getFirst());
+    return ApiResponse.ok(changes.withOwnReactions(request.userId(), found).getFirst());
   }
 }

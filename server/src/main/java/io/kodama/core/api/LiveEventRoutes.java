@@ -56,9 +56,9 @@ public record LiveEventRoutes(
 
   record PublishEventsResponse(String status) {}
 
-  private ApiResponse publish(ApiRequest call) {
+  private ApiResponse publish(ApiRequest request) {
     List<@Nullable EventFields> requested =
-        RequestFields.required(call.body(PublishEventsRequest.class).events(), "events");
+        RequestFields.required(request.body(PublishEventsRequest.class).events(), "events");
     if (requested.size() > MAX_EVENTS) {
       throw ApiException.of(ApiException.Code.TOO_LARGE, "events holds at most " + MAX_EVENTS);
     }

@@ -18,11 +18,11 @@ public record MentionRoutes(MentionStore store, MessageChangeStore changes) impl
     return List.of(Endpoint.of("GET", "/mentions", READ, this::list));
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
         MessageList.of(
-            store.list(call.userId(), call.queryText("cursor"), call.limit(200, 50)),
-            call.userId(),
+            store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50)),
+            request.userId(),
             changes));
   }
 }

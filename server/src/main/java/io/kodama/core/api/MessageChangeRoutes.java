@@ -36,8 +36,8 @@ public record MessageChangeRoutes(
     return List.of(
         Endpoint.of("PATCH", MESSAGE_PATH, WRITE, this::edit),
         Endpoint.of("DELETE", MESSAGE_PATH, WRITE, this::delete),
-        Endpoint.of("PUT", MESSAGE_PATH + "/pin", WRITE, call -> pin(call, true)),
-        Endpoint.of("DELETE", MESSAGE_PATH + "/pin", WRITE, call -> pin(call, false)),
+        Endpoint.of("PUT", MESSAGE_PATH + "/pin", WRITE, request -> pin(request, true)),
+        Endpoint.of("DELETE", MESSAGE_PATH + "/pin", WRITE, request -> pin(request, false)),
         Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::listPins),
         Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::listChanges));
   }
@@ -48,17 +48,18 @@ public record MessageChangeRoutes(
 
   record ChangesResponse(List<Message> messages, long rev, boolean hasMore) {}
 
-  private ApiResponse edit(ApiRequest call) {
-    EditMessageRequest body = call.body(EditMessageRequest.class);
+  private ApiResponse edit(ApiRequest request) {
+    EditMessageRequest body = request.body(EditMessageRequest.class);
     String content = validateContent(Objects.requireNonNullElse(body.content(), ""));
     Long rev = body.rev() == null ? null : RequestFields.seq(body.rev(), "rev");
     try {
       Message message =
-          changes.submit(requireMembership(call), call.seqInPath(), new Change.Edit(content, rev));
-      return ApiResponse.ok(store.withOwnReactions(call.userId(), List.of(message)).getFirst());
+          changes.submit(
+              requireMembership(request), request.seqInPath(), new Change.Edit(content, rev));
+      return ApiResponse.ok(store.withOwnReactions(request.userId(), List.of(message)).getFirst());
     } catch (ApiException problem) {
       // A conflict includes the current message, which requires the read right.
-      throw problem.code() == Code.CHANGED && !call.requireUser().mayRead()
+      throw problem.code() == Code.CHANGED && !request.requireUser().mayRead()
           ? ApiException.of(Code.CHANGED, problem.detail())
           : problem;
     }
@@ -76,35 +77,36 @@ public record MessageChangeRoutes(
     };
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    changes.submit(requireMembership(call), call.seqInPath(), new Change.Delete());
+  private ApiResponse delete(ApiRequest request) {
+    changes.submit(requireMembership(request), request.seqInPath(), new Change.Delete());
     return ApiResponse.noContent();
   }
 
-  private ApiResponse pin(ApiRequest call, boolean pinned) {
-    Membership membership = requireMembership(call);
+  private ApiResponse pin(ApiRequest request, boolean pinned) {
+    Membership membership = requireMembership(request);
     if (membership.room().type() == RoomType.CHANNEL && membership.role() == Role.MEMBER) {
       throw ApiException.notAllowed("in a channel this is for its owner and admins");
     }
-    changes.submit(membership, call.seqInPath(), new Change.Pin(pinned));
+    changes.submit(membership, request.seqInPath(), new Change.Pin(pinned));
     return ApiResponse.noContent();
   }
 
-  private Membership requireMembership(ApiRequest call) {
-    return access.requireMember(call.roomInPath(), call.userId());
+  private Membership requireMembership(ApiRequest request) {
+    return access.requireMember(request.roomInPath(), request.userId());
   }
 
-  private ApiResponse listPins(ApiRequest call) {
-    RoomId room = requireMembership(call).room().roomId();
+  private ApiResponse listPins(ApiRequest request) {
+    RoomId room = requireMembership(request).room().roomId();
     return ApiResponse.ok(
-        new PinnedMessagesResponse(store.withOwnReactions(call.userId(), store.listPinned(room))));
+        new PinnedMessagesResponse(
+            store.withOwnReactions(request.userId(), store.listPinned(room))));
   }
 
-  private ApiResponse listChanges(ApiRequest call) {
-    Long after = RequestFields.required(call.queryNumber("after_rev"), "after_rev");
-    Long minSeq = call.queryNumber("min_seq");
-    int limit = call.limit(200, 50);
-    RoomId room = requireMembership(call).room().roomId();
+  private ApiResponse listChanges(ApiRequest request) {
+    Long after = RequestFields.required(request.queryNumber("after_rev"), "after_rev");
+    Long minSeq = request.queryNumber("min_seq");
+    int limit = request.limit(200, 50);
+    RoomId room = requireMembership(request).room().roomId();
     ChangePage page = store.listChangesAfter(room, after, minSeq == null ? 0 : minSeq, limit);
     if (after > page.lastRev()) {
       throw ApiException.of(Code.UNKNOWN_REV, "the room has no such change: read it anew");
@@ -113,7 +115,7 @@ public record MessageChangeRoutes(
     boolean isTruncated = fitting.size() < page.messages().size();
     return ApiResponse.ok(
         new ChangesResponse(
-            store.withOwnReactions(call.userId(), fitting),
+            store.withOwnReactions(request.userId(), fitting),
             isTruncated ? fitting.getLast().revision().rev() : page.rev(),
             isTruncated || page.hasMore()));
   }

@@ -46,7 +46,7 @@ public final class MessageChangeService {
   private final MessageChangeStore store;
   private final RoomChangePublisher publisher;
   private final ApiRateLimits limits;
-  private final TeamSettingsService rules;
+  private final TeamSettingsService teamSettings;
   private final InstantSource clock;
   private final List<RequestBatcher<ChangeRequest, Outcome>> lanes;
 
@@ -54,12 +54,12 @@ public final class MessageChangeService {
       MessageChangeStore store,
       RoomChangePublisher publisher,
       ApiRateLimits limits,
-      TeamSettingsService rules,
+      TeamSettingsService teamSettings,
       InstantSource clock) {
     this.store = store;
     this.publisher = publisher;
     this.limits = limits;
-    this.rules = rules;
+    this.teamSettings = teamSettings;
     this.clock = clock;
     this.lanes =
         Stream.generate(
@@ -88,7 +88,8 @@ public final class MessageChangeService {
 
   /** Returns the creation time of the oldest message that the change may apply to. */
   private Instant notBefore(Change change, Instant now) {
-    Duration window = change instanceof Change.Edit ? rules.current().editWindow() : Duration.ZERO;
+    Duration window =
+        change instanceof Change.Edit ? teamSettings.current().editWindow() : Duration.ZERO;
     return window.isZero() ? Instant.EPOCH : now.minus(window);
   }
 

@@ -59,9 +59,9 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
 
   record SendMessageResponse(String clientId, String status, Instant timestamp) {}
 
-  private ApiResponse send(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    SendMessageRequest body = call.body(SendMessageRequest.class);
+  private ApiResponse send(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    SendMessageRequest body = request.body(SendMessageRequest.class);
     String clientText = RequestFields.required(body.clientId(), "client_id");
     List<FileId> files = RequestFields.files(body.fileIds());
     MessageSubmission submission =
@@ -74,8 +74,9 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
                 : Objects.requireNonNullElse(body.content(), ""),
             body.placement(),
             files,
-            parseButtons(body, call.userId()));
+            parseButtons(body, request.userId()));
     return ApiResponse.accepted(
-        new SendMessageResponse(clientText, "accepted", submitter.send(submission, call.userId())));
+        new SendMessageResponse(
+            clientText, "accepted", submitter.send(submission, request.userId())));
   }
 }

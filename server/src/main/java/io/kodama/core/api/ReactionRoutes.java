@@ -43,8 +43,9 @@ public final class ReactionRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", REACTIONS_PATH, READ, this::list),
-        Endpoint.of("PUT", REACTIONS_PATH + "/:reaction", WRITE, call -> react(call, true)),
-        Endpoint.of("DELETE", REACTIONS_PATH + "/:reaction", WRITE, call -> react(call, false)));
+        Endpoint.of("PUT", REACTIONS_PATH + "/:reaction", WRITE, request -> react(request, true)),
+        Endpoint.of(
+            "DELETE", REACTIONS_PATH + "/:reaction", WRITE, request -> react(request, false)));
   }
 
   record ReactionList(
@@ -56,11 +57,11 @@ public final class ReactionRoutes implements Routes {
    */
   record ReactionView(String reaction, long count, List<UserId> userIds) {}
 
-  private ApiResponse react(ApiRequest call, boolean add) {
-    String reaction = parseReaction(call.path().get("reaction"));
+  private ApiResponse react(ApiRequest request, boolean add) {
+    String reaction = parseReaction(request.path().get("reaction"));
     changes.submit(
-        access.requireMember(call.roomInPath(), call.userId()),
-        call.seqInPath(),
+        access.requireMember(request.roomInPath(), request.userId()),
+        request.seqInPath(),
         new Change.React(reaction, add));
     return ApiResponse.noContent();
   }
@@ -76,17 +77,17 @@ public final class ReactionRoutes implements Routes {
   }
 
   /** Returns the first page of users for each reaction, or one page for the requested reaction. */
-  private ApiResponse list(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    long seq = call.seqInPath();
-    String requested = call.queryText("reaction");
+  private ApiResponse list(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    long seq = request.seqInPath();
+    String requested = request.queryText("reaction");
     String filter = requested == null ? null : parseReaction(requested);
-    String cursor = call.queryText("cursor");
-    int limit = call.limit(200, 100);
+    String cursor = request.queryText("cursor");
+    int limit = request.limit(200, 100);
     if (filter == null && cursor != null) {
       throw ApiException.invalid("cursor goes with a reaction");
     }
-    access.requireMember(room, call.userId());
+    access.requireMember(room, request.userId());
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
     if (found.isEmpty()) {
       throw ApiException.notFound("message");

@@ -48,8 +48,8 @@ public final class ReadStateRoutes implements Routes {
 
   public record ReadMentionsRequest(@Nullable List<@Nullable Long> seqs, @Nullable Boolean all) {}
 
-  private ApiResponse markRead(ApiRequest call) {
-    ReadMarker mark = parseReadMark(call);
+  private ApiResponse markRead(ApiRequest request) {
+    ReadMarker mark = parseReadMark(request);
     access.requireMember(mark.roomId(), mark.userId());
     for (AdvancedMarker moved : rooms.advanceReadMarkers(List.of(mark))) {
       publisher.publishSignal(
@@ -58,8 +58,8 @@ public final class ReadStateRoutes implements Routes {
     return ApiResponse.noContent();
   }
 
-  private ApiResponse markUnread(ApiRequest call) {
-    ReadMarker mark = parseReadMark(call);
+  private ApiResponse markUnread(ApiRequest request) {
+    ReadMarker mark = parseReadMark(request);
     access.requireMember(mark.roomId(), mark.userId());
     states.markMentionsUnread(mark.roomId(), mark.userId(), mark.seq());
     if (rooms.markUnread(mark)) {
@@ -72,9 +72,9 @@ public final class ReadStateRoutes implements Routes {
     return ApiResponse.noContent();
   }
 
-  private ApiResponse markMentionsRead(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    ReadMentionsRequest body = call.body(ReadMentionsRequest.class);
+  private ApiResponse markMentionsRead(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    ReadMentionsRequest body = request.body(ReadMentionsRequest.class);
     boolean all = Boolean.TRUE.equals(body.all());
     List<@Nullable Long> given = body.seqs() == null ? List.of() : body.seqs();
     if (all == (body.seqs() != null) || given.size() > MAX_SEQS) {
@@ -82,19 +82,21 @@ public final class ReadStateRoutes implements Routes {
           "send either seqs, a list of at most " + MAX_SEQS + ", or all: true");
     }
     List<Long> seqs = given.stream().map(seq -> RequestFields.seq(seq, "seqs")).toList();
-    access.requireMember(room, call.userId());
+    access.requireMember(room, request.userId());
     if (all) {
-      states.markAllMentionsRead(room, call.userId());
+      states.markAllMentionsRead(room, request.userId());
     } else {
-      states.markMentionsRead(room, call.userId(), seqs);
+      states.markMentionsRead(room, request.userId(), seqs);
     }
-    publisher.publishStateChange(call.userId(), Topic.MENTIONS, room);
+    publisher.publishStateChange(request.userId(), Topic.MENTIONS, room);
     return ApiResponse.noContent();
   }
 
-  private static ReadMarker parseReadMark(ApiRequest call) {
-    RoomId room = call.roomInPath();
+  private static ReadMarker parseReadMark(ApiRequest request) {
+    RoomId room = request.roomInPath();
     return new ReadMarker(
-        room, call.userId(), RequestFields.seq(call.body(ReadPositionRequest.class).seq(), "seq"));
+        room,
+        request.userId(),
+        RequestFields.seq(request.body(ReadPositionRequest.class).seq(), "seq"));
   }
 }

@@ -39,16 +39,16 @@ public record SyncRoutes(DeviceCursorStore cursors) implements Routes {
   public record AdvanceCursorsRequest(
       @Nullable String deviceId, @Nullable Map<String, @Nullable Long> cursors) {}
 
-  private ApiResponse read(ApiRequest call) {
+  private ApiResponse read(ApiRequest request) {
     return ApiResponse.ok(
         new SyncResponse(
-            cursors.list(call.userId(), call.device(call.queryText("device_id"))).stream()
+            cursors.list(request.userId(), request.device(request.queryText("device_id"))).stream()
                 .map(c -> new Position(c.roomId(), c.acknowledged(), c.newest()))
                 .toList()));
   }
 
-  private ApiResponse advance(ApiRequest call) {
-    AdvanceCursorsRequest body = call.body(AdvanceCursorsRequest.class);
+  private ApiResponse advance(ApiRequest request) {
+    AdvanceCursorsRequest body = request.body(AdvanceCursorsRequest.class);
     Map<RoomId, Long> seqs = new HashMap<>();
     RequestFields.required(body.cursors(), "cursors")
         .forEach(
@@ -59,7 +59,7 @@ public record SyncRoutes(DeviceCursorStore cursors) implements Routes {
                             () ->
                                 ApiException.invalid("cursors holds something that is no room id")),
                     RequestFields.seq(seq, "cursors")));
-    cursors.advance(call.userId(), call.device(body.deviceId()), seqs);
+    cursors.advance(request.userId(), request.device(body.deviceId()), seqs);
     return ApiResponse.noContent();
   }
 }

@@ -51,12 +51,12 @@ public final class ThreadRoutes implements Routes {
             "PUT",
             MessageChangeRoutes.MESSAGE_PATH + "/follow",
             WRITE,
-            call -> setFollowing(call, true)),
+            request -> setFollowing(request, true)),
         Endpoint.of(
             "DELETE",
             MessageChangeRoutes.MESSAGE_PATH + "/follow",
             WRITE,
-            call -> setFollowing(call, false)));
+            request -> setFollowing(request, false)));
   }
 
   record ThreadList(
@@ -67,14 +67,14 @@ public final class ThreadRoutes implements Routes {
 
   public record ReadPositionRequest(@Nullable Long seq) {}
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     Slice<ThreadWithUnread> slice =
-        store.listFollowed(call.userId(), call.queryText("cursor"), call.limit(200, 50));
+        store.listFollowed(request.userId(), request.queryText("cursor"), request.limit(200, 50));
     List<ThreadWithUnread> items = slice.items();
     List<Message> fitting =
         MessagePageLimit.first(
             items.stream().map(ThreadWithUnread::message).toList(), MessagePageLimit.MAX_BYTES);
-    List<Message> visible = changes.withOwnReactions(call.userId(), fitting);
+    List<Message> visible = changes.withOwnReactions(request.userId(), fitting);
     List<FollowedThread> threads = new ArrayList<>(visible.size());
     for (int i = 0; i < visible.size(); i++) {
       threads.add(
@@ -87,25 +87,26 @@ public final class ThreadRoutes implements Routes {
     return ApiResponse.ok(new ThreadList(threads, next));
   }
 
-  private ApiResponse markRead(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    long seq = RequestFields.seq(call.body(ReadPositionRequest.class).seq(), "seq");
-    access.requireMember(room, call.userId());
-    return publishChange(call, store.markRead(room, call.seqInPath(), call.userId(), seq));
+  private ApiResponse markRead(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    long seq = RequestFields.seq(request.body(ReadPositionRequest.class).seq(), "seq");
+    access.requireMember(room, request.userId());
+    return publishChange(request, store.markRead(room, request.seqInPath(), request.userId(), seq));
   }
 
-  private ApiResponse setFollowing(ApiRequest call, boolean follows) {
-    RoomId room = call.roomInPath();
-    limits.checkMessageChange(call.userId());
-    access.requireMember(room, call.userId());
-    return publishChange(call, store.setFollowing(room, call.seqInPath(), call.userId(), follows));
+  private ApiResponse setFollowing(ApiRequest request, boolean follows) {
+    RoomId room = request.roomInPath();
+    limits.checkMessageChange(request.userId());
+    access.requireMember(room, request.userId());
+    return publishChange(
+        request, store.setFollowing(room, request.seqInPath(), request.userId(), follows));
   }
 
-  private ApiResponse publishChange(ApiRequest call, boolean found) {
+  private ApiResponse publishChange(ApiRequest request, boolean found) {
     if (!found) {
       throw ApiException.notFound("message");
     }
-    publisher.publishStateChange(call.userId(), Topic.THREADS, call.roomInPath());
+    publisher.publishStateChange(request.userId(), Topic.THREADS, request.roomInPath());
     return ApiResponse.noContent();
   }
 }

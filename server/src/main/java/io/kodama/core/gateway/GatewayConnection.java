@@ -144,7 +144,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
               frame instanceof ClientFrame.Malformed malformed
                   ? malformed.reason()
                   : "the first frame must be hello";
-          refuse(frame, ErrorCode.BAD_REQUEST, reason, null);
+          reject(frame, ErrorCode.BAD_REQUEST, reason, null);
           close(CloseCode.NOT_AUTHENTICATED);
         }
       }
@@ -159,7 +159,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
         if (wait == null) {
           handlers.dispatch(this, identity, frame);
         } else {
-          refuse(frame, ErrorCode.RATE_LIMITED, "too many frames", wait);
+          reject(frame, ErrorCode.RATE_LIMITED, "too many frames", wait);
         }
       }
       case Closing _ -> {}
@@ -187,7 +187,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   void watchPresence(ClientFrame.WatchPresence frame) {
     int maxWatched = handlers.config().maxWatched();
     if (frame.userIds().size() > maxWatched) {
-      refuse(frame, ErrorCode.BAD_REQUEST, "at most " + maxWatched + " users can be watched", null);
+      reject(frame, ErrorCode.BAD_REQUEST, "at most " + maxWatched + " users can be watched", null);
       return;
     }
     PresenceSubscription previous = watch;
@@ -239,7 +239,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   }
 
   /** Responds to a frame with an error that identifies the frame's subject. */
-  void refuse(ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
+  void reject(ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
     sendError(code, message, GatewayErrors.subject(frame), retryAfter);
   }
 

@@ -34,7 +34,7 @@ final class HistoryQueue {
 
   void add(ClientFrame.Question request) {
     if (queue.size() >= MAX_QUEUED) {
-      connection.refuse(request, ErrorCode.BUSY, "too many syncs are waiting", RETRY_AFTER);
+      connection.reject(request, ErrorCode.BUSY, "too many syncs are waiting", RETRY_AFTER);
       return;
     }
     queue.add(request);
@@ -74,16 +74,16 @@ final class HistoryQueue {
           rejectNotMember(request); // removed from the room during the read
       case HistoryReader.Result.NotMember() -> rejectNotMember(request);
       case HistoryReader.Result.UnknownRev() ->
-          connection.refuse(
+          connection.reject(
               request, ErrorCode.UNKNOWN_REV, "the room has no such change: read it anew", null);
       case HistoryReader.Result.Unavailable() ->
-          connection.refuse(request, ErrorCode.BUSY, "the history cannot be read now", RETRY_AFTER);
+          connection.reject(request, ErrorCode.BUSY, "the history cannot be read now", RETRY_AFTER);
     }
     proceed();
   }
 
   private void rejectNotMember(ClientFrame.Question request) {
-    connection.refuse(
+    connection.reject(
         request, ErrorCode.NOT_MEMBER, "not a member of room " + request.roomText(), null);
   }
 }

@@ -104,11 +104,11 @@ public final class SendFrameHandler {
       case SubmissionOutcome.Accepted(Instant timestamp) ->
           connection.send(ServerFrames.ack(send.clientText(), timestamp));
       case SubmissionOutcome.Busy(Duration retryAfter) ->
-          connection.refuse(send, ErrorCode.BUSY, "cannot accept now", retryAfter);
+          connection.reject(send, ErrorCode.BUSY, "cannot accept now", retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
-          connection.refuse(send, ErrorCode.RATE_LIMITED, "too many frames", retryAfter);
+          connection.reject(send, ErrorCode.RATE_LIMITED, "too many frames", retryAfter);
       case SubmissionOutcome.Rejected(Reason reason) ->
-          connection.refuse(send, GatewayErrors.code(reason), reason.text(), null);
+          connection.reject(send, GatewayErrors.code(reason), reason.text(), null);
     }
   }
 }

@@ -62,7 +62,7 @@ final class SignalHandler {
   void typing(GatewayConnection connection, Identity identity, ClientFrame.Typing typing) {
     RoomId room = typing.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.refuse(typing, ErrorCode.NOT_MEMBER, "not a member of this room", null);
+      connection.reject(typing, ErrorCode.NOT_MEMBER, "not a member of this room", null);
       return;
     }
     publish(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
@@ -72,9 +72,9 @@ final class SignalHandler {
   void read(GatewayConnection connection, Identity identity, ClientFrame.Read read) {
     RoomId room = read.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.refuse(read, ErrorCode.NOT_MEMBER, "not a member of this room", null);
+      connection.reject(read, ErrorCode.NOT_MEMBER, "not a member of this room", null);
     } else if (pending.size() >= MAX_PENDING) {
-      connection.refuse(read, ErrorCode.BUSY, "cannot store read markers now", RETRY_AFTER);
+      connection.reject(read, ErrorCode.BUSY, "cannot store read markers now", RETRY_AFTER);
     } else {
       pending.merge(new Marker(room, identity.userId()), read.seq(), Math::max);
       scheduleStore();
@@ -85,7 +85,7 @@ final class SignalHandler {
   void delivered(GatewayConnection connection, Identity identity, ClientFrame.Delivered delivered) {
     RoomId room = delivered.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.refuse(delivered, ErrorCode.NOT_MEMBER, "not a member of this room", null);
+      connection.reject(delivered, ErrorCode.NOT_MEMBER, "not a member of this room", null);
       return;
     }
     receipts.delivered(room, identity.userId(), delivered.seq());

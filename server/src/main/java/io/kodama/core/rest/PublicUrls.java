@@ -22,37 +22,37 @@ public final class PublicUrls {
     return basePath + Api.BASE + path;
   }
 
-  public String invitation(ApiRequest call, String code) {
-    return baseUrl(call) + "/invite/" + code;
+  public String invitation(ApiRequest request, String code) {
+    return baseUrl(request) + "/invite/" + code;
   }
 
   /** Returns the URL of an incoming webhook. */
-  public String webhook(ApiRequest call, String secret) {
-    return apiUrl(call, "/webhooks/" + secret);
+  public String webhook(ApiRequest request, String secret) {
+    return apiUrl(request, "/webhooks/" + secret);
   }
 
   /** Returns the absolute URL of an API route. */
-  public String apiUrl(ApiRequest call, String path) {
-    return baseUrl(call) + Api.BASE + path;
+  public String apiUrl(ApiRequest request, String path) {
+    return baseUrl(request) + Api.BASE + path;
   }
 
-  public String passwordReset(ApiRequest call, String code) {
-    return baseUrl(call) + "/reset/" + code;
+  public String passwordReset(ApiRequest request, String code) {
+    return baseUrl(request) + "/reset/" + code;
   }
 
   /** Returns the redirect URI for an identity provider. */
-  public String redirectUri(ApiRequest call, String provider) {
-    return baseUrl(call) + "/sign-in/" + provider;
+  public String redirectUri(ApiRequest request, String provider) {
+    return baseUrl(request) + "/sign-in/" + provider;
   }
 
   /** Returns the origin (scheme, host and port) to which browsers bind passkeys. */
-  public String origin(ApiRequest call) {
-    String base = baseUrl(call);
+  public String origin(ApiRequest request) {
+    String base = baseUrl(request);
     return base.substring(0, base.length() - basePath.length());
   }
 
   /** Returns the server's public base URL. */
-  private String baseUrl(ApiRequest call) {
-    return publicUrl.orElse(call.server() + basePath);
+  private String baseUrl(ApiRequest request) {
+    return publicUrl.orElse(request.server() + basePath);
   }
 }

@@ -73,9 +73,9 @@ public record AdminRoomRoutes(
 
   record CreatedRoom(RoomId roomId) {}
 
-  private ApiResponse create(ApiRequest call) {
+  private ApiResponse create(ApiRequest request) {
     List<@Nullable RoomSpec> specs =
-        RequestFields.required(call.body(CreateRoomsRequest.class).rooms(), "rooms");
+        RequestFields.required(request.body(CreateRoomsRequest.class).rooms(), "rooms");
     if (specs.size() > MAX_ROOMS) {
       throw ApiException.invalid("rooms holds at most " + MAX_ROOMS);
     }

@@ -57,14 +57,14 @@ public record AdminRoutes(
 
   record AppointAdminsResponse(List<String> unknown) {}
 
-  private ApiResponse issueTokens(ApiRequest call) {
-    IssueTokensRequest body = call.body(IssueTokensRequest.class);
+  private ApiResponse issueTokens(ApiRequest request) {
+    IssueTokensRequest body = request.body(IssueTokensRequest.class);
     List<UserId> ids =
         bounded(body.userIds(), "user_ids").stream()
             .map(id -> RequestFields.user(id, "user_ids"))
             .toList();
     Duration ttl = ttl(body.expiresIn());
-    return switch (credentials.issue(ids, ttl, call.actor())) {
+    return switch (credentials.issue(ids, ttl, request.actor())) {
       case IssueResult.Issued(List<Token> tokens) ->
           ApiResponse.ok(
               new IssueTokensResponse(
@@ -81,13 +81,14 @@ public record AdminRoutes(
     };
   }
 
-  private ApiResponse appointAdmins(ApiRequest call) {
+  private ApiResponse appointAdmins(ApiRequest request) {
     List<String> names =
-        bounded(call.body(AppointAdminsRequest.class).usernames(), "usernames").stream()
+        bounded(request.body(AppointAdminsRequest.class).usernames(), "usernames").stream()
             .map(RequestFields::username)
             .toList();
-    UserStore.PromotionResult result = users.promoteToAdmin(names, call.actor(), clock.instant());
-    SecurityLog.newAdministrators(call, result.promoted());
+    UserStore.PromotionResult result =
+        users.promoteToAdmin(names, request.actor(), clock.instant());
+    SecurityLog.newAdministrators(request, result.promoted());
     return ApiResponse.ok(new AppointAdminsResponse(result.unknown()));
   }
 

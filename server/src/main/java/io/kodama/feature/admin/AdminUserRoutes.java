@@ -98,17 +98,19 @@ public record AdminUserRoutes(
       Instant expiresAt,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String sentTo) {}
 
-  private ApiResponse list(ApiRequest call) {
-    String query = call.queryText("query");
+  private ApiResponse list(ApiRequest request) {
+    String query = request.queryText("query");
     Slice<UserDetails> slice =
         userService.page(
-            query == null ? "" : query.strip(), call.queryText("cursor"), call.limit(200, 50));
+            query == null ? "" : query.strip(),
+            request.queryText("cursor"),
+            request.limit(200, 50));
     return ApiResponse.ok(new Page(views(slice.items()), slice.nextCursor()));
   }
 
-  private ApiResponse update(ApiRequest call) {
-    Update change = call.body(UpdateUserRequest.class).toChange();
-    return switch (userService.update(call.userInPath(), change, call.actor())) {
+  private ApiResponse update(ApiRequest request) {
+    Update change = request.body(UpdateUserRequest.class).toChange();
+    return switch (userService.update(request.userInPath(), change, request.actor())) {
       case UpdateResult.Done(UserDetails person, _) ->
           ApiResponse.ok(views(List.of(person)).getFirst());
       case UpdateResult.LastAdmin() -> throw lastAdmin();
@@ -117,16 +119,16 @@ public record AdminUserRoutes(
     };
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    String messages = call.queryText("messages");
+  private ApiResponse delete(ApiRequest request) {
+    String messages = request.queryText("messages");
     boolean deleteMessages =
         switch (messages == null ? "keep" : messages) {
           case "keep" -> false;
           case "delete" -> true;
           default -> throw ApiException.invalid("messages must be keep or delete");
         };
-    UserId user = call.userInPath();
-    return switch (userService.delete(user, call.actor())) {
+    UserId user = request.userInPath();
+    return switch (userService.delete(user, request.actor())) {
       case DeleteResult.Done(List<Departure> left, _) -> {
         left.forEach(one -> membershipPublisher.publishLeft(user, one.room(), one.outcome()));
         if (deleteMessages) {
@@ -139,16 +141,16 @@ public record AdminUserRoutes(
     };
   }
 
-  private ApiResponse resetPassword(ApiRequest call) {
-    UserId user = call.userInPath();
-    String language = RequestFields.language(call.queryText("language"));
+  private ApiResponse resetPassword(ApiRequest request) {
+    UserId user = request.userInPath();
+    String language = RequestFields.language(request.queryText("language"));
     return resets
-        .create(user, call.actor())
+        .create(user, request.actor())
         .map(
             created ->
                 new PasswordResetResponse(
                     created.code(),
-                    links.passwordReset(call, created.code()),
+                    links.passwordReset(request, created.code()),
                     created.expiresAt(),
                     queueResetEmail(user, language)))
         .map(ApiResponse::ok)

@@ -55,17 +55,17 @@ record AuditRoutes(AuditStore audit) implements Routes {
       List<EntryView> entries,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private static Filter parseFilter(ApiRequest call) {
-    String userId = call.queryText("user_id");
+  private static Filter parseFilter(ApiRequest request) {
+    String userId = request.queryText("user_id");
     return new Filter(
         userId == null ? null : RequestFields.user(userId, "user_id"),
-        call.queryText("action"),
-        parseTime(call, "since"),
-        parseTime(call, "until"));
+        request.queryText("action"),
+        parseTime(request, "since"),
+        parseTime(request, "until"));
   }
 
-  private static @Nullable Instant parseTime(ApiRequest call, String name) {
-    String text = call.queryText(name);
+  private static @Nullable Instant parseTime(ApiRequest request, String name) {
+    String text = request.queryText(name);
     if (text == null) {
       return null;
     }
@@ -77,9 +77,9 @@ record AuditRoutes(AuditStore audit) implements Routes {
                         + " must be a time in the years 0000 to 9999, such as 2026-05-01T00:00:00Z"));
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     Slice<Entry> slice =
-        audit.list(parseFilter(call), call.queryText("cursor"), call.limit(200, 50));
+        audit.list(parseFilter(request), request.queryText("cursor"), request.limit(200, 50));
     return ApiResponse.ok(
         new Page(slice.items().stream().map(EntryView::of).toList(), slice.nextCursor()));
   }

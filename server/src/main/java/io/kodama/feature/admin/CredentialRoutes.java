@@ -68,26 +68,26 @@ record CredentialRoutes(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Page(List<CredentialView> credentials, @Nullable String nextCursor) {}
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     Slice<Entry> page =
-        credentials.list(call.userInPath(), call.queryText("cursor"), call.limit(200, 50));
+        credentials.list(request.userInPath(), request.queryText("cursor"), request.limit(200, 50));
     return ApiResponse.ok(
         new Page(page.items().stream().map(CredentialView::of).toList(), page.nextCursor()));
   }
 
-  private ApiResponse revoke(ApiRequest call) {
-    UserId user = call.userInPath();
+  private ApiResponse revoke(ApiRequest request) {
+    UserId user = request.userInPath();
     Entry entry =
         credentials
-            .find(user, call.idInPath("credential_id"))
+            .find(user, request.idInPath("credential_id"))
             .orElseThrow(() -> ApiException.notFound("credential"));
     if (entry.kind() == Kind.INCOMING_WEBHOOK) {
-      incomingWebhooks.revoke(entry.id(), Objects.requireNonNull(entry.roomId()), call.actor());
+      incomingWebhooks.revoke(entry.id(), Objects.requireNonNull(entry.roomId()), request.actor());
     } else if (entry.kind() == Kind.OUTGOING_WEBHOOK) {
       outgoingWebhooks.delete(
-          entry.id(), Objects.requireNonNull(entry.roomId()), call.actor(), clock.instant());
+          entry.id(), Objects.requireNonNull(entry.roomId()), request.actor(), clock.instant());
     } else {
-      credentials.revoke(user, entry.id(), call.actor());
+      credentials.revoke(user, entry.id(), request.actor());
     }
     return ApiResponse.noContent();
   }

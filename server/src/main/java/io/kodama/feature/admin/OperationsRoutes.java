@@ -152,9 +152,9 @@ record OperationsRoutes(SystemSampler samples, InstantSource clock) implements R
     }
   }
 
-  private ApiResponse metrics(ApiRequest call) {
+  private ApiResponse metrics(ApiRequest request) {
     Instant now = clock.instant();
-    Instant after = parseAfter(call.query().get("after"), now.minus(SystemSampler.RETENTION));
+    Instant after = parseAfter(request.query().get("after"), now.minus(SystemSampler.RETENTION));
     return ApiResponse.ok(
         new MetricsResponse(
             now,

@@ -44,8 +44,8 @@ public record ProvisioningRoutes(
 
   record CreatedUser(UserId userId, String username) {}
 
-  private ApiResponse create(ApiRequest call) {
-    CreateUsersRequest body = call.body(CreateUsersRequest.class);
+  private ApiResponse create(ApiRequest request) {
+    CreateUsersRequest body = request.body(CreateUsersRequest.class);
     List<NewUser> requested =
         AdminRoutes.bounded(body.users(), "users").stream()
             .map(user -> RequestFields.required(user, "users"))
@@ -58,7 +58,7 @@ public record ProvisioningRoutes(
             .map(user -> toProvisionRequest(user, known.contains(user.externalId()), now))
             .toList();
     boolean rejectExisting = Boolean.TRUE.equals(body.rejectExisting());
-    return switch (users.provision(requests, rejectExisting, call.actor(), now)) {
+    return switch (users.provision(requests, rejectExisting, request.actor(), now)) {
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
       case ProvisioningResult.Done(List<User> all, int created) -> {
         SecurityLog.provisioned(created);

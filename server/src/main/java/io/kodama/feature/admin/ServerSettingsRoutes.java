@@ -17,7 +17,8 @@ import io.kodama.platform.config.TeamOverrides;
 import java.util.List;
 
 /** Lets administrators read and change the server-wide settings. */
-record ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) implements Routes {
+record ServerSettingsRoutes(TeamSettingsService teamSettings, boolean emailEnabled)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
@@ -60,17 +61,17 @@ record ServerSettingsRoutes(TeamSettingsService rules, boolean emailEnabled) imp
     }
   }
 
-  private ApiResponse get(ApiRequest call) {
-    return ApiResponse.ok(SettingsView.of(rules.current(), rules.fixed()));
+  private ApiResponse get(ApiRequest request) {
+    return ApiResponse.ok(SettingsView.of(teamSettings.current(), teamSettings.fixed()));
   }
 
-  private ApiResponse update(ApiRequest call) {
-    TeamOverrides choices = call.body(SettingsUpdate.class).choices();
+  private ApiResponse update(ApiRequest request) {
+    TeamOverrides choices = request.body(SettingsUpdate.class).choices();
     if (!emailEnabled && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
       throw ApiException.invalid(
           "email_domains needs a mail server (mail.host), as addresses are proved by a letter");
     }
-    rules.update(choices, call.actor());
-    return get(call);
+    teamSettings.update(choices, request.actor());
+    return get(request);
   }
 }

@@ -37,7 +37,7 @@ record StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, Inst
       long connections,
       Instant timestamp) {}
 
-  private ApiResponse stats(ApiRequest call) {
+  private ApiResponse stats(ApiRequest request) {
     long online =
         TimedWaits.await(presence.onlineUsers(), PRESENCE_TIMEOUT, "counting who is online")
             .orElseThrow(

@@ -56,12 +56,12 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
     return List.of(Endpoint.unauthenticated("GET", "/files/:file_id", this::download));
   }
 
-  private ApiResponse download(ApiRequest call) {
-    FileId file = FileRoutes.fileInPath(call);
-    UserId reader = authorize(call, file);
+  private ApiResponse download(ApiRequest request) {
+    FileId file = FileRoutes.fileInPath(request);
+    UserId reader = authorize(request, file);
     DownloadableFile found = files.store().find(file, reader).orElseThrow(FileRoutes::notFound);
     BlobStore blobStore = files.storage().orElseThrow(FileRoutes::notFound).blobs();
-    Long thumbnailWidth = call.queryNumber("preview");
+    Long thumbnailWidth = request.queryNumber("preview");
     try {
       Blob source =
           (thumbnailWidth == null
@@ -70,11 +70,11 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
                       file, (int) Math.min(thumbnailWidth, Integer.MAX_VALUE)))
               .orElseThrow(FileRoutes::notFound);
       String type = thumbnailWidth == null ? found.file().contentType() : THUMBNAIL_TYPE;
-      return redirect(call, source, type, found)
+      return redirect(request, source, type, found)
           .orElseGet(
               () ->
                   thumbnailWidth == null
-                      ? fileResponse(call, found, source, reader)
+                      ? fileResponse(request, found, source, reader)
                       : thumbnailResponse(source, thumbnailWidth, found, reader));
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("a file cannot be read");
@@ -87,8 +87,8 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
    * token are not redirected, because the client would forward the token.
    */
   private static Optional<ApiResponse> redirect(
-      ApiRequest call, Blob source, String type, DownloadableFile found) {
-    if (call.query().get("key") == null || !(source instanceof Blob.Remote remote)) {
+      ApiRequest request, Blob source, String type, DownloadableFile found) {
+    if (request.query().get("key") == null || !(source instanceof Blob.Remote remote)) {
       return Optional.empty();
     }
     return remote
@@ -105,8 +105,8 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
                         REDIRECT_CACHE_CONTROL)));
   }
 
-  private UserId authorize(ApiRequest call, FileId file) {
-    String key = call.query().get("key");
+  private UserId authorize(ApiRequest request, FileId file) {
+    String key = request.query().get("key");
     if (key != null) {
       return files
           .links()
@@ -119,7 +119,7 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
                   ApiException.notAllowed(
                       "this link has expired or was revoked; request a new one"));
     }
-    return switch (authenticator.authenticate(call.headers(), Permission.READ)) {
+    return switch (authenticator.authenticate(request.headers(), Permission.READ)) {
       case Caller.Person person -> person.userId();
       case Caller.Application _, Caller.Anonymous _ -> throw FileRoutes.notFound();
     };
@@ -134,15 +134,15 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
   }
 
   private static ApiResponse fileResponse(
-      ApiRequest call, DownloadableFile found, Blob file, UserId reader) {
+      ApiRequest request, DownloadableFile found, Blob file, UserId reader) {
     long size = file.size();
     String type = found.file().contentType();
     String etag = '"' + toBase64Url(found.sha256()) + '"';
     long from = 0;
     long length = size;
     int status = 200;
-    String condition = call.headers().get("If-Range");
-    Matcher range = parseRange(call.headers().get("Range"));
+    String condition = request.headers().get("If-Range");
+    Matcher range = parseRange(request.headers().get("Range"));
     if (range != null && (condition == null || condition.equals(etag))) {
       String first = range.group(1);
       String last = range.group(2);

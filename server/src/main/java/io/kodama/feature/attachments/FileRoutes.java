@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * Uploads, lists and deletes a room's files, and creates signed links to them. A file is uploaded
  * before the message that attaches it.
  */
-public record FileRoutes(AttachmentServices files, RoomAccess access, TeamSettingsService rules)
+public record FileRoutes(
+    AttachmentServices files, RoomAccess access, TeamSettingsService teamSettings)
     implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileRoutes.class);
@@ -65,29 +66,29 @@ public record FileRoutes(AttachmentServices files, RoomAccess access, TeamSettin
         Endpoint.of("POST", "/files/links", READ, this::link));
   }
 
-  private ApiResponse upload(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
+  private ApiResponse upload(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
     FileReceiver receiver =
         files.storage().orElseThrow(FileRoutes::storageNotConfigured).receiver();
-    BodyStream body = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
-    long maxBytes = rules.current().maxFileSize();
+    BodyStream body = Objects.requireNonNull(request.stream(), "the endpoint is streamed");
+    long maxBytes = teamSettings.current().maxFileSize();
     if (body.declaredBytes() > maxBytes) {
       throw tooLarge(maxBytes);
     }
     String formFileName = body.fileName();
-    String name = call.query().getOrDefault("name", formFileName);
+    String name = request.query().getOrDefault("name", formFileName);
     if (name != null && !ApiJson.isText(name)) {
       throw ApiException.invalid("name must be text");
     }
     IncomingFile incoming =
         new IncomingFile(
             room,
-            call.userId(),
+            request.userId(),
             Objects.requireNonNullElse(name, ""),
             body.declaredBytes(),
             body,
-            parseDigest(call.headers().get(DIGEST_HEADER)));
+            parseDigest(request.headers().get(DIGEST_HEADER)));
     try {
       return switch (receiver.receive(incoming, maxBytes)) {
         case Outcome.Stored(Attachment file) -> ApiResponse.created(file);
@@ -142,21 +143,22 @@ public record FileRoutes(AttachmentServices files, RoomAccess access, TeamSettin
     }
   }
 
-  private ApiResponse list(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
+  private ApiResponse list(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
     Slice<RoomFile> slice =
         files
             .store()
-            .listByRoom(room, call.queryText("cursor"), call.limit(MAX_LINKS, DEFAULT_PAGE_SIZE));
+            .listByRoom(
+                room, request.queryText("cursor"), request.limit(MAX_LINKS, DEFAULT_PAGE_SIZE));
     return ApiResponse.ok(
         new RoomFileList(
             slice.items().stream().map(RoomFileView::of).toList(), slice.nextCursor()));
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    FileId file = fileInPath(call);
-    return switch (files.store().delete(file, call.userId())) {
+  private ApiResponse delete(ApiRequest request) {
+    FileId file = fileInPath(request);
+    return switch (files.store().delete(file, request.userId())) {
       case DeleteResult.DONE -> ApiResponse.noContent();
       case DeleteResult.TAKEN ->
           throw ApiException.of(Code.TAKEN, "a message has this file: delete that");
@@ -165,8 +167,9 @@ public record FileRoutes(AttachmentServices files, RoomAccess access, TeamSettin
     };
   }
 
-  static FileId fileInPath(ApiRequest call) {
-    return FileId.parse(call.path().getOrDefault("file_id", "")).orElseThrow(FileRoutes::notFound);
+  static FileId fileInPath(ApiRequest request) {
+    return FileId.parse(request.path().getOrDefault("file_id", ""))
+        .orElseThrow(FileRoutes::notFound);
   }
 
   static ApiException notFound() {
@@ -183,18 +186,18 @@ public record FileRoutes(AttachmentServices files, RoomAccess access, TeamSettin
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String previewUrl,
       Instant expiresAt) {}
 
-  private ApiResponse link(ApiRequest call) {
+  private ApiResponse link(ApiRequest request) {
     List<FileId> requested =
         RequestFields.files(
-            RequestFields.required(call.body(CreateLinksRequest.class).fileIds(), "file_ids"));
+            RequestFields.required(request.body(CreateLinksRequest.class).fileIds(), "file_ids"));
     if (requested.size() > MAX_LINKS) {
       throw ApiException.invalid("file_ids holds at most " + MAX_LINKS);
     }
     Instant expiresAt = files.links().expiry();
     return ApiResponse.ok(
         new CreateLinksResponse(
-            files.store().findVisible(requested, call.userId()).stream()
-                .map(file -> link(file, call.caller().credential(), expiresAt))
+            files.store().findVisible(requested, request.userId()).stream()
+                .map(file -> link(file, request.caller().credential(), expiresAt))
                 .toList()));
   }
 

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * creation-with-upload, expiration and termination extensions.
  */
 record ResumableUploadRoutes(
-    AttachmentServices files, RoomAccess access, TeamSettingsService rules, PublicUrls links)
+    AttachmentServices files, RoomAccess access, TeamSettingsService teamSettings, PublicUrls links)
     implements Routes {
 
   static final String COLLECTION_PATH = "/rooms/:room_id/uploads";
@@ -87,18 +87,18 @@ record ResumableUploadRoutes(
   }
 
   /** Returns the room after checking the caller's membership and the tus version. */
-  private RoomId requireTusRoom(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
-    if (!TUS_VERSION.equals(call.headers().get("Tus-Resumable"))) {
+  private RoomId requireTusRoom(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
+    if (!TUS_VERSION.equals(request.headers().get("Tus-Resumable"))) {
       throw ApiException.of(Code.OTHER_VERSION, "Tus-Resumable must be " + TUS_VERSION);
     }
     return room;
   }
 
-  private Upload requireUpload(ApiRequest call, RoomId room) {
-    return UploadId.parse(call.path().getOrDefault("upload_id", ""))
-        .flatMap(id -> uploads().find(id, room, call.userId()))
+  private Upload requireUpload(ApiRequest request, RoomId room) {
+    return UploadId.parse(request.path().getOrDefault("upload_id", ""))
+        .flatMap(id -> uploads().find(id, room, request.userId()))
         .orElseThrow(ResumableUploadRoutes::notFound);
   }
 
@@ -106,55 +106,55 @@ record ResumableUploadRoutes(
     return ApiException.notFound("upload");
   }
 
-  private ApiResponse create(ApiRequest call) {
-    RoomId room = requireTusRoom(call);
-    long length = numericHeader(call, "Upload-Length");
-    long maxBytes = rules.current().maxFileSize();
+  private ApiResponse create(ApiRequest request) {
+    RoomId room = requireTusRoom(request);
+    long length = numericHeader(request, "Upload-Length");
+    long maxBytes = teamSettings.current().maxFileSize();
     if (length > maxBytes) {
       throw FileRoutes.tooLarge(maxBytes);
     }
-    String metadata = Objects.requireNonNullElse(call.headers().get("Upload-Metadata"), "");
+    String metadata = Objects.requireNonNullElse(request.headers().get("Upload-Metadata"), "");
     if (UploadMetadata.parse(metadata).isEmpty()) {
       throw ApiException.invalid(
           "Upload-Metadata must be names and values in base64, of at most %d characters"
               .formatted(UploadMetadata.MAX_LENGTH));
     }
-    boolean hasBytes = hasChunkContentType(call);
-    Outcome created = uploads().create(room, call.userId(), length, metadata);
+    boolean hasBytes = hasChunkContentType(request);
+    Outcome created = uploads().create(room, request.userId(), length, metadata);
     if (!(created instanceof Outcome.InProgress(Upload upload))) {
       return toResponse(created);
     }
     ApiResponse response =
         hasBytes || length == 0
-            ? appendBody(call, upload, 0)
+            ? appendBody(request, upload, 0)
             : withProgress(new ApiResponse(201, null), upload);
     return new ApiResponse(201, null, response.headers())
         .withHeader("Location", links.apiPath("/rooms/" + room + "/uploads/" + upload.uploadId()));
   }
 
-  private ApiResponse append(ApiRequest call) {
-    Upload upload = requireUpload(call, requireTusRoom(call));
-    if (!hasChunkContentType(call)) {
+  private ApiResponse append(ApiRequest request) {
+    Upload upload = requireUpload(request, requireTusRoom(request));
+    if (!hasChunkContentType(request)) {
       throw ApiException.of(Code.OTHER_TYPE, "Content-Type must be " + CHUNK_CONTENT_TYPE);
     }
-    return appendBody(call, upload, numericHeader(call, "Upload-Offset"));
+    return appendBody(request, upload, numericHeader(request, "Upload-Offset"));
   }
 
-  private ApiResponse appendBody(ApiRequest call, Upload upload, long offset) {
-    BodyStream body = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
+  private ApiResponse appendBody(ApiRequest request, Upload upload, long offset) {
+    BodyStream body = Objects.requireNonNull(request.stream(), "the endpoint is streamed");
     if (body.declaredBytes() > upload.length() - offset) {
       throw tooLong();
     }
     return toResponse(execute(() -> uploads().append(upload, offset, body)));
   }
 
-  private static boolean hasChunkContentType(ApiRequest call) {
-    String type = call.headers().get("Content-Type");
+  private static boolean hasChunkContentType(ApiRequest request) {
+    String type = request.headers().get("Content-Type");
     return type != null && type.split(";", 2)[0].strip().equalsIgnoreCase(CHUNK_CONTENT_TYPE);
   }
 
-  private static long numericHeader(ApiRequest call, String header) {
-    String value = Objects.requireNonNullElse(call.headers().get(header), "").strip();
+  private static long numericHeader(ApiRequest request, String header) {
+    String value = Objects.requireNonNullElse(request.headers().get(header), "").strip();
     return value.equals("0")
         ? 0
         : Ids.parse(value)
@@ -163,8 +163,8 @@ record ResumableUploadRoutes(
                     ApiException.invalid(header + " must be a whole number that is not negative"));
   }
 
-  private ApiResponse getOffset(ApiRequest call) {
-    Upload upload = requireUpload(call, requireTusRoom(call));
+  private ApiResponse getOffset(ApiRequest request) {
+    Upload upload = requireUpload(request, requireTusRoom(request));
     ApiResponse response =
         new ApiResponse(200, null, toResponse(execute(() -> uploads().getStatus(upload))).headers())
             .withHeader("Upload-Length", Long.toString(upload.length()));
@@ -174,10 +174,10 @@ record ResumableUploadRoutes(
   }
 
   /** Returns the file of a completed upload. */
-  private ApiResponse getFile(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
-    Upload upload = requireUpload(call, room);
+  private ApiResponse getFile(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
+    Upload upload = requireUpload(request, room);
     if (!upload.isFullyReceived()) {
       throw ApiException.notFound("file yet: only a part of it has arrived");
     }
@@ -190,21 +190,21 @@ record ResumableUploadRoutes(
   /**
    * Handles {@code X-HTTP-Method-Override}, for clients behind proxies that block other methods.
    */
-  private ApiResponse handleMethodOverride(ApiRequest call) {
-    String method = Objects.requireNonNullElse(call.headers().get("X-HTTP-Method-Override"), "");
+  private ApiResponse handleMethodOverride(ApiRequest request) {
+    String method = Objects.requireNonNullElse(request.headers().get("X-HTTP-Method-Override"), "");
     return switch (method) {
-      case "PATCH" -> append(call);
-      case "HEAD" -> getOffset(call);
-      case "DELETE" -> terminate(call);
+      case "PATCH" -> append(request);
+      case "HEAD" -> getOffset(request);
+      case "DELETE" -> terminate(request);
       default -> {
-        requireTusRoom(call); // non-members get 404 instead of this error
+        requireTusRoom(request); // non-members get 404 instead of this error
         throw ApiException.invalid("X-HTTP-Method-Override must be PATCH, HEAD or DELETE");
       }
     };
   }
 
-  private ApiResponse terminate(ApiRequest call) {
-    Upload upload = requireUpload(call, requireTusRoom(call));
+  private ApiResponse terminate(ApiRequest request) {
+    Upload upload = requireUpload(request, requireTusRoom(request));
     try {
       uploads().terminate(upload);
       return ApiResponse.noContent();

@@ -14,7 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reports storage usage: the user's own, or the total for administrators. */
-record StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService rules) implements Routes {
+record StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService teamSettings)
+    implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
@@ -36,13 +37,14 @@ record StorageUsageRoutes(StorageUsageStore usage, TeamSettingsService rules) im
     }
   }
 
-  private ApiResponse getOwnUsage(ApiRequest call) {
+  private ApiResponse getOwnUsage(ApiRequest request) {
     return ApiResponse.ok(
         StorageUsageResponse.of(
-            usage.userUsage(call.userId()), rules.current().fileQuotaPerPerson()));
+            usage.userUsage(request.userId()), teamSettings.current().fileQuotaPerPerson()));
   }
 
-  private ApiResponse getTotalUsage(ApiRequest call) {
-    return ApiResponse.ok(StorageUsageResponse.of(usage.totalUsage(), rules.current().fileQuota()));
+  private ApiResponse getTotalUsage(ApiRequest request) {
+    return ApiResponse.ok(
+        StorageUsageResponse.of(usage.totalUsage(), teamSettings.current().fileQuota()));
   }
 }

@@ -30,14 +30,14 @@ record AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSou
         Endpoint.of("GET", "/admin/users/:user_id/archive", ADMIN_READ, this::exportUser));
   }
 
-  private ApiResponse exportOwn(ApiRequest call) {
-    return toResponse(archive.findUser(call.userId()).orElseThrow(ApiException::userDeleted));
+  private ApiResponse exportOwn(ApiRequest request) {
+    return toResponse(archive.findUser(request.userId()).orElseThrow(ApiException::userDeleted));
   }
 
-  private ApiResponse exportUser(ApiRequest call) {
-    UserId user = call.userInPath();
+  private ApiResponse exportUser(ApiRequest request) {
+    UserId user = request.userInPath();
     UserProfile person = archive.findUser(user).orElseThrow(() -> ApiException.notFound("user"));
-    audit.add(call.actor(), Action.DATA_EXPORTED, user.toString(), clock.instant());
+    audit.add(request.actor(), Action.DATA_EXPORTED, user.toString(), clock.instant());
     return toResponse(person);
   }
 

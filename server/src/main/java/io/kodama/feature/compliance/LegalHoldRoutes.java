@@ -86,12 +86,12 @@ public final class LegalHoldRoutes implements Routes {
 
   record HoldList(List<HoldView> holds) {}
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(new HoldList(store.list().stream().map(HoldView::of).toList()));
   }
 
-  private ApiResponse create(ApiRequest call) {
-    CreateHoldRequest body = call.body(CreateHoldRequest.class);
+  private ApiResponse create(ApiRequest request) {
+    CreateHoldRequest body = request.body(CreateHoldRequest.class);
     String reason = RequestFields.required(body.reason(), "reason").strip();
     if (reason.isEmpty() || reason.codePointCount(0, reason.length()) > MAX_REASON_LENGTH) {
       throw ApiException.invalid("reason must have 1 to " + MAX_REASON_LENGTH + " characters");
@@ -104,29 +104,29 @@ public final class LegalHoldRoutes implements Routes {
     Optional<LegalHold> created =
         room != null
             ? store.create(
-                RequestFields.room(room, "room_id"), reason, call.actor(), clock.instant())
+                RequestFields.room(room, "room_id"), reason, request.actor(), clock.instant())
             : store.create(
                 RequestFields.user(String.valueOf(user), "user_id"),
                 reason,
-                call.actor(),
+                request.actor(),
                 clock.instant());
     return ApiResponse.created(
         HoldView.of(
             created.orElseThrow(() -> ApiException.notFound(room == null ? "user" : "room"))));
   }
 
-  private ApiResponse release(ApiRequest call) {
-    if (!store.release(call.idInPath("hold_id"), call.actor(), clock.instant())) {
+  private ApiResponse release(ApiRequest request) {
+    if (!store.release(request.idInPath("hold_id"), request.actor(), clock.instant())) {
       throw ApiException.notFound("hold");
     }
     return ApiResponse.noContent();
   }
 
-  private ApiResponse export(ApiRequest call) {
+  private ApiResponse export(ApiRequest request) {
     LegalHold hold =
-        store.find(call.idInPath("hold_id")).orElseThrow(() -> ApiException.notFound("hold"));
+        store.find(request.idInPath("hold_id")).orElseThrow(() -> ApiException.notFound("hold"));
     String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
-    audit.add(call.actor(), Action.HOLD_EXPORTED, target, clock.instant());
+    audit.add(request.actor(), Action.HOLD_EXPORTED, target, clock.instant());
     return new ApiResponse(
         200,
         new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> write(hold, out)),

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * so can the room owner if the server settings allow that.
  */
 public record RetentionRoutes(
-    RetentionStore store, RoomStore rooms, TeamSettingsService rules, InstantSource clock)
+    RetentionStore store, RoomStore rooms, TeamSettingsService teamSettings, InstantSource clock)
     implements Routes {
 
   @Override
@@ -50,10 +50,10 @@ public record RetentionRoutes(
   record RetentionView(
       int retentionDays, int serverRetentionDays, boolean own, boolean mayChange) {}
 
-  private ApiResponse get(ApiRequest call) {
-    TeamConfig settings = rules.current();
-    RoomId room = call.roomInPath();
-    boolean mayChange = mayChange(call, room, settings);
+  private ApiResponse get(ApiRequest request) {
+    TeamConfig settings = teamSettings.current();
+    RoomId room = request.roomInPath();
+    boolean mayChange = mayChange(request, room, settings);
     OptionalInt own = store.findRetentionDays(room);
     return ApiResponse.ok(
         new RetentionView(
@@ -63,34 +63,35 @@ public record RetentionRoutes(
             mayChange));
   }
 
-  private ApiResponse put(ApiRequest call) {
+  private ApiResponse put(ApiRequest request) {
     long days =
-        RequestFields.required(call.body(RetentionRequest.class).retentionDays(), "retention_days");
+        RequestFields.required(
+            request.body(RetentionRequest.class).retentionDays(), "retention_days");
     if (days < 0 || days > TeamConfig.MAX_RETENTION_DAYS) {
       throw ApiException.invalid("retention_days must be 0 to " + TeamConfig.MAX_RETENTION_DAYS);
     }
-    return set(call, OptionalInt.of((int) days));
+    return set(request, OptionalInt.of((int) days));
   }
 
-  private ApiResponse resetToDefault(ApiRequest call) {
-    return set(call, OptionalInt.empty());
+  private ApiResponse resetToDefault(ApiRequest request) {
+    return set(request, OptionalInt.empty());
   }
 
-  private ApiResponse set(ApiRequest call, OptionalInt days) {
-    RoomId room = call.roomInPath();
-    if (!mayChange(call, room, rules.current())) {
+  private ApiResponse set(ApiRequest request, OptionalInt days) {
+    RoomId room = request.roomInPath();
+    if (!mayChange(request, room, teamSettings.current())) {
       throw ApiException.notAllowed("how long this room keeps its messages is not yours to choose");
     }
-    store.setRetentionDays(room, days, call.actor(), clock.instant());
-    return get(call);
+    store.setRetentionDays(room, days, request.actor(), clock.instant());
+    return get(request);
   }
 
   /**
    * Returns whether the caller may change the period. Throws 404 if the caller cannot see the room.
    */
-  private boolean mayChange(ApiRequest call, RoomId room, TeamConfig settings) {
-    Optional<Membership> membership = rooms.findMembership(room, call.userId());
-    if (call.requireUser().admin()) {
+  private boolean mayChange(ApiRequest request, RoomId room, TeamConfig settings) {
+    Optional<Membership> membership = rooms.findMembership(room, request.userId());
+    if (request.requireUser().admin()) {
       if (membership.isEmpty() && rooms.find(room).isEmpty()) {
         throw RoomAccess.notFound();
       }

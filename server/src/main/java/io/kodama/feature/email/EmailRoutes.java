@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EmailRoutes(
     Optional<EmailOutbox> emailOutbox,
-    TeamSettingsService rules,
+    TeamSettingsService teamSettings,
     InvitationService invitations,
     InviteValidator invites,
     SignInRateLimits signInLimits,
@@ -84,9 +84,9 @@ public record EmailRoutes(
       @Nullable Long expiresIn) {}
 
   /** Neither the response nor its timing reveals whether the account exists. */
-  private ApiResponse requestPasswordReset(ApiRequest call) {
-    signInLimits.checkNetwork(call);
-    ForgotPasswordRequest body = call.body(ForgotPasswordRequest.class);
+  private ApiResponse requestPasswordReset(ApiRequest request) {
+    signInLimits.checkNetwork(request);
+    ForgotPasswordRequest body = request.body(ForgotPasswordRequest.class);
     String input = RequestFields.required(body.name(), "name");
     String language = RequestFields.language(body.language());
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
@@ -104,15 +104,15 @@ public record EmailRoutes(
    * Emails a registration link. If the address already has an account, it gets a link to that
    * account instead, and the response is the same.
    */
-  private ApiResponse requestRegistration(ApiRequest call) {
-    signInLimits.checkNetwork(call);
-    RegistrationEmailRequest body = call.body(RegistrationEmailRequest.class);
+  private ApiResponse requestRegistration(ApiRequest request) {
+    signInLimits.checkNetwork(request);
+    RegistrationEmailRequest body = request.body(RegistrationEmailRequest.class);
     String email =
         AccountRules.email(RequestFields.required(body.email(), "email"))
             .orElseThrow(() -> ApiException.invalid("email must be an e-mail address"));
     String language = RequestFields.language(body.language());
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
-    TeamConfig settings = rules.current();
+    TeamConfig settings = teamSettings.current();
     if (settings.registration() != RegistrationPolicy.OPEN || settings.emailDomains().isEmpty()) {
       throw ApiException.of(Code.REGISTRATION_CLOSED, "no address opens an account on this server");
     }
@@ -132,22 +132,22 @@ public record EmailRoutes(
     return ApiException.busy("The email queue is full. Try again later.", Duration.ofMinutes(1));
   }
 
-  private ApiResponse invite(ApiRequest call) {
-    EmailInvitationRequest body = call.body(EmailInvitationRequest.class);
+  private ApiResponse invite(ApiRequest request) {
+    EmailInvitationRequest body = request.body(EmailInvitationRequest.class);
     Set<String> addresses = parseAddresses(RequestFields.required(body.emails(), "emails"));
     String language = RequestFields.language(body.language());
     Duration lifetime = InviteValidator.lifetime(body.expiresIn());
-    List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), call);
+    List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), request);
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
-    boolean limited = !call.requireUser().admin();
+    boolean limited = !request.requireUser().admin();
     if (limited && addresses.size() > EmailOutbox.MAX_INVITATIONS_PER_DAY) {
       throw ApiException.invalid(DAILY_LIMIT + " Use fewer addresses.");
     }
     List<Invite> batch =
         addresses.stream()
-            .map(address -> invitations.draft(call.userId(), rooms, address, lifetime))
+            .map(address -> invitations.draft(request.userId(), rooms, address, lifetime))
             .toList();
-    return switch (outbox.enqueueInvitations(batch, language, limited, call.actor())) {
+    return switch (outbox.enqueueInvitations(batch, language, limited, request.actor())) {
       case EnqueueResult.Enqueued() ->
           ApiResponse.created(
               new InviteList(

@@ -63,7 +63,7 @@ public final class Mailer implements AutoCloseable {
       EmailOutbox outbox,
       PasswordResetCodes resets,
       InvitationService invitations,
-      TeamSettingsService rules) {}
+      TeamSettingsService teamSettings) {}
 
   private final Dependencies dependencies;
   private final MailTransport transport;
@@ -167,7 +167,7 @@ public final class Mailer implements AutoCloseable {
   }
 
   private String teamName() {
-    return dependencies.rules().current().name();
+    return dependencies.teamSettings().current().name();
   }
 
   /** Does not wait for emails in flight. They become due again when their lease expires. */

@@ -40,17 +40,17 @@ final class EmojiRoutes implements Routes {
           "Cross-Origin-Resource-Policy", "cross-origin");
 
   private final CustomEmojiStore store;
-  private final TeamSettingsService rules;
+  private final TeamSettingsService teamSettings;
   private final ApiRateLimits limits;
   private final CustomEmojiService emojiService;
 
   EmojiRoutes(
       CustomEmojiStore store,
-      TeamSettingsService rules,
+      TeamSettingsService teamSettings,
       ApiRateLimits limits,
       InstantSource clock) {
     this.store = store;
-    this.rules = rules;
+    this.teamSettings = teamSettings;
     this.limits = limits;
     this.emojiService = new CustomEmojiService(store, clock);
   }
@@ -82,17 +82,17 @@ final class EmojiRoutes implements Routes {
     }
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     boolean mayAdd =
-        call.requireUser().admin() || rules.current().emoji() == PermittedUsers.MEMBERS;
+        request.requireUser().admin() || teamSettings.current().emoji() == PermittedUsers.MEMBERS;
     return ApiResponse.ok(new EmojiList(store.list().stream().map(EmojiView::of).toList(), mayAdd));
   }
 
-  private ApiResponse put(ApiRequest call) {
-    EmojiName name = nameInPath(call);
-    requirePermission(call, name);
-    limits.checkProfileChange(call.userId());
-    return switch (emojiService.put(name, call.body().getBytes(), call.userId())) {
+  private ApiResponse put(ApiRequest request) {
+    EmojiName name = nameInPath(request);
+    requirePermission(request, name);
+    limits.checkProfileChange(request.userId());
+    return switch (emojiService.put(name, request.body().getBytes(), request.userId())) {
       case Outcome.Added(Emoji emoji) -> ApiResponse.ok(EmojiView.of(emoji));
       case Outcome.TooMany() ->
           throw ApiException.invalid("there are " + CustomEmojiStore.MAX_EMOJI + " emoji already");
@@ -106,15 +106,15 @@ final class EmojiRoutes implements Routes {
     };
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    EmojiName name = nameInPath(call);
-    requirePermission(call, name);
+  private ApiResponse delete(ApiRequest request) {
+    EmojiName name = nameInPath(request);
+    requirePermission(request, name);
     store.delete(name);
     return ApiResponse.noContent();
   }
 
-  private static EmojiName nameInPath(ApiRequest call) {
-    return EmojiName.of(call.path().getOrDefault("name", ""))
+  private static EmojiName nameInPath(ApiRequest request) {
+    return EmojiName.of(request.path().getOrDefault("name", ""))
         .orElseThrow(
             () ->
                 ApiException.invalid(
@@ -125,22 +125,22 @@ final class EmojiRoutes implements Routes {
    * Checks that the caller may change the emoji. Members may change their own, and administrators
    * any.
    */
-  private void requirePermission(ApiRequest call, EmojiName name) {
-    if (call.requireUser().admin()) {
+  private void requirePermission(ApiRequest request, EmojiName name) {
+    if (request.requireUser().admin()) {
       return;
     }
-    if (rules.current().emoji() == PermittedUsers.ADMINS) {
+    if (teamSettings.current().emoji() == PermittedUsers.ADMINS) {
       throw ApiException.notAllowed("on this server administrators choose the emoji");
     }
-    if (store.find(name).filter(it -> !it.addedBy().equals(call.userId())).isPresent()) {
+    if (store.find(name).filter(it -> !it.addedBy().equals(request.userId())).isPresent()) {
       throw ApiException.notAllowed("somebody else added this emoji");
     }
   }
 
-  private ApiResponse getImage(ApiRequest call) {
+  private ApiResponse getImage(ApiRequest request) {
     Image image =
         store
-            .findImage(call.path().getOrDefault("picture_id", ""))
+            .findImage(request.path().getOrDefault("picture_id", ""))
             .orElseThrow(() -> ApiException.notFound("picture"));
     byte[] bytes = new byte[image.bytes().remaining()];
     image.bytes().get(bytes);

@@ -73,15 +73,19 @@ record ImportExportRoutes(
     }
   }
 
-  private ApiResponse startImport(ApiRequest call) {
-    BodyStream file = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
-    String name = Objects.requireNonNullElse(call.queryText("name"), "export");
+  private ApiResponse startImport(ApiRequest request) {
+    BodyStream file = Objects.requireNonNull(request.stream(), "the endpoint is streamed");
+    String name = Objects.requireNonNullElse(request.queryText("name"), "export");
     try {
       long id =
           importExport.startImport(
-              file, file.declaredBytes(), name, call.queryFlag("dry_run"), parseTimeZone(call));
-      if (!call.queryFlag("dry_run")) {
-        audit.add(call.actor(), Action.IMPORT_STARTED, Long.toString(id), clock.instant());
+              file,
+              file.declaredBytes(),
+              name,
+              request.queryFlag("dry_run"),
+              parseTimeZone(request));
+      if (!request.queryFlag("dry_run")) {
+        audit.add(request.actor(), Action.IMPORT_STARTED, Long.toString(id), clock.instant());
       }
       return ApiResponse.accepted(ImportView.of(importExport.findImport(id).orElseThrow()));
     } catch (ImportExportService.NoSpaceException e) {
@@ -97,18 +101,19 @@ record ImportExportRoutes(
     }
   }
 
-  private static ZoneId parseTimeZone(ApiRequest call) {
+  private static ZoneId parseTimeZone(ApiRequest request) {
     try {
-      return ZoneId.of(Objects.requireNonNullElse(call.queryText("time_zone"), DEFAULT_TIME_ZONE));
+      return ZoneId.of(
+          Objects.requireNonNullElse(request.queryText("time_zone"), DEFAULT_TIME_ZONE));
     } catch (DateTimeException e) {
       throw ApiException.invalid("time_zone must be one that IANA knows");
     }
   }
 
-  private ApiResponse getImport(ApiRequest call) {
+  private ApiResponse getImport(ApiRequest request) {
     ImportRun run =
         importExport
-            .findImport(call.idInPath("import_id"))
+            .findImport(request.idInPath("import_id"))
             .orElseThrow(() -> ApiException.notFound("import"));
     boolean isAbandoned =
         run.state() == State.RUNNING && run.updatedAt().plus(STALE_AFTER).isBefore(clock.instant());
@@ -124,10 +129,11 @@ record ImportExportRoutes(
                 : run));
   }
 
-  private ApiResponse exportRoom(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
-    ExportFormat format = parseFormat(Objects.requireNonNullElse(call.queryText("format"), "html"));
+  private ApiResponse exportRoom(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
+    ExportFormat format =
+        parseFormat(Objects.requireNonNullElse(request.queryText("format"), "html"));
     return zipResponse(
         format, room.toString(), out -> importExport.exportRooms(out, format, List.of(room)));
   }
@@ -149,12 +155,12 @@ record ImportExportRoutes(
     }
   }
 
-  private ApiResponse createExport(ApiRequest call) {
+  private ApiResponse createExport(ApiRequest request) {
     long id =
         importExport.createExport(
-            parseFormat(Objects.requireNonNullElse(call.queryText("format"), "kodama")));
-    audit.add(call.actor(), Action.ROOMS_EXPORTED, "", clock.instant());
-    String key = links.sign(linkSubject(id), call.caller().credential());
+            parseFormat(Objects.requireNonNullElse(request.queryText("format"), "kodama")));
+    audit.add(request.actor(), Action.ROOMS_EXPORTED, "", clock.instant());
+    String key = links.sign(linkSubject(id), request.caller().credential());
     String url = "%s/exports/%d?key=%s".formatted(Api.BASE, id, key);
     return ApiResponse.created(ExportView.of(id, requireExport(id), url));
   }
@@ -167,17 +173,17 @@ record ImportExportRoutes(
     return importExport.findExport(id).orElseThrow(() -> ApiException.notFound("export"));
   }
 
-  private ApiResponse getExport(ApiRequest call) {
-    long id = call.idInPath("export_id");
+  private ApiResponse getExport(ApiRequest request) {
+    long id = request.idInPath("export_id");
     return ApiResponse.ok(ExportView.of(id, requireExport(id), null));
   }
 
   /**
    * Streams the export to a browser, which authenticates with the signed link instead of a token.
    */
-  private ApiResponse downloadExport(ApiRequest call) {
-    long id = call.idInPath("export_id");
-    String key = call.query().getOrDefault("key", "");
+  private ApiResponse downloadExport(ApiRequest request) {
+    long id = request.idInPath("export_id");
+    String key = request.query().getOrDefault("key", "");
     if (links.verify(linkSubject(id), key).filter(authenticator::mayAdminister).isEmpty()) {
       throw ApiException.notFound("export");
     }

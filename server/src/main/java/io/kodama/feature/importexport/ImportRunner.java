@@ -79,7 +79,8 @@ public final class ImportRunner {
       Consumer<String> progress,
       Consumer<String> skipped)
       throws StartupException {
-    TeamSettingsService rules = new TeamSettingsService(stores.settings(), config.team(), CLOCK);
+    TeamSettingsService teamSettings =
+        new TeamSettingsService(stores.settings(), config.team(), CLOCK);
     try (ImportSource source = openSource(file, zone);
         Lifecycle lifecycle = new Lifecycle()) {
       Importer.Dependencies ports =
@@ -95,10 +96,10 @@ public final class ImportRunner {
               stores.rooms(),
               new PostgresRetentionStore(stores.database()),
               stores.settings(),
-              rules,
+              teamSettings,
               ids,
               CLOCK,
-              dryRun ? null : fileReceiver(stores, ids, config, rules, lifecycle),
+              dryRun ? null : fileReceiver(stores, ids, config, teamSettings, lifecycle),
               fetcher,
               dryRun);
       return new Importer(ports, source, progress, skipped).run(userList);
@@ -126,7 +127,7 @@ public final class ImportRunner {
       CoreStores stores,
       LongSupplier ids,
       Config config,
-      TeamSettingsService rules,
+      TeamSettingsService teamSettings,
       Lifecycle lifecycle)
       throws StartupException {
     BlobStores.Backend storage =
@@ -140,7 +141,7 @@ public final class ImportRunner {
     return new FileReceiver(
         storage.files(),
         new FileStore(stores.database()),
-        new StorageQuotas(new StorageUsageStore(stores.database()), rules::current, CLOCK),
+        new StorageQuotas(new StorageUsageStore(stores.database()), teamSettings::current, CLOCK),
         previews,
         ids,
         CLOCK);

@@ -177,9 +177,9 @@ public final class BotInteractionRoutes implements Routes {
   record MessageUpdate(@Nullable String content, @Nullable List<@Nullable ButtonFields> buttons) {}
 
   /** Lists the room's commands. If two bots use the same command name, the first one wins. */
-  private ApiResponse listCommands(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
+  private ApiResponse listCommands(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
     List<CommandView> commands = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Bot bot : bots.listInRoom(room)) {
@@ -192,9 +192,9 @@ public final class BotInteractionRoutes implements Routes {
     return ApiResponse.ok(new CommandList(commands));
   }
 
-  private ApiResponse runCommand(ApiRequest call) {
-    Room room = requireWritable(access.requireMember(call.roomInPath(), call.userId()));
-    RunCommandRequest body = call.body(RunCommandRequest.class);
+  private ApiResponse runCommand(ApiRequest request) {
+    Room room = requireWritable(access.requireMember(request.roomInPath(), request.userId()));
+    RunCommandRequest body = request.body(RunCommandRequest.class);
     String name = RequestFields.required(body.name(), "name");
     String text = body.text() == null ? "" : body.text();
     if (MessageText.check(null, text) == MessageText.Check.TOO_LONG) {
@@ -203,7 +203,7 @@ public final class BotInteractionRoutes implements Routes {
     for (Bot bot : bots.listInRoom(room.roomId())) {
       for (Command command : bot.commands()) {
         if (command.name().equalsIgnoreCase(name)) {
-          return runCommand(call, room, bot, command, text);
+          return runCommand(request, room, bot, command, text);
         }
       }
     }
@@ -211,8 +211,8 @@ public final class BotInteractionRoutes implements Routes {
   }
 
   private ApiResponse runCommand(
-      ApiRequest call, Room room, Bot bot, Command command, String text) {
-    User user = rateLimitedCaller(call);
+      ApiRequest request, Room room, Bot bot, Command command, String text) {
+    User user = rateLimitedCaller(request);
     CommandPayload data =
         new CommandPayload(
             room.roomId(),
@@ -258,22 +258,22 @@ public final class BotInteractionRoutes implements Routes {
     }
   }
 
-  private ApiResponse pressButton(ApiRequest call) {
-    Room room = requireWritable(access.requireMember(call.roomInPath(), call.userId()));
-    long seq = call.seqInPath();
-    String id = call.path().getOrDefault("button_id", "");
+  private ApiResponse pressButton(ApiRequest request) {
+    Room room = requireWritable(access.requireMember(request.roomInPath(), request.userId()));
+    long seq = request.seqInPath();
+    String id = request.path().getOrDefault("button_id", "");
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room.roomId(), seq, seq, 1);
     for (Message message : found) {
       for (Button button : message.buttons()) {
         if (button.id().equals(id)) {
-          return pressButton(call, message, button);
+          return pressButton(request, message, button);
         }
       }
     }
     throw buttonNotFound();
   }
 
-  private ApiResponse pressButton(ApiRequest call, Message message, Button button) {
+  private ApiResponse pressButton(ApiRequest request, Message message, Button button) {
     Membership author =
         rooms
             .findMembership(message.roomId(), message.userId())
@@ -286,7 +286,7 @@ public final class BotInteractionRoutes implements Routes {
                 .findBySender(author.userId())
                 .orElseThrow(BotInteractionRoutes::buttonNotFound)
                 .callback();
-    User user = rateLimitedCaller(call);
+    User user = rateLimitedCaller(request);
     ButtonPayload data =
         new ButtonPayload(
             message.roomId(),
@@ -327,9 +327,9 @@ public final class BotInteractionRoutes implements Routes {
     return membership.room();
   }
 
-  private User rateLimitedCaller(ApiRequest call) {
-    limits.checkBotInteraction(call.userId());
-    return users.find(call.userId()).orElseThrow(ApiException::userDeleted);
+  private User rateLimitedCaller(ApiRequest request) {
+    limits.checkBotInteraction(request.userId());
+    return users.find(request.userId()).orElseThrow(ApiException::userDeleted);
   }
 
   private BotResponse callBot(

@@ -31,20 +31,20 @@ public final class InvitationRoutes implements Routes {
   private static final int MAX_USES = 10_000;
 
   private final InvitationService invitations;
-  private final TeamSettingsService rules;
+  private final TeamSettingsService teamSettings;
   private final InviteValidator validator;
   private final MembershipPublisher membershipPublisher;
   private final PublicUrls links;
 
   public InvitationRoutes(
       InvitationService invitations,
-      TeamSettingsService rules,
+      TeamSettingsService teamSettings,
       RoomAccess access,
       MembershipPublisher membershipPublisher,
       PublicUrls links) {
     this.invitations = invitations;
-    this.rules = rules;
-    this.validator = new InviteValidator(rules, access);
+    this.teamSettings = teamSettings;
+    this.validator = new InviteValidator(teamSettings, access);
     this.membershipPublisher = membershipPublisher;
     this.links = links;
   }
@@ -75,21 +75,21 @@ public final class InvitationRoutes implements Routes {
       List<InvitedRoom> rooms,
       Instant expiresAt) {}
 
-  private ApiResponse create(ApiRequest call) {
-    CreateInvitationRequest body = call.body(CreateInvitationRequest.class);
+  private ApiResponse create(ApiRequest request) {
+    CreateInvitationRequest body = request.body(CreateInvitationRequest.class);
     Duration lifetime = InviteValidator.lifetime(body.expiresIn());
     Integer uses =
         body.uses() == null
             ? null
             : Math.toIntExact(
                 InviteValidator.requireInRange(body.uses(), "uses", MAX_USES, MAX_USES));
-    List<RoomId> rooms = validator.authorizedRooms(body.roomIds(), call);
+    List<RoomId> rooms = validator.authorizedRooms(body.roomIds(), request);
     return invitations
-        .create(call.userId(), rooms, uses, lifetime, call.actor())
+        .create(request.userId(), rooms, uses, lifetime, request.actor())
         .map(
             created ->
                 InviteView.of(
-                    created.invite(), created.code(), links.invitation(call, created.code())))
+                    created.invite(), created.code(), links.invitation(request, created.code())))
         .map(ApiResponse::created)
         .orElseThrow(InvitationRoutes::tooManyInvitations);
   }
@@ -99,10 +99,10 @@ public final class InvitationRoutes implements Routes {
         "you have %d invitations: end some first".formatted(InviteStore.MAX_ACTIVE_PER_USER));
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
         new InviteList(
-            invitations.list(inviterFilter(call)).stream()
+            invitations.list(inviterFilter(request)).stream()
                 .map(invite -> InviteView.of(invite, null, null))
                 .toList()));
   }
@@ -110,15 +110,15 @@ public final class InvitationRoutes implements Routes {
   /**
    * Returns the inviter to filter by, or null for an administrator, who manages all invitations.
    */
-  private static @Nullable UserId inviterFilter(ApiRequest call) {
-    return call.requireUser().admin() ? null : call.userId();
+  private static @Nullable UserId inviterFilter(ApiRequest request) {
+    return request.requireUser().admin() ? null : request.userId();
   }
 
-  private ApiResponse preview(ApiRequest call) {
-    TeamConfig settings = rules.current();
+  private ApiResponse preview(ApiRequest request) {
+    TeamConfig settings = teamSettings.current();
     Invitation invitation =
         invitations
-            .find(codeInPath(call), settings.invites() == PermittedUsers.ADMINS)
+            .find(codeInPath(request), settings.invites() == PermittedUsers.ADMINS)
             .orElseThrow(InvitationRoutes::notFound);
     String team = settings.name();
     String inviter = invitation.invitedBy();
@@ -131,25 +131,25 @@ public final class InvitationRoutes implements Routes {
             invitation.expiresAt()));
   }
 
-  private ApiResponse accept(ApiRequest call) {
-    return switch (invitations.accept(codeInPath(call), call.userId())) {
+  private ApiResponse accept(ApiRequest request) {
+    return switch (invitations.accept(codeInPath(request), request.userId())) {
       case AcceptResult.Accepted(List<RoomId> joined) -> {
-        membershipPublisher.publishJoined(call.userId(), joined);
+        membershipPublisher.publishJoined(request.userId(), joined);
         yield ApiResponse.noContent();
       }
       case AcceptResult.Invalid() -> throw notFound();
     };
   }
 
-  private ApiResponse revoke(ApiRequest call) {
-    if (!invitations.revoke(call.idInPath("invite"), inviterFilter(call), call.actor())) {
+  private ApiResponse revoke(ApiRequest request) {
+    if (!invitations.revoke(request.idInPath("invite"), inviterFilter(request), request.actor())) {
       throw notFound();
     }
     return ApiResponse.noContent();
   }
 
-  private static String codeInPath(ApiRequest call) {
-    return call.path().getOrDefault("invite", "");
+  private static String codeInPath(ApiRequest request) {
+    return request.path().getOrDefault("invite", "");
   }
 
   private static ApiException notFound() {

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the fields of a request that creates invitations. */
-public record InviteValidator(TeamSettingsService rules, RoomAccess access) {
+public record InviteValidator(TeamSettingsService teamSettings, RoomAccess access) {
   private static final int MAX_ROOMS = 100;
 
   private static final Duration MAX_LIFETIME = Duration.ofDays(30);
@@ -36,12 +36,13 @@ public record InviteValidator(TeamSettingsService rules, RoomAccess access) {
   /**
    * Parses room ids and checks that the caller may invite users, both in general and to each room.
    */
-  public List<RoomId> authorizedRooms(@Nullable List<@Nullable String> ids, ApiRequest call) {
+  public List<RoomId> authorizedRooms(@Nullable List<@Nullable String> ids, ApiRequest request) {
     List<RoomId> rooms = parseRoomIds(ids);
-    if (rules.current().invites() == PermittedUsers.ADMINS && !call.requireUser().admin()) {
+    if (teamSettings.current().invites() == PermittedUsers.ADMINS
+        && !request.requireUser().admin()) {
       throw ApiException.notAllowed("on this server administrators invite");
     }
-    rooms.forEach(room -> access.requireAdmin(room, call.userId()));
+    rooms.forEach(room -> access.requireAdmin(room, request.userId()));
     return rooms;
   }
 

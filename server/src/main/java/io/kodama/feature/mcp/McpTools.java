@@ -169,7 +169,7 @@ final class McpTools {
     Map<String, String> parameters = new LinkedHashMap<>();
     arguments.forEach((name, value) -> parameters.put(name, String.valueOf(value)));
     boolean isGet = method.equals("GET");
-    ApiRequest call =
+    ApiRequest request =
         new ApiRequest(
             original.caller(),
             original.address(),
@@ -181,7 +181,8 @@ final class McpTools {
             original.headers(),
             null);
     try {
-      return new McpTool.Result(toJson(findEndpoint(method, path).handler().handle(call)), false);
+      return new McpTool.Result(
+          toJson(findEndpoint(method, path).handler().handle(request)), false);
     } catch (ApiException problem) {
       return new McpTool.Result(toJson(problem.toResponse()), true);
     }

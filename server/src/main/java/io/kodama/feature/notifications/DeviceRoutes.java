@@ -40,7 +40,10 @@ public record DeviceRoutes(DeviceStore devices, PushOptions pushOptions, Instant
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of(
-            "GET", "/push", USER_READ, call -> ApiResponse.ok(PushOptionsResponse.of(pushOptions))),
+            "GET",
+            "/push",
+            USER_READ,
+            request -> ApiResponse.ok(PushOptionsResponse.of(pushOptions))),
         Endpoint.of("GET", "/devices", USER_READ, this::list),
         Endpoint.of("PUT", "/devices/:device_id/push", USER_READ_WRITE, this::subscribe),
         Endpoint.of("DELETE", "/devices/:device_id/push", USER_WRITE, this::unsubscribe));
@@ -84,32 +87,32 @@ public record DeviceRoutes(DeviceStore devices, PushOptions pushOptions, Instant
 
   record WebPushKeys(@Nullable String p256dh, @Nullable String auth) {}
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
-        new DeviceList(devices.list(call.userId()).stream().map(DeviceView::of).toList()));
+        new DeviceList(devices.list(request.userId()).stream().map(DeviceView::of).toList()));
   }
 
-  private ApiResponse subscribe(ApiRequest call) {
-    DeviceId device = deviceInPath(call);
-    SubscribeRequest body = call.body(SubscribeRequest.class);
+  private ApiResponse subscribe(ApiRequest request) {
+    DeviceId device = deviceInPath(request);
+    SubscribeRequest body = request.body(SubscribeRequest.class);
     PushKind kind = parseKind(RequestFields.required(body.kind(), "kind"));
     String language = RequestFields.language(body.language());
     devices.subscribe(
-        call.userId(),
+        request.userId(),
         device,
-        call.requireUser().deviceId(),
+        request.requireUser().deviceId(),
         parseSubscription(kind, body.subscription(), device, language),
         clock.instant());
     return ApiResponse.noContent();
   }
 
-  private ApiResponse unsubscribe(ApiRequest call) {
-    devices.unsubscribe(call.userId(), deviceInPath(call));
+  private ApiResponse unsubscribe(ApiRequest request) {
+    devices.unsubscribe(request.userId(), deviceInPath(request));
     return ApiResponse.noContent();
   }
 
-  private static DeviceId deviceInPath(ApiRequest call) {
-    return RequestFields.device(call.path().getOrDefault("device_id", ""));
+  private static DeviceId deviceInPath(ApiRequest request) {
+    return RequestFields.device(request.path().getOrDefault("device_id", ""));
   }
 
   private PushKind parseKind(String name) {

@@ -91,40 +91,40 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
 
   public record RoomSettingsRequest(@Nullable String level, @Nullable String mutedUntil) {}
 
-  private ApiResponse getGlobalSettings(ApiRequest call) {
-    return ApiResponse.ok(GlobalSettings.of(devices.getPreferences(call.userId())));
+  private ApiResponse getGlobalSettings(ApiRequest request) {
+    return ApiResponse.ok(GlobalSettings.of(devices.getPreferences(request.userId())));
   }
 
-  private ApiResponse putGlobalSettings(ApiRequest call) {
-    GlobalSettings body = call.body(GlobalSettings.class);
+  private ApiResponse putGlobalSettings(ApiRequest request) {
+    GlobalSettings body = request.body(GlobalSettings.class);
     QuietHoursFields quiet = body.quietHours();
     devices.setPreferences(
-        call.userId(),
+        request.userId(),
         new NotificationPreferences(
             parseLevel(RequestFields.required(body.level(), "level")),
             quiet == null ? null : quiet.toQuietHours()));
-    publisher.publishStateChange(call.userId(), Topic.SETTINGS, null);
+    publisher.publishStateChange(request.userId(), Topic.SETTINGS, null);
     return ApiResponse.noContent();
   }
 
-  private ApiResponse getRoomSettings(ApiRequest call) {
+  private ApiResponse getRoomSettings(ApiRequest request) {
     RoomNotificationSettings settings =
         devices
-            .findRoomPreferences(call.roomInPath(), call.userId())
+            .findRoomPreferences(request.roomInPath(), request.userId())
             .orElseThrow(RoomAccess::notFound);
     return ApiResponse.ok(RoomNotificationsView.of(settings));
   }
 
-  private ApiResponse putRoomSettings(ApiRequest call) {
-    RoomSettingsRequest body = call.body(RoomSettingsRequest.class);
+  private ApiResponse putRoomSettings(ApiRequest request) {
+    RoomSettingsRequest body = request.body(RoomSettingsRequest.class);
     RoomNotificationSettings settings =
         new RoomNotificationSettings(
             body.level() == null ? null : parseLevel(body.level()),
             body.mutedUntil() == null ? null : parseInstant(body.mutedUntil()));
-    if (!devices.setRoomPreferences(call.roomInPath(), call.userId(), settings)) {
+    if (!devices.setRoomPreferences(request.roomInPath(), request.userId(), settings)) {
       throw RoomAccess.notFound();
     }
-    publisher.publishStateChange(call.userId(), Topic.ROOM_SETTINGS, call.roomInPath());
+    publisher.publishStateChange(request.userId(), Topic.ROOM_SETTINGS, request.roomInPath());
     return ApiResponse.noContent();
   }
 

@@ -67,12 +67,12 @@ record ChannelRoutes(
     }
   }
 
-  private ApiResponse search(ApiRequest call) {
-    String text = call.queryText("query");
-    List<Room> found = rooms.searchChannels(text == null ? "" : text, call.limit(200, 50));
+  private ApiResponse search(ApiRequest request) {
+    String text = request.queryText("query");
+    List<Room> found = rooms.searchChannels(text == null ? "" : text, request.limit(200, 50));
     Set<RoomId> joined = new HashSet<>();
     if (!found.isEmpty()) {
-      rooms.listPositions(call.userId(), found.stream().map(Room::roomId).toList()).stream()
+      rooms.listPositions(request.userId(), found.stream().map(Room::roomId).toList()).stream()
           .map(RoomPosition::roomId)
           .forEach(joined::add);
     }
@@ -83,9 +83,9 @@ record ChannelRoutes(
                 .toList()));
   }
 
-  private ApiResponse join(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    UserId user = call.userId();
+  private ApiResponse join(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    UserId user = request.userId();
     if (rooms.findMembership(id, user).isPresent()) {
       return ApiResponse.noContent();
     }
@@ -101,9 +101,9 @@ record ChannelRoutes(
     return ApiResponse.noContent();
   }
 
-  private ApiResponse leave(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    UserId user = call.userId();
+  private ApiResponse leave(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    UserId user = request.userId();
     access.requireNonDirectMember(id, user);
     publisher.publishRemoval(id, user, rooms.removeMember(id, user, clock.instant()));
     membershipNotifier.membersChanged(id);

@@ -84,10 +84,11 @@ public record MemberRoutes(
       List<MemberView> members,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private ApiResponse list(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    access.requireMember(id, call.userId());
-    Slice<Member> slice = rooms.listMembers(id, call.queryText("cursor"), call.limit(500, 100));
+  private ApiResponse list(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    access.requireMember(id, request.userId());
+    Slice<Member> slice =
+        rooms.listMembers(id, request.queryText("cursor"), request.limit(500, 100));
     Map<UserId, Profile> profilesById =
         profiles.findProfiles(slice.items().stream().map(Member::userId).toList());
     List<MemberView> members =
@@ -97,11 +98,11 @@ public record MemberRoutes(
     return ApiResponse.ok(new Page(members, slice.nextCursor()));
   }
 
-  private ApiResponse put(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    Membership actor = access.requireAdmin(id, call.userId());
-    Role requestedRole = parseRole(call.body(PutMemberRequest.class).role());
-    UserId user = call.userInPath();
+  private ApiResponse put(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    Membership actor = access.requireAdmin(id, request.userId());
+    Role requestedRole = parseRole(request.body(PutMemberRequest.class).role());
+    UserId user = request.userInPath();
     Optional<Role> currentRole = rooms.findMembership(id, user).map(Membership::role);
     if (currentRole.isPresent() && currentRole.get() == requestedRole) {
       return ApiResponse.noContent();
@@ -113,7 +114,7 @@ public record MemberRoutes(
       if (actor.role() != Role.OWNER) {
         throw ApiException.notAllowed("only the owner hands a room over");
       }
-      roomAdmin.transferOwnership(id, user, call.actor());
+      roomAdmin.transferOwnership(id, user, request.actor());
       return ApiResponse.noContent();
     }
     if (currentRole.isPresent() && currentRole.get() == Role.OWNER) {
@@ -122,7 +123,7 @@ public record MemberRoutes(
     if (actor.role() != Role.OWNER && (requestedRole == Role.ADMIN || currentRole.isPresent())) {
       throw ApiException.notAllowed("only the owner makes admins or ends that");
     }
-    switch (rooms.putMember(id, user, requestedRole, call.userId(), clock.instant())) {
+    switch (rooms.putMember(id, user, requestedRole, request.userId(), clock.instant())) {
       case ADDED -> {
         rooms
             .find(id)
@@ -138,11 +139,11 @@ public record MemberRoutes(
     return ApiResponse.noContent();
   }
 
-  private ApiResponse remove(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    Membership actor = access.requireNonDirectMember(id, call.userId());
-    UserId user = call.userInPath();
-    if (!user.equals(call.userId())) {
+  private ApiResponse remove(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    Membership actor = access.requireNonDirectMember(id, request.userId());
+    UserId user = request.userInPath();
+    if (!user.equals(request.userId())) {
       if (actor.role() == Role.MEMBER) {
         throw ApiException.notAllowed("the room's owner and admins remove members");
       }
@@ -159,7 +160,7 @@ public record MemberRoutes(
       }
     }
     publisher.publishRemoval(
-        id, user, rooms.removeMember(id, user, call.userId(), clock.instant()));
+        id, user, rooms.removeMember(id, user, request.userId(), clock.instant()));
     membershipNotifier.membersChanged(id);
     return ApiResponse.noContent();
   }

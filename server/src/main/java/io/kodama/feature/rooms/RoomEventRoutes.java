@@ -48,12 +48,12 @@ record RoomEventRoutes(RoomStore rooms, RoomAccess access) implements Routes {
     }
   }
 
-  private ApiResponse list(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    Long from = call.queryNumber("from_seq");
-    Long to = call.queryNumber("to_seq");
-    int limit = call.limit(RoomEvent.MAX_RETAINED, 100);
-    access.requireMember(room, call.userId());
+  private ApiResponse list(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    Long from = request.queryNumber("from_seq");
+    Long to = request.queryNumber("to_seq");
+    int limit = request.limit(RoomEvent.MAX_RETAINED, 100);
+    access.requireMember(room, request.userId());
     List<RoomEvent> newest =
         rooms.listEvents(
             room, from == null ? 0 : from, to == null ? Long.MAX_VALUE : to, limit + 1);

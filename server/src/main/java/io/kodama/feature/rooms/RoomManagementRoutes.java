@@ -96,15 +96,15 @@ public record RoomManagementRoutes(
 
   record SuccessorList(List<UserView> users) {}
 
-  private ApiResponse list(ApiRequest call) {
-    String query = call.queryText("query");
+  private ApiResponse list(ApiRequest request) {
+    String query = request.queryText("query");
     Slice<RoomDetails> slice =
         store.search(
             query == null ? "" : query,
-            parseState(call.queryText("state")),
-            parseOrder(call.queryText("sort")),
-            call.queryText("cursor"),
-            call.limit(200, 50));
+            parseState(request.queryText("state")),
+            parseOrder(request.queryText("sort")),
+            request.queryText("cursor"),
+            request.limit(200, 50));
     return ApiResponse.ok(
         new Page(slice.items().stream().map(AdminRoomView::of).toList(), slice.nextCursor()));
   }
@@ -128,30 +128,30 @@ public record RoomManagementRoutes(
     };
   }
 
-  private ApiResponse update(ApiRequest call) {
-    UpdateRoomRequest body = call.body(UpdateRoomRequest.class);
+  private ApiResponse update(ApiRequest request) {
+    UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     UserId owner = body.ownerId() == null ? null : RequestFields.user(body.ownerId(), "owner_id");
-    RoomId id = requireRoom(call).room().roomId();
+    RoomId id = requireRoom(request).room().roomId();
     if (owner != null) {
-      roomAdmin.transferOwnership(id, owner, call.actor());
+      roomAdmin.transferOwnership(id, owner, request.actor());
     }
     if (body.archived() != null) {
-      roomAdmin.setArchived(id, body.archived(), call.actor());
+      roomAdmin.setArchived(id, body.archived(), request.actor());
     }
-    return ApiResponse.ok(AdminRoomView.of(requireRoom(call)));
+    return ApiResponse.ok(AdminRoomView.of(requireRoom(request)));
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    roomAdmin.delete(requireRoom(call).room().roomId(), call.actor());
+  private ApiResponse delete(ApiRequest request) {
+    roomAdmin.delete(requireRoom(request).room().roomId(), request.actor());
     return ApiResponse.noContent();
   }
 
   /** Lists candidates for ownership: the room's members, or any user if it has none. */
-  private ApiResponse listSuccessors(ApiRequest call) {
-    RoomId id = requireRoom(call).room().roomId();
-    String text = call.queryText("query");
+  private ApiResponse listSuccessors(ApiRequest request) {
+    RoomId id = requireRoom(request).room().roomId();
+    String text = request.queryText("query");
     String query = text == null ? "" : text;
-    int limit = call.limit(100, 20);
+    int limit = request.limit(100, 20);
     List<User> found =
         store.listOwnerCandidates(id, query, limit).orElseGet(() -> users.search(query, limit));
     return ApiResponse.ok(
@@ -159,7 +159,7 @@ public record RoomManagementRoutes(
             views.users(found).stream().filter(user -> !user.profile().bot()).toList()));
   }
 
-  private RoomDetails requireRoom(ApiRequest call) {
-    return store.find(call.roomInPath()).orElseThrow(RoomAccess::notFound);
+  private RoomDetails requireRoom(ApiRequest request) {
+    return store.find(request.roomInPath()).orElseThrow(RoomAccess::notFound);
   }
 }

@@ -60,64 +60,67 @@ public record RoomRoutes(
       List<RoomView> rooms,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private ApiResponse create(ApiRequest call) {
-    CreateRoomRequest body = call.body(CreateRoomRequest.class);
+  private ApiResponse create(ApiRequest request) {
+    CreateRoomRequest body = request.body(CreateRoomRequest.class);
     RoomType type = RequestFields.roomType(body.roomType());
     String name = RequestFields.roomName(body.name(), type);
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
-    members.remove(call.userId());
+    members.remove(request.userId());
     if (type == RoomType.DIRECT && members.size() != 1) {
       throw ApiException.invalid("a direct room takes exactly one other member in member_ids");
     }
     if (type == RoomType.DIRECT) {
       // Returning an existing direct room does not count against the rate limit.
-      Optional<Room> existing = rooms.findDirect(call.userId(), members.iterator().next());
+      Optional<Room> existing = rooms.findDirect(request.userId(), members.iterator().next());
       if (existing.isPresent()) {
-        return ApiResponse.ok(viewFor(call, existing.get()));
+        return ApiResponse.ok(viewFor(request, existing.get()));
       }
     }
-    limits.checkRoomCreation(call.userId());
+    limits.checkRoomCreation(request.userId());
     RoomId id = new RoomId(ids.getAsLong());
     CreateResult created =
         type == RoomType.DIRECT
-            ? rooms.getOrCreateDirect(id, call.userId(), members.iterator().next(), clock.instant())
+            ? rooms.getOrCreateDirect(
+                id, request.userId(), members.iterator().next(), clock.instant())
             : rooms.create(
-                new NewRoom(id, type, name, call.userId(), List.copyOf(members), clock.instant()));
+                new NewRoom(
+                    id, type, name, request.userId(), List.copyOf(members), clock.instant()));
     return switch (created) {
       case CreateResult.New(Room room, List<UserId> all) -> {
         publisher.publish(RoomChangePublisher.membersAdded(room, all));
-        yield ApiResponse.created(viewFor(call, room));
+        yield ApiResponse.created(viewFor(request, room));
       }
-      case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(call, room));
+      case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(request, room));
       case CreateResult.UnknownUsers(List<UserId> unknown) ->
           throw ApiException.invalid(
               "member_ids holds users that do not exist: " + firstTen(unknown));
     };
   }
 
-  private RoomView viewFor(ApiRequest call, Room room) {
+  private RoomView viewFor(ApiRequest request, Room room) {
     return views.afterChange(
-        access.requireMember(room.roomId(), call.userId()), call.requireUser());
+        access.requireMember(room.roomId(), request.userId()), request.requireUser());
   }
 
   private static List<UserId> firstTen(List<UserId> users) {
     return users.subList(0, Math.min(10, users.size()));
   }
 
-  private ApiResponse list(ApiRequest call) {
-    String text = call.queryText("query");
+  private ApiResponse list(ApiRequest request) {
+    String text = request.queryText("query");
     Slice<RoomSummary> slice =
         rooms.listRooms(
-            call.userId(),
+            request.userId(),
             text == null ? "" : text,
-            call.queryText("cursor"),
-            call.limit(500, 100));
-    return ApiResponse.ok(new Page(views.page(call.userId(), slice.items()), slice.nextCursor()));
+            request.queryText("cursor"),
+            request.limit(500, 100));
+    return ApiResponse.ok(
+        new Page(views.page(request.userId(), slice.items()), slice.nextCursor()));
   }
 
-  private ApiResponse get(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    Optional<Membership> membership = rooms.findMembership(id, call.userId());
+  private ApiResponse get(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    Optional<Membership> membership = rooms.findMembership(id, request.userId());
     return ApiResponse.ok(
         membership.isPresent()
             ? views.of(membership.get())

@@ -35,10 +35,10 @@ public record RoomSettingsRoutes(
   public record UpdateRoomRequest(
       @Nullable String name, @Nullable Boolean archived, @Nullable String eventsFrom) {}
 
-  private ApiResponse update(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    Membership membership = access.requireAdmin(id, call.userId());
-    UpdateRoomRequest body = call.body(UpdateRoomRequest.class);
+  private ApiResponse update(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    Membership membership = access.requireAdmin(id, request.userId());
+    UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     String name = body.name() == null ? null : RequestFields.roomName(body.name());
     if (body.archived() != null && membership.role() != Role.OWNER) {
       throw ApiException.notAllowed("only its owner archives a room or brings it back");
@@ -46,33 +46,33 @@ public record RoomSettingsRoutes(
     EventPublishers publishers =
         body.eventsFrom() == null ? null : RequestFields.eventsFrom(body.eventsFrom());
     if (name != null) {
-      roomAdmin.rename(id, name, call.userId());
+      roomAdmin.rename(id, name, request.userId());
     }
     if (body.archived() != null) {
-      roomAdmin.setArchived(id, body.archived(), call.actor());
+      roomAdmin.setArchived(id, body.archived(), request.actor());
     }
     if (publishers != null) {
       roomAdmin.setEventPublishers(id, publishers);
     }
     return ApiResponse.ok(
-        views.afterChange(access.requireMember(id, call.userId()), call.requireUser()));
+        views.afterChange(access.requireMember(id, request.userId()), request.requireUser()));
   }
 
   /**
    * Deletes a room. Allowed for its owner and for server administrators, who can also delete
    * ownerless rooms.
    */
-  private ApiResponse delete(ApiRequest call) {
-    RoomId id = call.roomInPath();
-    if (call.requireUser().admin()) {
+  private ApiResponse delete(ApiRequest request) {
+    RoomId id = request.roomInPath();
+    if (request.requireUser().admin()) {
       Room room = rooms.find(id).orElseThrow(RoomAccess::notFound);
       if (room.type() == RoomType.DIRECT) {
-        access.requireNonDirectMember(id, call.userId());
+        access.requireNonDirectMember(id, request.userId());
       }
-    } else if (access.requireAdmin(id, call.userId()).role() != Role.OWNER) {
+    } else if (access.requireAdmin(id, request.userId()).role() != Role.OWNER) {
       throw ApiException.notAllowed("only its owner may delete a room");
     }
-    roomAdmin.delete(id, call.actor());
+    roomAdmin.delete(id, request.actor());
     return ApiResponse.noContent();
   }
 }

@@ -35,40 +35,40 @@ record SavedMessageRoutes(
         Endpoint.of("DELETE", ITEM_PATH, WRITE, this::remove));
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
         MessageList.of(
-            store.list(call.userId(), call.queryText("cursor"), call.limit(200, 50)),
-            call.userId(),
+            store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50)),
+            request.userId(),
             changes));
   }
 
-  private ApiResponse save(ApiRequest call) {
-    MessageId message = messageInPath(call);
-    limits.checkMessageChange(call.userId());
-    return switch (store.save(call.userId(), message)) {
-      case DONE -> publishChange(call);
+  private ApiResponse save(ApiRequest request) {
+    MessageId message = messageInPath(request);
+    limits.checkMessageChange(request.userId());
+    return switch (store.save(request.userId(), message)) {
+      case DONE -> publishChange(request);
       case DELETED -> throw ApiException.of(Code.DELETED, "the message was deleted");
       case NO_MESSAGE -> throw ApiException.notFound("message");
     };
   }
 
-  private ApiResponse remove(ApiRequest call) {
-    MessageId message = messageInPath(call);
-    limits.checkMessageChange(call.userId());
-    if (!store.remove(call.userId(), message)) {
+  private ApiResponse remove(ApiRequest request) {
+    MessageId message = messageInPath(request);
+    limits.checkMessageChange(request.userId());
+    if (!store.remove(request.userId(), message)) {
       throw ApiException.notFound("message");
     }
-    return publishChange(call);
+    return publishChange(request);
   }
 
-  private ApiResponse publishChange(ApiRequest call) {
-    publisher.publishStateChange(call.userId(), Topic.SAVED, null);
+  private ApiResponse publishChange(ApiRequest request) {
+    publisher.publishStateChange(request.userId(), Topic.SAVED, null);
     return ApiResponse.noContent();
   }
 
-  private static MessageId messageInPath(ApiRequest call) {
-    return MessageId.parse(call.path().getOrDefault("message_id", ""))
+  private static MessageId messageInPath(ApiRequest request) {
+    return MessageId.parse(request.path().getOrDefault("message_id", ""))
         .orElseThrow(() -> ApiException.notFound("message"));
   }
 }

@@ -58,21 +58,26 @@ record SearchRoutes(
       @JsonUnwrapped Message message,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Integer>> matches) {}
 
-  private ApiResponse search(ApiRequest call) {
-    String text = RequestFields.required(call.queryText("q", MAX_QUERY_LENGTH), "q");
+  private ApiResponse search(ApiRequest request) {
+    String text = RequestFields.required(request.queryText("q", MAX_QUERY_LENGTH), "q");
     SearchQuery query =
-        SearchQueryParser.parse(text, parseTimeZone(call.queryText("time_zone")), clock.instant());
+        SearchQueryParser.parse(
+            text, parseTimeZone(request.queryText("time_zone")), clock.instant());
     if (query.isEmpty()) {
       throw ApiException.invalid("q holds nothing to look for");
     }
-    Order order = parseOrder(call.queryText("sort"));
+    Order order = parseOrder(request.queryText("sort"));
     SearchService service = searchService.orElseThrow(SearchRoutes::unavailable);
     try {
       return ApiResponse.ok(
           toResponse(
-              call,
+              request,
               service.search(
-                  call.userId(), query, order, call.queryText("cursor"), call.limit(200, 50))));
+                  request.userId(),
+                  query,
+                  order,
+                  request.queryText("cursor"),
+                  request.limit(200, 50))));
     } catch (IOException e) {
       LOG.atError().setCause(e).log("the search index cannot be read");
       throw unavailable();
@@ -80,13 +85,13 @@ record SearchRoutes(
   }
 
   /** Returns as much of the page as fits into a response. */
-  private SearchResponse toResponse(ApiRequest call, Page page) {
+  private SearchResponse toResponse(ApiRequest request, Page page) {
     List<SearchResult> found = page.found();
     List<Message> messages =
         MessagePageLimit.first(
             found.stream().map(SearchResult::message).toList(), MessagePageLimit.MAX_BYTES);
     List<SearchHit> hits = new ArrayList<>();
-    for (Message message : changes.withOwnReactions(call.userId(), messages)) {
+    for (Message message : changes.withOwnReactions(request.userId(), messages)) {
       hits.add(new SearchHit(message, matchRanges(found.get(hits.size()))));
     }
     boolean isTruncated = hits.size() < found.size();

@@ -62,8 +62,8 @@ public record AdminExternalIdentityRoutes(
 
   record IdentityList(List<IdentityView> identities) {}
 
-  private ApiResponse list(ApiRequest call) {
-    return ApiResponse.ok(identitiesOf(requireUser(call)));
+  private ApiResponse list(ApiRequest request) {
+    return ApiResponse.ok(identitiesOf(requireUser(request)));
   }
 
   private IdentityList identitiesOf(UserId user) {
@@ -101,8 +101,8 @@ public record AdminExternalIdentityRoutes(
     return providers.find(provider).map(OpenIdProvider::name).orElse(provider);
   }
 
-  private ApiResponse createPendingLink(ApiRequest call) {
-    LinkIdentityRequest body = call.body(LinkIdentityRequest.class);
+  private ApiResponse createPendingLink(ApiRequest request) {
+    LinkIdentityRequest body = request.body(LinkIdentityRequest.class);
     String provider = RequestFields.required(body.providerId(), "provider_id");
     if (providers.find(provider).isEmpty()) {
       throw ApiException.invalid("provider_id is none that the settings of the server name");
@@ -112,8 +112,8 @@ public record AdminExternalIdentityRoutes(
     }
     String subject = body.subject() == null ? null : parseSubject(body.subject());
     String email = body.email() == null ? null : parseEmail(body.email());
-    UserId user = requireUser(call);
-    return switch (identities.createPendingLink(user, provider, subject, email, call.actor())) {
+    UserId user = requireUser(request);
+    return switch (identities.createPendingLink(user, provider, subject, email, request.actor())) {
       case DONE -> ApiResponse.created(identitiesOf(user));
       case TAKEN ->
           throw ApiException.of(Code.IDENTITY_TAKEN, "it is meant for somebody else already");
@@ -134,9 +134,9 @@ public record AdminExternalIdentityRoutes(
         .orElseThrow(() -> ApiException.invalid("email must be an e-mail address"));
   }
 
-  private ApiResponse unlink(ApiRequest call) {
+  private ApiResponse unlink(ApiRequest request) {
     return switch (identities.unlink(
-        call.userInPath(), call.idInPath("identity_id"), call.actor())) {
+        request.userInPath(), request.idInPath("identity_id"), request.actor())) {
       case DONE -> ApiResponse.noContent();
       case UNKNOWN -> throw ApiException.notFound("identity");
       case ONLY_WAY ->
@@ -145,9 +145,9 @@ public record AdminExternalIdentityRoutes(
     };
   }
 
-  private UserId requireUser(ApiRequest call) {
+  private UserId requireUser(ApiRequest request) {
     return users
-        .find(call.userInPath())
+        .find(request.userInPath())
         .filter(user -> !user.isDeleted())
         .map(User::userId)
         .orElseThrow(() -> ApiException.notFound("user"));

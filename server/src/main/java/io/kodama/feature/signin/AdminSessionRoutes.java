@@ -35,25 +35,25 @@ record AdminSessionRoutes(
             "DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", ADMIN_MANAGE, this::revoke));
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
         new SessionList(
-            accounts.listSessions(call.userInPath()).stream()
+            accounts.listSessions(request.userInPath()).stream()
                 .map(session -> SessionView.of(session, NO_SESSION))
                 .toList()));
   }
 
-  private ApiResponse revokeAll(ApiRequest call) {
-    credentials.revokeAll(call.userInPath(), Credential.NONE, call.actor());
+  private ApiResponse revokeAll(ApiRequest request) {
+    credentials.revokeAll(request.userInPath(), Credential.NONE, request.actor());
     return ApiResponse.noContent();
   }
 
-  private ApiResponse revoke(ApiRequest call) {
-    UserId user = call.userInPath();
-    if (!accounts.revokeSession(user, call.idInPath("sign_in_id"))) {
+  private ApiResponse revoke(ApiRequest request) {
+    UserId user = request.userInPath();
+    if (!accounts.revokeSession(user, request.idInPath("sign_in_id"))) {
       throw ApiException.notFound("sign-in");
     }
-    audit.add(call.actor(), Action.SIGN_IN_ENDED, user.toString(), clock.instant());
+    audit.add(request.actor(), Action.SIGN_IN_ENDED, user.toString(), clock.instant());
     return ApiResponse.noContent();
   }
 }

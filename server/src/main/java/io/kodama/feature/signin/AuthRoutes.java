@@ -65,45 +65,46 @@ public record AuthRoutes(
     }
   }
 
-  private ApiResponse login(ApiRequest call) {
-    LoginRequest body = call.body(LoginRequest.class);
+  private ApiResponse login(ApiRequest request) {
+    LoginRequest body = request.body(LoginRequest.class);
     String username =
         AccountRules.username(RequestFields.required(body.username(), "username")).orElse(null);
     String password = RequestFields.required(body.password(), "password");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     if (username == null) {
-      limits.checkInvalidUsername(call);
-      throw rejectSignIn(call, "", false);
+      limits.checkInvalidUsername(request);
+      throw rejectSignIn(request, "", false);
     }
-    limits.checkSignIn(username, device, call);
-    return toResponse(call, username, accounts.login(username, password, origin(call, device)));
+    limits.checkSignIn(username, device, request);
+    return toResponse(
+        request, username, accounts.login(username, password, origin(request, device)));
   }
 
-  private ApiResponse toResponse(ApiRequest call, String username, SignInResult signIn) {
+  private ApiResponse toResponse(ApiRequest request, String username, SignInResult signIn) {
     return switch (signIn) {
       case SignInResult.Granted(SessionTokens grant) -> ApiResponse.ok(SessionResponse.of(grant));
       case SignInResult.TwoFactorRequired(String ticket) ->
           throw ApiException.twoFactorRequired(ticket);
       case SignInResult.Rejected(boolean userExists) ->
-          throw rejectSignIn(call, username, userExists);
+          throw rejectSignIn(request, username, userExists);
       case SignInResult.Busy() -> throw busy();
     };
   }
 
-  private ApiException rejectSignIn(ApiRequest call, String username, boolean userExists) {
-    SecurityLog.failedSignIn(call, username, userExists);
-    audit.add(call.actor(), Action.SIGN_IN_REFUSED, userExists ? username : "", clock.instant());
+  private ApiException rejectSignIn(ApiRequest request, String username, boolean userExists) {
+    SecurityLog.failedSignIn(request, username, userExists);
+    audit.add(request.actor(), Action.SIGN_IN_REFUSED, userExists ? username : "", clock.instant());
     return ApiException.of(Code.WRONG_CREDENTIALS, "no user has this name and this password");
   }
 
-  private ApiResponse resetPassword(ApiRequest call) {
-    limits.checkNetwork(call);
-    ResetPasswordRequest body = call.body(ResetPasswordRequest.class);
+  private ApiResponse resetPassword(ApiRequest request) {
+    limits.checkNetwork(request);
+    ResetPasswordRequest body = request.body(ResetPasswordRequest.class);
     String code = RequestFields.required(body.code(), "code");
     String password = RequestFields.newPassword(body.password(), "password");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
-    return switch (accounts.resetPassword(code, password, origin(call, device))) {
-      case PasswordResetResult.Done(SignInResult signIn) -> toResponse(call, "", signIn);
+    return switch (accounts.resetPassword(code, password, origin(request, device))) {
+      case PasswordResetResult.Done(SignInResult signIn) -> toResponse(request, "", signIn);
       case PasswordResetResult.Rejected() ->
           throw ApiException.of(
               Code.RESET_INVALID, "the link was used, has expired or never was one");
@@ -112,9 +113,9 @@ public record AuthRoutes(
     };
   }
 
-  private ApiResponse refresh(ApiRequest call) {
+  private ApiResponse refresh(ApiRequest request) {
     String token =
-        RequestFields.required(call.body(RefreshRequest.class).refreshToken(), "refresh_token");
+        RequestFields.required(request.body(RefreshRequest.class).refreshToken(), "refresh_token");
     return switch (accounts.refresh(token)) {
       case RefreshResult.Granted(SessionTokens grant) -> ApiResponse.ok(SessionResponse.of(grant));
       case RefreshResult.Rejected() -> throw invalidRefreshToken();
@@ -127,14 +128,14 @@ public record AuthRoutes(
     };
   }
 
-  private ApiResponse logout(ApiRequest call) {
+  private ApiResponse logout(ApiRequest request) {
     accounts.logout(
-        RequestFields.required(call.body(RefreshRequest.class).refreshToken(), "refresh_token"));
+        RequestFields.required(request.body(RefreshRequest.class).refreshToken(), "refresh_token"));
     return ApiResponse.noContent();
   }
 
-  static SignInOrigin origin(ApiRequest call, @Nullable DeviceId device) {
-    return new SignInOrigin(device, call.client(), ClientAddress.network(call.address()));
+  static SignInOrigin origin(ApiRequest request, @Nullable DeviceId device) {
+    return new SignInOrigin(device, request.client(), ClientAddress.network(request.address()));
   }
 
   static ApiException commonPassword() {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record PasskeyRegistrationRoutes(
     PasskeyService passkeys,
     AccountService accounts,
-    TeamSettingsService rules,
+    TeamSettingsService teamSettings,
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher,
     PublicUrls links)
@@ -49,13 +49,14 @@ public record PasskeyRegistrationRoutes(
    * Rejects early what registration would reject, so that the device does not store an unusable
    * passkey.
    */
-  private ApiResponse registrationOptions(ApiRequest call) {
-    RegistrationOptionsRequest body = call.body(RegistrationOptionsRequest.class);
+  private ApiResponse registrationOptions(ApiRequest request) {
+    RegistrationOptionsRequest body = request.body(RegistrationOptionsRequest.class);
     String username = RequestFields.newUsername(body.username());
     String displayName =
         body.displayName() == null ? username : RequestFields.displayName(body.displayName());
-    limits.checkNetwork(call);
-    RegistrationGrant registrationGrant = RegistrationGrant.of(rules.current(), body.invite());
+    limits.checkNetwork(request);
+    RegistrationGrant registrationGrant =
+        RegistrationGrant.of(teamSettings.current(), body.invite());
     if (!accounts.admits(registrationGrant)) {
       throw RegistrationRoutes.registrationDenied(registrationGrant);
     }
@@ -66,31 +67,32 @@ public record PasskeyRegistrationRoutes(
         OptionsResponse.of(
             passkeys.registrationOptions(
                 new AccountName(username, displayName),
-                links.origin(call),
-                rules.current().name())));
+                links.origin(request),
+                teamSettings.current().name())));
   }
 
-  private ApiResponse register(ApiRequest call) {
-    RegisterRequest body = call.body(RegisterRequest.class);
+  private ApiResponse register(ApiRequest request) {
+    RegisterRequest body = request.body(RegisterRequest.class);
     String ticket = RequestFields.required(body.ticket(), "ticket");
     String credential = RequestFields.required(body.credential(), "credential");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
-    limits.checkNetwork(call);
-    RegistrationGrant registrationGrant = RegistrationGrant.of(rules.current(), body.invite());
+    limits.checkNetwork(request);
+    RegistrationGrant registrationGrant =
+        RegistrationGrant.of(teamSettings.current(), body.invite());
     PendingAccount newUser =
         passkeys
-            .verifyNewAccount(links.origin(call), ticket, credential, call.client())
+            .verifyNewAccount(links.origin(request), ticket, credential, request.client())
             .orElseThrow(PasskeyRoutes::passkeyRejected);
     RegistrationResult signUp =
         accounts.register(
             newUser.userId(),
             newUser.profile(),
             newUser.passkey(),
-            AuthRoutes.origin(call, device),
+            AuthRoutes.origin(request, device),
             registrationGrant);
     return switch (signUp) {
       case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
-        SecurityLog.newAccount(call, newUser.profile().username(), grant.user().admin());
+        SecurityLog.newAccount(request, newUser.profile().username(), grant.user().admin());
         membershipPublisher.publishJoined(grant.user().userId(), rooms);
         yield ApiResponse.created(AuthRoutes.SessionResponse.of(grant));
       }

@@ -30,7 +30,7 @@ public record PasskeyRoutes(
     PasskeyService passkeys,
     ExternalIdentityService identities,
     UserStore users,
-    TeamSettingsService rules,
+    TeamSettingsService teamSettings,
     Reauthenticator reauthenticator,
     SignInRateLimits limits,
     PublicUrls links)
@@ -71,24 +71,25 @@ public record PasskeyRoutes(
 
   record PasskeyList(List<PasskeyView> passkeys) {}
 
-  private ApiResponse authenticationOptions(ApiRequest call) {
-    return ApiResponse.ok(OptionsResponse.of(passkeys.authenticationOptions(links.origin(call))));
+  private ApiResponse authenticationOptions(ApiRequest request) {
+    return ApiResponse.ok(
+        OptionsResponse.of(passkeys.authenticationOptions(links.origin(request))));
   }
 
-  private ApiResponse signIn(ApiRequest call) {
-    SignInRequest body = call.body(SignInRequest.class);
+  private ApiResponse signIn(ApiRequest request) {
+    SignInRequest body = request.body(SignInRequest.class);
     String ticket = RequestFields.required(body.ticket(), "ticket");
     String credential = RequestFields.required(body.credential(), "credential");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
-    limits.checkNetwork(call);
-    Optional<UserId> user = passkeys.verify(links.origin(call), ticket, credential);
+    limits.checkNetwork(request);
+    Optional<UserId> user = passkeys.verify(links.origin(request), ticket, credential);
     if (user.isEmpty()) {
-      SecurityLog.failedSignIn(call, "", false);
+      SecurityLog.failedSignIn(request, "", false);
       throw passkeyRejected();
     }
     SessionTokens grant =
         identities
-            .signIn(user.get(), AuthRoutes.origin(call, device))
+            .signIn(user.get(), AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
                     ApiException.of(Code.DEACTIVATED, "an administrator has closed this account"));
@@ -100,34 +101,40 @@ public record PasskeyRoutes(
         Code.PASSKEY_REFUSED, "the passkey is not known here, or it took too long");
   }
 
-  private ApiResponse creationOptions(ApiRequest call) {
-    reauthenticator.require(call);
-    User user = users.find(call.userId()).orElseThrow(() -> ApiException.notFound("user"));
+  private ApiResponse creationOptions(ApiRequest request) {
+    reauthenticator.require(request);
+    User user = users.find(request.userId()).orElseThrow(() -> ApiException.notFound("user"));
     return ApiResponse.ok(
         OptionsResponse.of(
-            passkeys.creationOptions(user, links.origin(call), rules.current().name())));
+            passkeys.creationOptions(user, links.origin(request), teamSettings.current().name())));
   }
 
-  private ApiResponse add(ApiRequest call) {
-    AddPasskeyRequest body = call.body(AddPasskeyRequest.class);
+  private ApiResponse add(ApiRequest request) {
+    AddPasskeyRequest body = request.body(AddPasskeyRequest.class);
     String ticket = RequestFields.required(body.ticket(), "ticket");
     String credential = RequestFields.required(body.credential(), "credential");
     boolean added =
         passkeys.add(
-            call.userId(), links.origin(call), ticket, credential, call.client(), call.actor());
+            request.userId(),
+            links.origin(request),
+            ticket,
+            credential,
+            request.client(),
+            request.actor());
     if (!added) {
       throw passkeyRejected();
     }
     return ApiResponse.noContent();
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
-        new PasskeyList(passkeys.list(call.userId()).stream().map(PasskeyView::of).toList()));
+        new PasskeyList(passkeys.list(request.userId()).stream().map(PasskeyView::of).toList()));
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    return switch (passkeys.delete(call.userId(), call.idInPath("passkey_id"), call.actor())) {
+  private ApiResponse delete(ApiRequest request) {
+    return switch (passkeys.delete(
+        request.userId(), request.idInPath("passkey_id"), request.actor())) {
       case DONE -> ApiResponse.noContent();
       case UNKNOWN -> throw ApiException.notFound("passkey");
       case ONLY_WAY ->

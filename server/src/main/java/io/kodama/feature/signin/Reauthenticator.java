@@ -37,24 +37,24 @@ public record Reauthenticator(
    *
    * @throws ApiException if a passkey is required and missing or invalid
    */
-  boolean isVerifiedWithoutPassword(ApiRequest call) {
-    UserId user = call.userId();
+  boolean isVerifiedWithoutPassword(ApiRequest request) {
+    UserId user = request.userId();
     if (accounts.hasPassword(user)) {
       return false;
     }
     if (passkeys.list(user).isEmpty()) {
-      return call.requireUser().sessionId() != 0 && !identities.list(user).isEmpty();
+      return request.requireUser().sessionId() != 0 && !identities.list(user).isEmpty();
     }
-    ProofFields proof = call.body(ProofFields.class);
+    ProofFields proof = request.body(ProofFields.class);
     boolean verified =
         proof.ticket() != null
             && proof.credential() != null
             && passkeys
-                .verify(links.origin(call), proof.ticket(), proof.credential())
+                .verify(links.origin(request), proof.ticket(), proof.credential())
                 .filter(user::equals)
                 .isPresent();
     if (!verified) {
-      SecurityLog.failedPasswordChange(call);
+      SecurityLog.failedPasswordChange(request);
       throw PasskeyRoutes.passkeyRejected();
     }
     return true;
@@ -65,16 +65,17 @@ public record Reauthenticator(
    *
    * @throws ApiException otherwise
    */
-  void require(ApiRequest call) {
-    String password = RequestFields.required(call.body(ProofFields.class).password(), "password");
-    if (password.isEmpty() && isVerifiedWithoutPassword(call)) {
+  void require(ApiRequest request) {
+    String password =
+        RequestFields.required(request.body(ProofFields.class).password(), "password");
+    if (password.isEmpty() && isVerifiedWithoutPassword(request)) {
       return;
     }
-    limits.checkPasswordAttempt(call.userId());
-    switch (accounts.verifyPassword(call.userId(), password)) {
+    limits.checkPasswordAttempt(request.userId());
+    switch (accounts.verifyPassword(request.userId(), password)) {
       case MATCHES -> {}
       case DIFFERS -> {
-        SecurityLog.failedPasswordChange(call);
+        SecurityLog.failedPasswordChange(request);
         throw ApiException.of(Code.WRONG_PASSWORD, "password is not the current one");
       }
       case BUSY -> throw AuthRoutes.busy();

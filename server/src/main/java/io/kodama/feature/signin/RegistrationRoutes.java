@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Registration: initial server setup, registration by invitation, and open registration. */
 public record RegistrationRoutes(
     AccountService accounts,
-    TeamSettingsService rules,
+    TeamSettingsService teamSettings,
     boolean emailEnabled,
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher)
@@ -86,8 +86,8 @@ public record RegistrationRoutes(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emailDomains,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {}
 
-  private ApiResponse getServerInfo(ApiRequest call) {
-    TeamConfig settings = rules.current();
+  private ApiResponse getServerInfo(ApiRequest request) {
+    TeamConfig settings = teamSettings.current();
     boolean first = accounts.admits(new RegistrationGrant.FirstUser());
     return ApiResponse.ok(
         new ServerInfo(
@@ -98,17 +98,18 @@ public record RegistrationRoutes(
             settings.registration() == RegistrationPolicy.OPEN
                 ? settings.emailDomains()
                 : List.of(),
-            first ? SettingsUpdate.fieldNames(rules.fixed()) : List.of()));
+            first ? SettingsUpdate.fieldNames(teamSettings.fixed()) : List.of()));
   }
 
   /** Creates the first administrator. Only one of several concurrent requests succeeds. */
-  private ApiResponse setUp(ApiRequest call) {
-    limits.checkNetwork(call);
-    SetupRequest body = call.body(SetupRequest.class);
+  private ApiResponse setUp(ApiRequest request) {
+    limits.checkNetwork(request);
+    SetupRequest body = request.body(SetupRequest.class);
     TeamOverrides choices = body.choices();
-    return switch (signUp(call, body.account(), new RegistrationGrant.FirstUser())) {
+    return switch (signUp(request, body.account(), new RegistrationGrant.FirstUser())) {
       case RegistrationResult.Granted(SessionTokens grant, _) -> {
-        rules.update(choices, new Actor(grant.user().userId(), null, call.clientAddress()));
+        teamSettings.update(
+            choices, new Actor(grant.user().userId(), null, request.clientAddress()));
         yield ApiResponse.created(SessionResponse.of(grant));
       }
       case RegistrationResult.NotAdmitted() ->
@@ -117,11 +118,12 @@ public record RegistrationRoutes(
     };
   }
 
-  private ApiResponse register(ApiRequest call) {
-    limits.checkNetwork(call);
-    RegisterRequest body = call.body(RegisterRequest.class);
-    RegistrationGrant registrationGrant = RegistrationGrant.of(rules.current(), body.invite());
-    return switch (signUp(call, body, registrationGrant)) {
+  private ApiResponse register(ApiRequest request) {
+    limits.checkNetwork(request);
+    RegisterRequest body = request.body(RegisterRequest.class);
+    RegistrationGrant registrationGrant =
+        RegistrationGrant.of(teamSettings.current(), body.invite());
+    return switch (signUp(request, body, registrationGrant)) {
       case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
         membershipPublisher.publishJoined(grant.user().userId(), rooms);
         yield ApiResponse.created(SessionResponse.of(grant));
@@ -132,21 +134,21 @@ public record RegistrationRoutes(
   }
 
   private RegistrationResult signUp(
-      ApiRequest call, RegisterRequest body, RegistrationGrant registrationGrant) {
+      ApiRequest request, RegisterRequest body, RegistrationGrant registrationGrant) {
     String username = RequestFields.newUsername(body.username());
     String password = RequestFields.newPassword(body.password(), "password");
     String displayName =
         body.displayName() == null ? username : RequestFields.displayName(body.displayName());
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
-    limits.checkRegistration(username, call);
+    limits.checkRegistration(username, request);
     RegistrationResult signUp =
         accounts.register(
             new AccountName(username, displayName),
             password,
-            AuthRoutes.origin(call, device),
+            AuthRoutes.origin(request, device),
             registrationGrant);
     if (signUp instanceof RegistrationResult.Granted(SessionTokens grant, _)) {
-      SecurityLog.newAccount(call, username, grant.user().admin());
+      SecurityLog.newAccount(request, username, grant.user().admin());
     }
     return signUp;
   }

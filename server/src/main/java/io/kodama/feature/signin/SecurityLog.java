@@ -19,47 +19,49 @@ public final class SecurityLog {
 
   private SecurityLog() {}
 
-  static void failedSignIn(ApiRequest call, String username, boolean userExists) {
+  static void failedSignIn(ApiRequest request, String username, boolean userExists) {
     LOG.info(
         "failed sign-in from {}, {}",
-        describeSource(call),
+        describeSource(request),
         userExists ? "user " + username : "no user");
   }
 
   /** Logs a password change that failed because the current password was wrong. */
-  static void failedPasswordChange(ApiRequest call) {
+  static void failedPasswordChange(ApiRequest request) {
     LOG.info(
-        "failed change of the password from {}, by {}", describeSource(call), describeCaller(call));
+        "failed change of the password from {}, by {}",
+        describeSource(request),
+        describeCaller(request));
   }
 
-  static void tooManySignIns(ApiRequest call) {
-    LOG.warn("too many sign-ins from {}; said once a minute", describeSource(call));
+  static void tooManySignIns(ApiRequest request) {
+    LOG.warn("too many sign-ins from {}; said once a minute", describeSource(request));
   }
 
-  static void newAccount(ApiRequest call, String username, boolean administrator) {
+  static void newAccount(ApiRequest request, String username, boolean administrator) {
     LOG.info(
         "new account from {}, user {}{}",
-        describeSource(call),
+        describeSource(request),
         username,
         administrator ? ", the first and hence administrator" : "");
   }
 
-  public static void newAdministrators(ApiRequest call, List<String> usernames) {
+  public static void newAdministrators(ApiRequest request, List<String> usernames) {
     if (!usernames.isEmpty()) {
-      LOG.info("new administrators {}, named by {}", usernames, describeCaller(call));
+      LOG.info("new administrators {}, named by {}", usernames, describeCaller(request));
     }
   }
 
-  private static String describeSource(ApiRequest call) {
-    if (call.caller() instanceof Caller.Application application) {
+  private static String describeSource(ApiRequest request) {
+    if (request.caller() instanceof Caller.Application application) {
       return "the application " + application.keyName();
     }
-    String address = call.clientAddress();
+    String address = request.clientAddress();
     return address.equals("unknown") ? "an unknown address" : address;
   }
 
-  private static String describeCaller(ApiRequest call) {
-    return switch (call.caller()) {
+  private static String describeCaller(ApiRequest request) {
+    return switch (request.caller()) {
       case Caller.Person person -> "user " + person.userId();
       case Caller.Application application -> "the application " + application.keyName();
       case Caller.Anonymous _ -> "nobody";

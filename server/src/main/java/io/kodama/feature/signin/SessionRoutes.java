@@ -69,41 +69,42 @@ public record SessionRoutes(
       @Nullable String ticket,
       @Nullable String credential) {}
 
-  private ApiResponse list(ApiRequest call) {
-    long current = call.requireUser().sessionId();
+  private ApiResponse list(ApiRequest request) {
+    long current = request.requireUser().sessionId();
     return ApiResponse.ok(
         new SessionList(
-            accounts.listSessions(call.userId()).stream()
+            accounts.listSessions(request.userId()).stream()
                 .map(session -> SessionView.of(session, current))
                 .toList()));
   }
 
-  private ApiResponse revokeOthers(ApiRequest call) {
-    credentials.revokeAll(call.userId(), call.caller().credential(), call.actor());
+  private ApiResponse revokeOthers(ApiRequest request) {
+    credentials.revokeAll(request.userId(), request.caller().credential(), request.actor());
     return ApiResponse.noContent();
   }
 
-  private ApiResponse revoke(ApiRequest call) {
-    if (!accounts.revokeSession(call.userId(), call.idInPath("sign_in_id"))) {
+  private ApiResponse revoke(ApiRequest request) {
+    if (!accounts.revokeSession(request.userId(), request.idInPath("sign_in_id"))) {
       throw ApiException.notFound("sign-in");
     }
     return ApiResponse.noContent();
   }
 
-  private ApiResponse changePassword(ApiRequest call) {
-    ChangePasswordRequest body = call.body(ChangePasswordRequest.class);
+  private ApiResponse changePassword(ApiRequest request) {
+    ChangePasswordRequest body = request.body(ChangePasswordRequest.class);
     String password = RequestFields.required(body.password(), "password");
     String next = RequestFields.newPassword(body.newPassword(), "new_password");
-    limits.checkPasswordAttempt(call.userId());
-    UserId user = call.userId();
-    Credential currentCredential = call.caller().credential();
-    boolean isFirstPassword = password.isEmpty() && reauthenticator.isVerifiedWithoutPassword(call);
+    limits.checkPasswordAttempt(request.userId());
+    UserId user = request.userId();
+    Credential currentCredential = request.caller().credential();
+    boolean isFirstPassword =
+        password.isEmpty() && reauthenticator.isVerifiedWithoutPassword(request);
     return switch (isFirstPassword
         ? accounts.setPassword(user, next, currentCredential)
         : accounts.changePassword(user, password, next, currentCredential)) {
       case CHANGED -> ApiResponse.noContent();
       case WRONG_PASSWORD -> {
-        SecurityLog.failedPasswordChange(call);
+        SecurityLog.failedPasswordChange(request);
         throw ApiException.of(Code.WRONG_PASSWORD, "password is not the current one");
       }
       case COMMON_PASSWORD -> throw AuthRoutes.commonPassword();

@@ -110,7 +110,7 @@ public final class SignInFeature implements Feature {
   public void registerRoutes(ApiContext api) {
     AuthConfig config = core.config().auth();
     InstantSource clock = core.clock();
-    TeamSettingsService rules = core.teamSettings();
+    TeamSettingsService teamSettings = core.teamSettings();
     UserStore users = core.stores().users();
     AuditStore audit = core.stores().audit();
     AccountService accounts = accounts();
@@ -134,7 +134,7 @@ public final class SignInFeature implements Feature {
     api.add(
         new RegistrationRoutes(
             accounts,
-            rules,
+            teamSettings,
             core.config().get(MailSettings.GROUP).isPresent(),
             limits,
             api.membershipPublisher()));
@@ -143,16 +143,17 @@ public final class SignInFeature implements Feature {
     api.add(new AdminSessionRoutes(accounts, credentials(), audit, clock));
     api.add(
         new TwoFactorRoutes(
-            twoFactor, accounts, users, rules, proof, api.limits(), limits, audit, clock));
-    api.add(new PasskeyRoutes(passkeys, identities, users, rules, proof, limits, api.urls()));
+            twoFactor, accounts, users, teamSettings, proof, api.limits(), limits, audit, clock));
+    api.add(
+        new PasskeyRoutes(passkeys, identities, users, teamSettings, proof, limits, api.urls()));
     api.add(
         new PasskeyRegistrationRoutes(
-            passkeys, accounts, rules, limits, api.membershipPublisher(), api.urls()));
+            passkeys, accounts, teamSettings, limits, api.membershipPublisher(), api.urls()));
     api.add(
         new SingleSignOnRoutes(
             providers,
             identities,
-            rules,
+            teamSettings,
             proof,
             limits,
             api.membershipPublisher(),

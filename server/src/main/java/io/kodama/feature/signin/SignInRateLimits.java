@@ -40,18 +40,18 @@ public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService a
   private static final Rate LOG_RATE = Rate.perMinute(1, 1);
 
   /** Counts a registration attempt against the caller's network. */
-  public void checkNetwork(ApiRequest call) {
-    require(acquireForNetwork(call), call);
+  public void checkNetwork(ApiRequest request) {
+    require(acquireForNetwork(request), request);
   }
 
   /** Counts a registration attempt against a username. */
-  void checkRegistration(String username, ApiRequest call) {
-    require(acquireForUsername(username, null, call), call);
+  void checkRegistration(String username, ApiRequest request) {
+    require(acquireForUsername(username, null, request), request);
   }
 
   /** Counts a sign-in attempt with an invalid username. */
-  void checkInvalidUsername(ApiRequest call) {
-    require(acquireForNetwork(call), call);
+  void checkInvalidUsername(ApiRequest request) {
+    require(acquireForNetwork(request), request);
   }
 
   /**
@@ -59,14 +59,14 @@ public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService a
    *
    * @param device the device id claimed by the client
    */
-  void checkSignIn(String username, @Nullable DeviceId device, ApiRequest call) {
+  void checkSignIn(String username, @Nullable DeviceId device, ApiRequest request) {
     Decision decision =
-        switch (acquireForNetwork(call)) {
-          case Decision.Allowed() -> acquireForUsername(username, device, call);
+        switch (acquireForNetwork(request)) {
+          case Decision.Allowed() -> acquireForUsername(username, device, request);
           case Decision.Limited limited ->
               acquireForKnownDevice(username, device) ? new Decision.Allowed() : limited;
         };
-    require(decision, call);
+    require(decision, request);
   }
 
   /**
@@ -74,37 +74,38 @@ public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService a
    * who knows the password has less than a 0.1% chance per day. The user's known networks have a
    * separate limit.
    */
-  void checkTwoFactorCode(String username, ApiRequest call) {
-    String network = network(call);
+  void checkTwoFactorCode(String username, ApiRequest request) {
+    String network = network(request);
     Decision decision = limits.tryAcquire("login:c:" + normalize(username), TWO_FACTOR_RATE);
     boolean allowed =
         decision instanceof Decision.Allowed
             || (accounts.hasSignedInFrom(username, network)
                 && tryAcquire("login:ck:" + normalize(username) + ":" + network, TWO_FACTOR_RATE));
-    require(allowed ? new Decision.Allowed() : decision, call);
+    require(allowed ? new Decision.Allowed() : decision, request);
   }
 
   /** API keys are exempt from the network limit. */
-  private Decision acquireForNetwork(ApiRequest call) {
-    return switch (call.caller()) {
+  private Decision acquireForNetwork(ApiRequest request) {
+    return switch (request.caller()) {
       case Caller.Application _ -> new Decision.Allowed();
       case Caller.Anonymous _, Caller.Person _ ->
-          limits.tryAcquire("login:a:" + network(call), rate);
+          limits.tryAcquire("login:a:" + network(request), rate);
     };
   }
 
-  private Decision acquireForUsername(String username, @Nullable DeviceId device, ApiRequest call) {
+  private Decision acquireForUsername(
+      String username, @Nullable DeviceId device, ApiRequest request) {
     String name = normalize(username);
     Decision decision = limits.tryAcquire("login:u:" + name, rate);
     if (decision instanceof Decision.Allowed || acquireForKnownDevice(username, device)) {
       return new Decision.Allowed();
     }
-    String network = network(call);
+    String network = network(request);
     boolean allowed =
         accounts.hasSignedInFrom(username, network)
             ? tryAcquire("login:k:" + name + ":" + network, rate)
             : tryAcquire(
-                "login:s:" + name + ":" + ClientAddress.site(call.address()), UNKNOWN_SITE_RATE);
+                "login:s:" + name + ":" + ClientAddress.site(request.address()), UNKNOWN_SITE_RATE);
     return allowed ? new Decision.Allowed() : decision;
   }
 
@@ -121,10 +122,10 @@ public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService a
     return limits.tryAcquire(key, keyRate) instanceof Decision.Allowed;
   }
 
-  private void require(Decision decision, ApiRequest call) {
+  private void require(Decision decision, ApiRequest request) {
     if (decision instanceof Decision.Limited(Duration retryAfter)) {
-      if (tryAcquire("login:l:" + network(call), LOG_RATE)) {
-        SecurityLog.tooManySignIns(call);
+      if (tryAcquire("login:l:" + network(request), LOG_RATE)) {
+        SecurityLog.tooManySignIns(request);
       }
       throw ApiException.rateLimited(retryAfter);
     }
@@ -134,7 +135,7 @@ public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService a
     return username.toLowerCase(Locale.ROOT);
   }
 
-  private static String network(ApiRequest call) {
-    return ClientAddress.network(call.address());
+  private static String network(ApiRequest request) {
+    return ClientAddress.network(request.address());
   }
 }

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 public record SingleSignOnRoutes(
     OpenIdProviders providers,
     ExternalIdentityService identities,
-    TeamSettingsService rules,
+    TeamSettingsService teamSettings,
     Reauthenticator reauthenticator,
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher,
@@ -116,7 +116,7 @@ public record SingleSignOnRoutes(
 
   record IdentityList(List<IdentityView> identities) {}
 
-  private ApiResponse listProviders(ApiRequest call) {
+  private ApiResponse listProviders(ApiRequest request) {
     return ApiResponse.ok(
         new ProviderList(
             providers.all().stream()
@@ -124,17 +124,17 @@ public record SingleSignOnRoutes(
                 .toList()));
   }
 
-  private OpenIdProvider providerInPath(ApiRequest call) {
+  private OpenIdProvider providerInPath(ApiRequest request) {
     return providers
-        .find(call.path().getOrDefault("provider_id", ""))
+        .find(request.path().getOrDefault("provider_id", ""))
         .orElseThrow(() -> ApiException.notFound("provider"));
   }
 
-  private ApiResponse startAuthorization(ApiRequest call) {
-    OpenIdProvider provider = providerInPath(call);
+  private ApiResponse startAuthorization(ApiRequest request) {
+    OpenIdProvider provider = providerInPath(request);
     try {
       AuthorizationRedirect authorization =
-          provider.startAuthorization(links.redirectUri(call, provider.id()));
+          provider.startAuthorization(links.redirectUri(request, provider.id()));
       return ApiResponse.ok(new AuthorizationResponse(authorization.url(), authorization.ticket()));
     } catch (IOException e) {
       throw providerUnavailable(provider);
@@ -145,16 +145,16 @@ public record SingleSignOnRoutes(
     return ApiException.busy(provider.name() + " does not answer", RETRY_AFTER);
   }
 
-  private ApiResponse handleCallback(ApiRequest call) {
-    CallbackRequest body = call.body(CallbackRequest.class);
-    OpenIdProvider provider = providerInPath(call);
+  private ApiResponse handleCallback(ApiRequest request) {
+    CallbackRequest body = request.body(CallbackRequest.class);
+    OpenIdProvider provider = providerInPath(request);
     Callback callback =
         new Callback(
             RequestFields.required(body.ticket(), "ticket"),
             RequestFields.required(body.state(), "state"),
             RequestFields.required(body.code(), "code"),
             body.issuer());
-    limits.checkNetwork(call);
+    limits.checkNetwork(request);
     return switch (provider.handleCallback(callback)) {
       case CallbackResult.Authenticated(ExternalIdentity externalIdentity) ->
           ApiResponse.ok(toCallbackResponse(externalIdentity));
@@ -195,8 +195,8 @@ public record SingleSignOnRoutes(
         .orElseThrow(SingleSignOnRoutes::invalidIdentity);
   }
 
-  private ApiResponse signIn(ApiRequest call) {
-    SignInRequest body = call.body(SignInRequest.class);
+  private ApiResponse signIn(ApiRequest request) {
+    SignInRequest body = request.body(SignInRequest.class);
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     ExternalIdentity externalIdentity = readIdentityTicket(body.identity());
     Link link =
@@ -205,44 +205,44 @@ public record SingleSignOnRoutes(
       throw invalidIdentity();
     }
     return ApiResponse.ok(
-        AuthRoutes.SessionResponse.of(startSession(call, link, externalIdentity, device)));
+        AuthRoutes.SessionResponse.of(startSession(request, link, externalIdentity, device)));
   }
 
   private SessionTokens startSession(
-      ApiRequest call, Link link, ExternalIdentity externalIdentity, @Nullable DeviceId device) {
+      ApiRequest request, Link link, ExternalIdentity externalIdentity, @Nullable DeviceId device) {
     UserId user = link.user().userId();
     SessionTokens grant =
         identities
-            .signIn(user, AuthRoutes.origin(call, device))
+            .signIn(user, AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
                     ApiException.of(Code.DEACTIVATED, "an administrator has closed this account"));
-    Actor actor = new Actor(null, externalIdentity.provider(), call.clientAddress());
+    Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     GroupGrants granted = groups.apply(user, externalIdentity.groups(), link.given(), actor);
     identities.recordSignIn(link, externalIdentity, granted);
     return grant;
   }
 
-  private ApiResponse register(ApiRequest call) {
-    RegisterRequest body = call.body(RegisterRequest.class);
+  private ApiResponse register(ApiRequest request) {
+    RegisterRequest body = request.body(RegisterRequest.class);
     String username = RequestFields.newUsername(body.username());
     String displayName =
         body.displayName() == null ? username : RequestFields.displayName(body.displayName());
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     ExternalIdentity externalIdentity = readIdentityTicket(body.identity());
-    limits.checkRegistration(username, call);
+    limits.checkRegistration(username, request);
     RegistrationGrant registrationGrant =
-        RegistrationGrant.of(rules.current(), body.invite(), externalIdentity.email());
+        RegistrationGrant.of(teamSettings.current(), body.invite(), externalIdentity.email());
     return switch (identities.register(
         new AccountName(username, displayName),
         externalIdentity,
-        AuthRoutes.origin(call, device),
+        AuthRoutes.origin(request, device),
         registrationGrant)) {
       case RegistrationResult.Created(UserId user, List<RoomId> rooms) -> {
         SessionTokens grant =
             startSession(
-                call, identities.find(externalIdentity).orElseThrow(), externalIdentity, device);
-        SecurityLog.newAccount(call, username, grant.user().admin());
+                request, identities.find(externalIdentity).orElseThrow(), externalIdentity, device);
+        SecurityLog.newAccount(request, username, grant.user().admin());
         membershipPublisher.publishJoined(user, rooms);
         yield ApiResponse.created(AuthRoutes.SessionResponse.of(grant));
       }
@@ -257,9 +257,9 @@ public record SingleSignOnRoutes(
     return ApiException.of(Code.IDENTITY_TAKEN, "it opens another account here already");
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
-        new IdentityList(identities.list(call.userId()).stream().map(this::view).toList()));
+        new IdentityList(identities.list(request.userId()).stream().map(this::view).toList()));
   }
 
   private IdentityView view(Identity identity) {
@@ -273,20 +273,21 @@ public record SingleSignOnRoutes(
         identity.lastUsedAt());
   }
 
-  private ApiResponse link(ApiRequest call) {
+  private ApiResponse link(ApiRequest request) {
     String identity =
-        RequestFields.required(call.body(LinkIdentityRequest.class).identity(), "identity");
+        RequestFields.required(request.body(LinkIdentityRequest.class).identity(), "identity");
     ExternalIdentity externalIdentity = readIdentityTicket(identity);
-    reauthenticator.require(call);
-    return switch (identities.link(call.userId(), externalIdentity, call.actor())) {
+    reauthenticator.require(request);
+    return switch (identities.link(request.userId(), externalIdentity, request.actor())) {
       case DONE -> ApiResponse.noContent();
       case TAKEN -> throw identityTaken();
       case TOO_MANY -> throw ApiException.invalid("more accounts elsewhere than anybody needs");
     };
   }
 
-  private ApiResponse unlink(ApiRequest call) {
-    return switch (identities.unlink(call.userId(), call.idInPath("identity_id"), call.actor())) {
+  private ApiResponse unlink(ApiRequest request) {
+    return switch (identities.unlink(
+        request.userId(), request.idInPath("identity_id"), request.actor())) {
       case DONE -> ApiResponse.noContent();
       case UNKNOWN -> throw ApiException.notFound("identity");
       case ONLY_WAY ->

@@ -33,7 +33,7 @@ public record TwoFactorRoutes(
     TwoFactorService twoFactor,
     AccountService accounts,
     UserStore users,
-    TeamSettingsService rules,
+    TeamSettingsService teamSettings,
     Reauthenticator reauthenticator,
     ApiRateLimits limits,
     SignInRateLimits signInLimits,
@@ -70,19 +70,19 @@ public record TwoFactorRoutes(
 
   record RecoveryCodesResponse(List<String> recoveryCodes) {}
 
-  private ApiResponse signIn(ApiRequest call) {
-    CodeRequest body = call.body(CodeRequest.class);
+  private ApiResponse signIn(ApiRequest request) {
+    CodeRequest body = request.body(CodeRequest.class);
     String ticket = RequestFields.required(body.ticket(), "ticket");
     String code = RequestFields.required(body.code(), "code");
     PendingSignIn pending =
         twoFactor.findPendingSignIn(ticket).orElseThrow(TwoFactorRoutes::ticketExpired);
     String username = pending.user().username();
-    signInLimits.checkTwoFactorCode(username, call);
+    signInLimits.checkTwoFactorCode(username, request);
     Optional<SessionTokens> grant =
-        twoFactor.signIn(ticket, pending, code, AuthRoutes.origin(call, pending.device()));
+        twoFactor.signIn(ticket, pending, code, AuthRoutes.origin(request, pending.device()));
     if (grant.isEmpty()) {
-      SecurityLog.failedSignIn(call, username, true);
-      audit.add(call.actor(), Action.SIGN_IN_REFUSED, username, clock.instant());
+      SecurityLog.failedSignIn(request, username, true);
+      audit.add(request.actor(), Action.SIGN_IN_REFUSED, username, clock.instant());
       throw wrongCode();
     }
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant.get()));
@@ -97,45 +97,45 @@ public record TwoFactorRoutes(
     return ApiException.of(Code.WRONG_CODE, "this is no code of now, or it was used before");
   }
 
-  private ApiResponse getStatus(ApiRequest call) {
-    Optional<Enrollment> enrollment = twoFactor.findEnrollment(call.userId());
+  private ApiResponse getStatus(ApiRequest request) {
+    Optional<Enrollment> enrollment = twoFactor.findEnrollment(request.userId());
     return ApiResponse.ok(
         new TwoFactorStatus(
             enrollment.isPresent(),
             enrollment.map(Enrollment::recoveryCodes).orElse(0),
-            accounts.hasPassword(call.userId())));
+            accounts.hasPassword(request.userId())));
   }
 
-  private ApiResponse startEnrollment(ApiRequest call) {
-    reauthenticator.require(call);
-    User user = users.find(call.userId()).orElseThrow(() -> ApiException.notFound("user"));
-    EnrollmentDetails setup = twoFactor.startEnrollment(user, rules.current().name());
+  private ApiResponse startEnrollment(ApiRequest request) {
+    reauthenticator.require(request);
+    User user = users.find(request.userId()).orElseThrow(() -> ApiException.notFound("user"));
+    EnrollmentDetails setup = twoFactor.startEnrollment(user, teamSettings.current().name());
     return ApiResponse.ok(new SetupView(setup.secret(), setup.url(), setup.ticket()));
   }
 
-  private ApiResponse enable(ApiRequest call) {
-    CodeRequest body = call.body(CodeRequest.class);
+  private ApiResponse enable(ApiRequest request) {
+    CodeRequest body = request.body(CodeRequest.class);
     String ticket = RequestFields.required(body.ticket(), "ticket");
     String code = RequestFields.required(body.code(), "code");
-    limits.checkPasswordAttempt(call.userId());
+    limits.checkPasswordAttempt(request.userId());
     return twoFactor
-        .enable(call.userId(), ticket, code, call.actor())
+        .enable(request.userId(), ticket, code, request.actor())
         .map(codes -> ApiResponse.ok(new RecoveryCodesResponse(codes)))
         .orElseThrow(TwoFactorRoutes::wrongCode);
   }
 
-  private ApiResponse disable(ApiRequest call) {
-    reauthenticator.require(call);
-    twoFactor.disable(call.userId(), call.actor());
+  private ApiResponse disable(ApiRequest request) {
+    reauthenticator.require(request);
+    twoFactor.disable(request.userId(), request.actor());
     return ApiResponse.noContent();
   }
 
-  private ApiResponse disableForUser(ApiRequest call) {
-    UserId user = call.userInPath();
+  private ApiResponse disableForUser(ApiRequest request) {
+    UserId user = request.userInPath();
     if (users.find(user).filter(found -> !found.isDeleted()).isEmpty()) {
       throw ApiException.notFound("user");
     }
-    twoFactor.disable(user, call.actor());
+    twoFactor.disable(user, request.actor());
     return ApiResponse.noContent();
   }
 }

@@ -65,11 +65,11 @@ public final class AvatarRoutes implements Routes {
         Endpoint.unauthenticated("GET", "/pictures/:picture_id", this::get));
   }
 
-  private ApiResponse put(ApiRequest call) {
-    limits.checkProfileChange(call.userId());
-    return switch (resize(call.body().getBytes())) {
+  private ApiResponse put(ApiRequest request) {
+    limits.checkProfileChange(request.userId());
+    return switch (resize(request.body().getBytes())) {
       case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
-          replace(call.userId(), new Avatar(avatarId(call.userId(), large), small, large));
+          replace(request.userId(), new Avatar(avatarId(request.userId(), large), small, large));
       case Outcome.InvalidImage() ->
           throw ApiException.invalid("the body must be a PNG, JPEG, WebP or GIF that can be read");
       case Outcome.TooLarge() ->
@@ -90,9 +90,9 @@ public final class AvatarRoutes implements Routes {
     }
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    limits.checkProfileChange(call.userId());
-    return replace(call.userId(), null);
+  private ApiResponse delete(ApiRequest request) {
+    limits.checkProfileChange(request.userId());
+    return replace(request.userId(), null);
   }
 
   private ApiResponse replace(UserId user, @Nullable Avatar avatar) {
@@ -100,9 +100,9 @@ public final class AvatarRoutes implements Routes {
         OwnUserView.of(profiles.setAvatar(user, avatar).orElseThrow(ApiException::userDeleted)));
   }
 
-  private ApiResponse get(ApiRequest call) {
+  private ApiResponse get(ApiRequest request) {
     boolean large =
-        switch (call.queryText("size")) {
+        switch (request.queryText("size")) {
           case null -> true;
           case "large" -> true;
           case "small" -> false;
@@ -110,7 +110,7 @@ public final class AvatarRoutes implements Routes {
         };
     byte[] bytes =
         profiles
-            .findAvatar(call.path().getOrDefault("picture_id", ""), large)
+            .findAvatar(request.path().getOrDefault("picture_id", ""), large)
             .orElseThrow(() -> ApiException.notFound("picture"));
     return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Previews an uploaded list of users before any invitation is sent. */
-record UserListRoutes(UserAdminService people) implements Routes {
+record UserListRoutes(UserAdminService users) implements Routes {
 
   private static final int MAX_BYTES = 1024 * 1024;
 
@@ -32,7 +32,7 @@ record UserListRoutes(UserAdminService people) implements Routes {
   /**
    * @param encoding the character encoding used to read the list
    */
-  record PreviewResponse(String encoding, List<EntryView> people) {}
+  record PreviewResponse(String encoding, List<EntryView> users) {}
 
   /**
    * @param line the line number in the file, from 1
@@ -41,12 +41,12 @@ record UserListRoutes(UserAdminService people) implements Routes {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record EntryView(long line, String name, @Nullable String email, @Nullable String leftOut) {}
 
-  private ApiResponse preview(ApiRequest call) {
-    byte[] file = call.body().getBytes();
+  private ApiResponse preview(ApiRequest request) {
+    byte[] file = request.body().getBytes();
     if (file.length > MAX_BYTES) {
       throw ApiException.invalid("a list has 1 MiB at most");
     }
-    return switch (UserList.parse(file, parseEncoding(call.queryText("encoding")))) {
+    return switch (UserList.parse(file, parseEncoding(request.queryText("encoding")))) {
       case Result.Users(CharsetDetector encoding, List<Entry> entries) ->
           ApiResponse.ok(new PreviewResponse(wireName(encoding), views(entries)));
       case Result.NotText() ->
@@ -60,7 +60,7 @@ record UserListRoutes(UserAdminService people) implements Routes {
 
   private List<EntryView> views(List<Entry> entries) {
     Map<String, EmailStatus> existingByEmail =
-        people.findKnownEmails(
+        users.findKnownEmails(
             entries.stream().flatMap(entry -> Stream.ofNullable(entry.email())).toList());
     return entries.stream().map(entry -> view(entry, existingByEmail)).toList();
   }

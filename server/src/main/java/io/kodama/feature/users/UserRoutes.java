@@ -91,39 +91,39 @@ public final class UserRoutes implements Routes {
     }
   }
 
-  private ApiResponse getCurrentUser(ApiRequest call) {
-    User user = users.find(call.userId()).orElseThrow(ApiException::userDeleted);
+  private ApiResponse getCurrentUser(ApiRequest request) {
+    User user = users.find(request.userId()).orElseThrow(ApiException::userDeleted);
     return ApiResponse.ok(
         OwnUserView.of(new UserProfile(user, profiles.getProfile(user.userId()))));
   }
 
-  private ApiResponse updateCurrentUser(ApiRequest call) {
-    Update change = call.body(UpdateProfileRequest.class).toChange(clock.instant());
-    limits.checkProfileChange(call.userId());
+  private ApiResponse updateCurrentUser(ApiRequest request) {
+    Update change = request.body(UpdateProfileRequest.class).toChange(clock.instant());
+    limits.checkProfileChange(request.userId());
     return ApiResponse.ok(
         OwnUserView.of(
-            profiles.update(call.userId(), change).orElseThrow(ApiException::userDeleted)));
+            profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted)));
   }
 
-  private ApiResponse search(ApiRequest call) {
-    String text = call.queryText("query");
-    int limit = call.limit(100, 20);
+  private ApiResponse search(ApiRequest request) {
+    String text = request.queryText("query");
+    int limit = request.limit(100, 20);
     return ApiResponse.ok(new UserList(views.users(users.search(text == null ? "" : text, limit))));
   }
 
-  private ApiResponse get(ApiRequest call) {
-    return ApiResponse.ok(views.users(List.of(requireUser(call))).getFirst());
+  private ApiResponse get(ApiRequest request) {
+    return ApiResponse.ok(views.users(List.of(requireUser(request))).getFirst());
   }
 
-  private ApiResponse getPresence(ApiRequest call) {
-    User user = requireUser(call);
+  private ApiResponse getPresence(ApiRequest request) {
+    User user = requireUser(request);
     return TimedWaits.await(
             presence.statuses(List.of(user.userId())), PRESENCE_TIMEOUT, "reading presence")
         .map(statuses -> ApiResponse.ok(PresenceView.of(statuses.getFirst())))
         .orElseThrow(() -> ApiException.busy("presence does not answer", Duration.ofSeconds(1)));
   }
 
-  private User requireUser(ApiRequest call) {
-    return users.find(call.userInPath()).orElseThrow(() -> ApiException.notFound("user"));
+  private User requireUser(ApiRequest request) {
+    return users.find(request.userInPath()).orElseThrow(() -> ApiException.notFound("user"));
   }
 }

@@ -508,11 +508,11 @@ public final class ApiFixture {
     }
   }
 
-  private AttachmentServices files(TeamSettingsService rules, BlobStore place) {
+  private AttachmentServices files(TeamSettingsService teamSettings, BlobStore place) {
     FileStore store = new FileStore(database);
     FileLinkSigner links = new FileLinkSigner(FileLinkSigner.newKey(), CLOCK);
     StorageUsageStore figures = new StorageUsageStore(database);
-    StorageQuotas quotas = new StorageQuotas(figures, rules::current, CLOCK);
+    StorageQuotas quotas = new StorageQuotas(figures, teamSettings::current, CLOCK);
     FileReceiver receiver = new FileReceiver(place, store, quotas, previews, ids, CLOCK);
     ResumableUploads uploads =
         new ResumableUploads(place, parts, new UploadStore(database), store, receiver, ids, CLOCK);

@@ -149,7 +149,7 @@ final class PresenceWatcher implements AutoCloseable {
     callbackExecutor
         .relay(statusReader.read(batch), latest -> notifyListener(latest, watchlist::update))
         .whenComplete(
-            (told, failure) -> {
+            (reported, failure) -> {
               if (failure == null) {
                 refreshBatch();
                 return;
@@ -161,11 +161,11 @@ final class PresenceWatcher implements AutoCloseable {
   }
 
   private void notifyListener(List<Status> statuses, Predicate<Status> isChange) {
-    Consumer<Status> told = listener;
+    Consumer<Status> reported = listener;
     for (Status status : statuses) {
-      if (isChange.test(status) && told != null) {
+      if (isChange.test(status) && reported != null) {
         try {
-          told.accept(status);
+          reported.accept(status);
         } catch (RuntimeException e) {
           LOG.atError().setCause(e).addKeyValue("userId", status.userId()).log("a listener failed");
         }

@@ -39,7 +39,7 @@ public final class Importer {
    * The importer's dependencies.
    *
    * @param emoji the server's custom emoji
-   * @param rules the team settings in effect
+   * @param teamSettings the team settings in effect
    * @param receiver stores files; null if there is no file storage
    * @param isDryRun whether this is a dry run, which changes nothing
    */
@@ -55,7 +55,7 @@ public final class Importer {
       RoomStore rooms,
       RetentionStore retention,
       TeamSettingsStore settings,
-      TeamSettingsService rules,
+      TeamSettingsService teamSettings,
       LongSupplier ids,
       InstantSource clock,
       @Nullable FileReceiver receiver,

@@ -25,7 +25,7 @@ final class TeamSettingsImporter {
       Collection<Long> importedRooms,
       ImportReport report) {
     this.ports = ports;
-    TeamOverrides before = ports.rules().fixed().or(ports.settings().read());
+    TeamOverrides before = ports.teamSettings().fixed().or(ports.settings().read());
     boolean mayApply =
         !exported.equals(TeamOverrides.NONE) && !ports.imports().hasMessagesOutside(importedRooms);
     planned = mayApply ? onlyUnset(exported, before) : TeamOverrides.NONE;
@@ -62,14 +62,14 @@ final class TeamSettingsImporter {
 
   /** Returns the size limit for imported files: the larger of the current and the imported one. */
   long maxFileSize() {
-    TeamConfig now = ports.rules().current();
+    TeamConfig now = ports.teamSettings().current();
     return Math.max(now.maxFileSize(), now.with(planned).maxFileSize());
   }
 
   /** Called last, so that imported quotas do not reject files that the other server held. */
   void apply() {
     if (!ports.isDryRun() && !planned.equals(TeamOverrides.NONE)) {
-      ports.rules().update(onlyUnset(planned, ports.settings().read()), Actor.OPERATOR);
+      ports.teamSettings().update(onlyUnset(planned, ports.settings().read()), Actor.OPERATOR);
     }
   }
 }

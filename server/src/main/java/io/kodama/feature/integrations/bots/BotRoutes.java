@@ -115,13 +115,13 @@ public record BotRoutes(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record BotCredentials(String token, @Nullable String secret) {}
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
         new BotList(bots.list().stream().map(bot -> BotView.of(bot, null, null)).toList()));
   }
 
-  private ApiResponse create(ApiRequest call) {
-    CreateBotRequest requested = call.body(CreateBotRequest.class);
+  private ApiResponse create(ApiRequest request) {
+    CreateBotRequest requested = request.body(CreateBotRequest.class);
     String username = RequestFields.newUsername(requested.username());
     String displayName =
         RequestFields.displayName(RequestFields.required(requested.displayName(), "display_name"));
@@ -129,15 +129,15 @@ public record BotRoutes(
     Update bot =
         new Update(
             null, endpoint, parseRights(requested.rights()), parseCommands(requested.commands()));
-    return bots.create(username, displayName, bot, call.actor())
+    return bots.create(username, displayName, bot, request.actor())
         .map(added -> BotView.of(added.bot(), added.token(), secret(endpoint)))
         .map(ApiResponse::created)
         .orElseThrow(() -> ApiException.of(Code.USERNAME_TAKEN, "somebody has this user name"));
   }
 
-  private ApiResponse update(ApiRequest call) {
-    UpdateBotRequest requested = call.body(UpdateBotRequest.class);
-    Bot before = bots.find(call.userInPath()).orElseThrow(BotRoutes::notFound);
+  private ApiResponse update(ApiRequest request) {
+    UpdateBotRequest requested = request.body(UpdateBotRequest.class);
+    Bot before = bots.find(request.userInPath()).orElseThrow(BotRoutes::notFound);
     CallbackEndpoint endpoint =
         requested.url() == null
             ? before.callback()
@@ -150,7 +150,7 @@ public record BotRoutes(
             endpoint,
             requested.rights() == null ? before.rights() : parseRights(requested.rights()),
             requested.commands() == null ? before.commands() : parseCommands(requested.commands()));
-    return bots.update(before.userId(), change, call.actor())
+    return bots.update(before.userId(), change, request.actor())
         .map(bot -> BotView.of(bot, null, before.callback() == null ? secret(endpoint) : null))
         .map(ApiResponse::ok)
         .orElseThrow(BotRoutes::notFound);
@@ -225,20 +225,20 @@ public record BotRoutes(
     return line.isEmpty() ? null : line;
   }
 
-  private ApiResponse rotateToken(ApiRequest call) {
-    Bot bot = bots.find(call.userInPath()).orElseThrow(BotRoutes::notFound);
+  private ApiResponse rotateToken(ApiRequest request) {
+    Bot bot = bots.find(request.userInPath()).orElseThrow(BotRoutes::notFound);
     CallbackEndpoint before = bot.callback();
     CallbackEndpoint endpoint =
         before == null ? null : new CallbackEndpoint(before.url(), BotClient.newSecret());
-    return bots.rotateToken(bot.userId(), endpoint, call.actor())
+    return bots.rotateToken(bot.userId(), endpoint, request.actor())
         .map(token -> new BotCredentials(token, secret(endpoint)))
         .map(ApiResponse::ok)
         .orElseThrow(BotRoutes::notFound);
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    UserId user = call.userInPath();
-    if (!bots.delete(user, call.actor())) {
+  private ApiResponse delete(ApiRequest request) {
+    UserId user = request.userInPath();
+    if (!bots.delete(user, request.actor())) {
       throw notFound();
     }
     rooms.listPositions(user).forEach(position -> leave(position.roomId(), user));

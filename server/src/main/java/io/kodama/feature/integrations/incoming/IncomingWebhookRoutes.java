@@ -118,9 +118,9 @@ public final class IncomingWebhookRoutes implements Routes {
 
   record IncomingWebhookList(List<IncomingWebhookView> webhooks) {}
 
-  private ApiResponse list(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireAdmin(room, call.userId());
+  private ApiResponse list(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireAdmin(room, request.userId());
     return ApiResponse.ok(
         new IncomingWebhookList(
             webhooks.list(room).stream()
@@ -128,10 +128,10 @@ public final class IncomingWebhookRoutes implements Routes {
                 .toList()));
   }
 
-  private ApiResponse create(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireAdmin(room, call.userId());
-    CreateWebhookRequest body = call.body(CreateWebhookRequest.class);
+  private ApiResponse create(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireAdmin(room, request.userId());
+    CreateWebhookRequest body = request.body(CreateWebhookRequest.class);
     String name = RequestFields.displayName(RequestFields.required(body.name(), "name"));
     String url = body.url();
     CallbackEndpoint callback =
@@ -139,10 +139,10 @@ public final class IncomingWebhookRoutes implements Routes {
             ? null
             : new CallbackEndpoint(RequestFields.url(url), BotClient.newSecret());
     return webhooks
-        .create(room, name, callback, call.userId(), call.actor())
+        .create(room, name, callback, request.userId(), request.actor())
         .map(
             created ->
-                IncomingWebhookView.of(created.webhook(), links.webhook(call, created.secret())))
+                IncomingWebhookView.of(created.webhook(), links.webhook(request, created.secret())))
         .map(ApiResponse::created)
         .orElseThrow(
             () ->
@@ -151,19 +151,19 @@ public final class IncomingWebhookRoutes implements Routes {
                         .formatted(IncomingWebhookStore.MAX_WEBHOOKS_PER_ROOM)));
   }
 
-  private ApiResponse delete(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireAdmin(room, call.userId());
-    senders.revoke(call.idInPath("webhook_id"), room, call.actor());
+  private ApiResponse delete(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireAdmin(room, request.userId());
+    senders.revoke(request.idInPath("webhook_id"), room, request.actor());
     return ApiResponse.noContent();
   }
 
-  private ApiResponse receive(ApiRequest call) {
+  private ApiResponse receive(ApiRequest request) {
     IncomingWebhook webhook =
         webhooks
-            .find(call.path().getOrDefault("secret", ""))
+            .find(request.path().getOrDefault("secret", ""))
             .orElseThrow(IncomingWebhookRoutes::notFound);
-    byte[] body = call.body().getBytes();
+    byte[] body = request.body().getBytes();
     JsonNode payload = WebhookPayloadParser.parse(body);
     List<String> texts =
         WebhookTextSplitter.split(

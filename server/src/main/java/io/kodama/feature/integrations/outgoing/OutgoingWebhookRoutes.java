@@ -117,30 +117,30 @@ public record OutgoingWebhookRoutes(
 
   record FailedDeliveryList(List<FailedDeliveryView> untold) {}
 
-  private RoomId requireAdministeredRoom(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireAdmin(room, call.userId());
+  private RoomId requireAdministeredRoom(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireAdmin(room, request.userId());
     return room;
   }
 
-  private ApiResponse list(ApiRequest call) {
+  private ApiResponse list(ApiRequest request) {
     return ApiResponse.ok(
         new OutgoingWebhookList(
-            listeners.list(requireAdministeredRoom(call)).stream()
+            listeners.list(requireAdministeredRoom(request)).stream()
                 .map(webhook -> OutgoingWebhookView.of(webhook, null))
                 .toList()));
   }
 
-  private ApiResponse create(ApiRequest call) {
-    RoomId room = requireAdministeredRoom(call);
+  private ApiResponse create(ApiRequest request) {
+    RoomId room = requireAdministeredRoom(request);
     String url =
         RequestFields.url(
-            RequestFields.required(call.body(CreateOutgoingWebhookRequest.class).url(), "url"));
+            RequestFields.required(request.body(CreateOutgoingWebhookRequest.class).url(), "url"));
     OutgoingWebhook webhook =
         new OutgoingWebhook(
-            ids.getAsLong(), room, url, call.userId(), clock.instant(), null, 0, null);
+            ids.getAsLong(), room, url, request.userId(), clock.instant(), null, 0, null);
     String secret = BotClient.newSecret();
-    return switch (listeners.add(webhook, secret, call.actor())) {
+    return switch (listeners.add(webhook, secret, request.actor())) {
       case DONE -> ApiResponse.created(OutgoingWebhookView.of(webhook, secret));
       case NOT_ADMIN -> throw notAdmin();
       case TOO_MANY ->
@@ -150,10 +150,11 @@ public record OutgoingWebhookRoutes(
     };
   }
 
-  private ApiResponse confirm(ApiRequest call) {
-    RoomId room = requireAdministeredRoom(call);
-    long id = call.idInPath("listener_id");
-    return switch (listeners.confirm(id, room, call.userId(), call.actor(), clock.instant())) {
+  private ApiResponse confirm(ApiRequest request) {
+    RoomId room = requireAdministeredRoom(request);
+    long id = request.idInPath("listener_id");
+    return switch (listeners.confirm(
+        id, room, request.userId(), request.actor(), clock.instant())) {
       case DONE -> ApiResponse.noContent();
       case NOT_ADMIN -> throw notAdmin();
       case NOT_FOUND -> throw ApiException.notFound("listener");
@@ -164,36 +165,38 @@ public record OutgoingWebhookRoutes(
     return ApiException.notAllowed("only an active room admin can own an outgoing webhook");
   }
 
-  private ApiResponse listIntegrations(ApiRequest call) {
-    RoomId room = call.roomInPath();
-    access.requireMember(room, call.userId());
+  private ApiResponse listIntegrations(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    access.requireMember(room, request.userId());
     return ApiResponse.ok(
         new IntegrationList(listeners.list(room).stream().map(SummaryView::of).toList()));
   }
 
-  private ApiResponse delete(ApiRequest call) {
+  private ApiResponse delete(ApiRequest request) {
     if (!listeners.delete(
-        call.idInPath("listener_id"),
-        requireAdministeredRoom(call),
-        call.actor(),
+        request.idInPath("listener_id"),
+        requireAdministeredRoom(request),
+        request.actor(),
         clock.instant())) {
       throw ApiException.notFound("listener");
     }
     return ApiResponse.noContent();
   }
 
-  private ApiResponse listFailedDeliveries(ApiRequest call) {
+  private ApiResponse listFailedDeliveries(ApiRequest request) {
     return ApiResponse.ok(
         new FailedDeliveryList(
             listeners
-                .listFailedDeliveries(call.idInPath("listener_id"), requireAdministeredRoom(call))
+                .listFailedDeliveries(
+                    request.idInPath("listener_id"), requireAdministeredRoom(request))
                 .stream()
                 .map(FailedDeliveryView::of)
                 .toList()));
   }
 
-  private ApiResponse retryFailedDeliveries(ApiRequest call) {
-    if (!listeners.markForRedelivery(call.idInPath("listener_id"), requireAdministeredRoom(call))) {
+  private ApiResponse retryFailedDeliveries(ApiRequest request) {
+    if (!listeners.markForRedelivery(
+        request.idInPath("listener_id"), requireAdministeredRoom(request))) {
       throw ApiException.notFound("anything untold");
     }
     return ApiResponse.noContent();

@@ -40,7 +40,7 @@ public record DeviceStore(ChatDatabase database) {
   private static final Sql INSERT_PUSH_CHECKPOINTS = Sql.of("insert_push_checkpoints");
   private static final Sql UNSUBSCRIBE = Sql.of("delete_push_device");
   private static final Sql DELETE_INVALID_PUSH_DEVICE = Sql.of("delete_invalid_push_device");
-  private static final Sql WISHES = Sql.of("find_notification_settings");
+  private static final Sql FIND_SETTINGS = Sql.of("find_notification_settings");
   private static final Sql UPSERT_NOTIFICATION_SETTINGS = Sql.of("upsert_notification_settings");
   private static final Sql FIND_ROOM_PREFERENCES = Sql.of("find_room_preferences");
   private static final Sql UPDATE_ROOM_PREFERENCES = Sql.of("update_room_preferences");
@@ -126,7 +126,7 @@ public record DeviceStore(ChatDatabase database) {
   /** Returns the user's global preferences. The default is to notify of everything at any time. */
   public NotificationPreferences getPreferences(UserId user) {
     return database
-        .query(WISHES)
+        .query(FIND_SETTINGS)
         .set("user_id", user)
         .one(
             row ->
