@@ -23,7 +23,6 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
 import io.kodama.feature.signin.oidc.OpenIdProvider;
 import io.kodama.feature.signin.oidc.OpenIdProvider.AuthorizationRedirect;
-import io.kodama.feature.signin.oidc.OpenIdProvider.Callback;
 import io.kodama.feature.signin.oidc.OpenIdProvider.CallbackResult;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
 import io.kodama.feature.signin.session.SessionTokens;
@@ -148,8 +147,8 @@ public record SingleSignOnRoutes(
   private ApiResponse handleCallback(ApiRequest request) {
     CallbackRequest body = request.body(CallbackRequest.class);
     OpenIdProvider provider = providerInPath(request);
-    Callback callback =
-        new Callback(
+    var callback =
+        new OpenIdProvider.Callback(
             RequestFields.required(body.ticket(), "ticket"),
             RequestFields.required(body.state(), "state"),
             RequestFields.required(body.code(), "code"),

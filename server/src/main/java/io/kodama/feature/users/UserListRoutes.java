@@ -32,7 +32,7 @@ record UserListRoutes(UserAdminService users) implements Routes {
   /**
    * @param encoding the character encoding used to read the list
    */
-  record PreviewResponse(String encoding, List<EntryView> users) {}
+  record PreviewResponse(String encoding, List<EntryView> people) {}
 
   /**
    * @param line the line number in the file, from 1

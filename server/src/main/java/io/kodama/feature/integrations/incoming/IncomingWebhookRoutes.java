@@ -49,7 +49,6 @@ public final class IncomingWebhookRoutes implements Routes {
 
   private final MessageSubmitter submitter;
   private final PublicUrls links;
-  private final InstantSource clock;
 
   public IncomingWebhookRoutes(
       CoreStores stores,
@@ -67,7 +66,6 @@ public final class IncomingWebhookRoutes implements Routes {
 
     this.submitter = submitter;
     this.links = links;
-    this.clock = clock;
   }
 
   @Override
