@@ -1,7 +1,9 @@
 package io.kodama.core.feature;
 
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
+import java.util.List;
 
 /**
  * The entry class of a feature. {@code app.Features} lists all of them.
@@ -26,4 +28,12 @@ public interface Feature {
    * Called on a request's virtual thread.
    */
   default void exportUserData(UserId user, UserDataExport export) {}
+
+  /**
+   * Returns the statements that delete what this feature stores about a user. Each has the
+   * parameter {@code :user_id} and runs in the transaction that deletes the user.
+   */
+  default List<Sql> userErasureStatements() {
+    return List.of();
+  }
 }

@@ -71,7 +71,7 @@ public record AdminFeature(
             clock));
     api.add(
         new AdminUserRoutes(
-            users.administration(),
+            users.administration(api),
             signIn.resetCodes(),
             email.outbox(),
             presence,

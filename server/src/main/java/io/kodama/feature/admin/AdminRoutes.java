@@ -49,7 +49,7 @@ public record AdminRoutes(
     /** Omits the token. */
     @Override
     public String toString() {
-      return "Issued[" + userId + "]";
+      return "IssuedToken[" + userId + "]";
     }
   }
 

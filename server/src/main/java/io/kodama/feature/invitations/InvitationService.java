@@ -101,7 +101,7 @@ public final class InvitationService {
     /** Omits the code. */
     @Override
     public String toString() {
-      return "Addressed[" + addressee.email() + "]";
+      return "EmailInvitation[" + addressee.email() + "]";
     }
   }
 
@@ -111,7 +111,7 @@ public final class InvitationService {
     /** Omits the code. */
     @Override
     public String toString() {
-      return "Made[" + invite.id() + "]";
+      return "Created[" + invite.id() + "]";
     }
   }
 }

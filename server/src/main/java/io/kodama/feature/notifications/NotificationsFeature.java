@@ -20,6 +20,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.InstanceName;
 import io.kodama.platform.runtime.StartupException;
 import java.util.List;
@@ -60,6 +61,11 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             PushServices.kinds(core.config().get(PushSettings.GROUP)), vapidKey().publicKey());
     api.add(new DeviceRoutes(devices, offer, core.clock()));
     api.add(new NotificationSettingsRoutes(devices, api.roomChanges()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(DeviceStore.ERASE_USER);
   }
 
   @Override

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SavedMessageStore(ChatDatabase database) {
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql SAVE = Sql.of("save_message");
   private static final Sql DELETE_SAVED_MESSAGE = Sql.of("delete_saved_message");
   private static final Sql LIST_SAVED_MESSAGES = Sql.of("list_saved_messages");

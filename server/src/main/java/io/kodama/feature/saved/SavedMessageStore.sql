@@ -35,3 +35,6 @@ CROSS JOIN LATERAL (
 LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = s.room_id AND seq = s.seq LIMIT 1) c ON true
 WHERE s.user_id = :user_id AND s.number < :before
 ORDER BY s.number DESC LIMIT :limit
+
+-- name: erase_user
+DELETE FROM saved_messages WHERE user_id = :user_id

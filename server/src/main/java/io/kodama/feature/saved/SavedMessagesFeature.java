@@ -7,6 +7,8 @@ import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.store.ListedMessage;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import java.util.List;
 
 /** Messages that users save for later. */
 public record SavedMessagesFeature(CoreServices core) implements Feature {
@@ -21,6 +23,11 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
             core.stores().changes(),
             api.limits(),
             api.roomChanges()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(SavedMessageStore.ERASE_USER);
   }
 
   @Override

@@ -28,14 +28,14 @@ public final class AccountCreator {
   private static final Duration PASSWORD_QUEUE_TIMEOUT = Duration.ofSeconds(30);
 
   private final RegistrationStore registrations;
-  private final UserAdminStore people;
+  private final UserAdminStore users;
   private final PasswordService passwords;
   private final LongSupplier ids;
   private final InstantSource clock;
 
   public AccountCreator(ChatDatabase database, LongSupplier ids, InstantSource clock) {
     this.registrations = new RegistrationStore(database);
-    this.people = new UserAdminStore(database);
+    this.users = new UserAdminStore(database);
     this.passwords =
         new PasswordService(new PasswordHasher(1, PASSWORD_QUEUE_TIMEOUT), new UserStore(database));
     this.ids = ids;
@@ -107,7 +107,7 @@ public final class AccountCreator {
     }
     Update change =
         new Update(Optional.empty(), Optional.empty(), Optional.of(true), Optional.empty());
-    return people.update(id, change, actor, clock.instant())
+    return users.update(id, change, actor, clock.instant())
             instanceof UserAdminStore.UpdateResult.Done(UserAdminStore.UserDetails person, _)
         ? new Outcome.Created(person.user())
         : new Outcome.Created(created);

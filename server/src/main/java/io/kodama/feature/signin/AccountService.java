@@ -352,7 +352,7 @@ public final class AccountService {
       /** Omits the ticket. */
       @Override
       public String toString() {
-        return "SecondStep[]";
+        return "TwoFactorRequired[]";
       }
     }
 

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Creates an account together with its first sign-in method and its invitation, in one transaction.
  */
 public record RegistrationStore(ChatDatabase database) {
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql LOCK_FIRST = Sql.of("lock_first_user");
 
   private static final Sql HAS_NO_ADMIN = Sql.of("has_no_admin");

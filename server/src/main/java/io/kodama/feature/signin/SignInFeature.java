@@ -26,6 +26,7 @@ import io.kodama.feature.signin.twofactor.TwoFactorService;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.AuthConfig;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.mail.MailSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,7 +130,10 @@ public final class SignInFeature implements Feature {
         new Reauthenticator(accounts, identities, passkeys, api.limits(), api.urls());
     GroupSynchronizer groups =
         new GroupSynchronizer(
-            core.stores().rooms(), usersFeature.administration(), api.membershipPublisher(), clock);
+            core.stores().rooms(),
+            usersFeature.administration(api),
+            api.membershipPublisher(),
+            clock);
 
     api.add(
         new RegistrationRoutes(
@@ -160,6 +164,11 @@ public final class SignInFeature implements Feature {
             groups,
             api.urls()));
     api.add(new AdminExternalIdentityRoutes(identities, providers, users));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(RegistrationStore.ERASE_USER);
   }
 
   @Override

@@ -10,9 +10,11 @@ import io.kodama.feature.users.UserAdminStore.UpdateResult;
 import io.kodama.feature.users.UserAdminStore.UserDetails;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * returns, and in all others within a second. Thread-safe and blocking.
  */
 public record UserAdminService(
-    UserAdminStore store, RevocationCache revocations, InstantSource clock) {
+    UserAdminStore store,
+    List<Sql> erasureStatements,
+    RevocationCache revocations,
+    InstantSource clock) {
 
   /** Searches by any part of a name or email address, newest first. */
   public Slice<UserDetails> page(String query, @Nullable String cursor, int limit) {
@@ -46,7 +51,7 @@ public record UserAdminService(
 
   /** Deletes a user's personal data. The user's messages are kept. */
   public DeleteResult delete(UserId user, Actor actor) {
-    DeleteResult removed = store.delete(user, actor, clock.instant());
+    DeleteResult removed = store.delete(user, erasureStatements, actor, clock.instant());
     if (removed instanceof DeleteResult.Done(_, AccountStatus status)) {
       revocations.applyStatus(status);
     }

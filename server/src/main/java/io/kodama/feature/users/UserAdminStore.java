@@ -133,7 +133,7 @@ public record UserAdminStore(ChatDatabase database) {
    * Erases a user's name, email address, password, sessions, and group and channel memberships. An
    * anonymous user remains, and the messages are kept. Idempotent.
    */
-  public DeleteResult delete(UserId user, Actor by, Instant now) {
+  public DeleteResult delete(UserId user, List<Sql> featureStatements, Actor by, Instant now) {
     return database.transact(
         "remove user " + user,
         connection -> {
@@ -152,7 +152,7 @@ public record UserAdminStore(ChatDatabase database) {
           UserErasure deletion = new UserErasure(connection, database.remoteInTransaction(), user);
           List<Departure> departures = deletion.leaveRooms(now);
           CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
-          deletion.anonymize();
+          deletion.anonymize(featureStatements);
           new AuditLogWriter(connection, by, now).add(Action.USER_REMOVED, user.toString());
           return new DeleteResult.Done(departures, readStatus(connection, user));
         });

@@ -61,8 +61,11 @@ final class UserErasure {
   }
 
   /** Anonymizes the user. Only the user ID on messages remains. */
-  void anonymize() throws SQLException {
+  void anonymize(List<Sql> featureStatements) throws SQLException {
     for (Sql sql : List.of(ANONYMIZE_USER, DELETE_PERSONAL_DATA)) {
+      sql.on(connection).set("user_id", user).update();
+    }
+    for (Sql sql : featureStatements) {
       sql.on(connection).set("user_id", user).update();
     }
   }

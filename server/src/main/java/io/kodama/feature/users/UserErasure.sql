@@ -11,20 +11,14 @@ UPDATE users SET username = '', username_key = chr(1114111) || user_id, display_
 WHERE user_id = :user_id
 
 -- name: delete_personal_data
--- Deletes the user's sessions, notification preferences, saved data, and the personal details in the audit log other
--- than the user's actions.
-WITH sign_ins_gone AS (DELETE FROM refresh_families WHERE user_id = :user_id),
-  identities_gone AS (DELETE FROM identities WHERE user_id = :user_id),
-  expected_gone AS (DELETE FROM expected_identities WHERE user_id = :user_id),
-  passkeys_gone AS (DELETE FROM passkeys WHERE user_id = :user_id),
-  second_step_gone AS (DELETE FROM second_steps WHERE user_id = :user_id),
-  wishes_gone AS (DELETE FROM notification_settings WHERE user_id = :user_id),
-  cursors_gone AS (DELETE FROM device_cursors WHERE user_id = :user_id),
-  saved_gone AS (DELETE FROM saved_messages WHERE user_id = :user_id),
-  threads_gone AS (DELETE FROM thread_followers WHERE user_id = :user_id),
-  pictures_gone AS (DELETE FROM pictures WHERE user_id = :user_id),
-  profiles_gone AS (DELETE FROM profiles WHERE user_id = :user_id),
-  names_gone AS (UPDATE audit_log SET detail = NULL WHERE target = :user_id::bigint::text
+-- Deletes the user's sessions, read state and profile, and the personal details in the audit log other than the
+-- user's actions. Each feature deletes the rest: see Feature.userErasureStatements.
+WITH deleted_sessions AS (DELETE FROM refresh_families WHERE user_id = :user_id),
+  deleted_cursors AS (DELETE FROM device_cursors WHERE user_id = :user_id),
+  deleted_follows AS (DELETE FROM thread_followers WHERE user_id = :user_id),
+  deleted_avatars AS (DELETE FROM pictures WHERE user_id = :user_id),
+  deleted_profile AS (DELETE FROM profiles WHERE user_id = :user_id),
+  cleared_details AS (UPDATE audit_log SET detail = NULL WHERE target = :user_id::bigint::text
     AND action IN ('user_changed', 'mail_refused'))
 UPDATE audit_log SET address = '' WHERE user_id = :user_id
 

@@ -8,9 +8,14 @@ import io.kodama.platform.runtime.StartupException;
 /** The user directory, profiles, avatars and user lists in CSV. */
 public record UsersFeature(CoreServices core) implements Feature {
 
-  public UserAdminService administration() {
+  public UserAdminService administration(ApiContext api) {
     return new UserAdminService(
-        new UserAdminStore(core.database()), core.revocations(), core.clock());
+        new UserAdminStore(core.database()),
+        api.features().stream()
+            .flatMap(feature -> feature.userErasureStatements().stream())
+            .toList(),
+        core.revocations(),
+        core.clock());
   }
 
   @Override
@@ -19,6 +24,6 @@ public record UsersFeature(CoreServices core) implements Feature {
         new UserRoutes(
             core.stores(), core.adapters().presence(), api.views(), api.limits(), core.clock()));
     api.add(new AvatarRoutes(core.stores().profiles(), api.limits()));
-    api.add(new UserListRoutes(administration()));
+    api.add(new UserListRoutes(administration(api)));
   }
 }

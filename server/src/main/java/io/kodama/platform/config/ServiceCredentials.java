@@ -30,6 +30,6 @@ public record ServiceCredentials(String user, String password) {
   /** Omits the password. */
   @Override
   public String toString() {
-    return "Credentials[user=" + user + "]";
+    return "ServiceCredentials[user=" + user + "]";
   }
 }

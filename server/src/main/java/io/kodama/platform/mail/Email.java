@@ -11,6 +11,6 @@ public record Email(String to, String from, String subject, String text) {
   /** Omits the content, which contains links that grant access. */
   @Override
   public String toString() {
-    return "Letter[" + to + "]";
+    return "Email[" + to + "]";
   }
 }

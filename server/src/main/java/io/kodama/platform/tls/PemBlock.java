@@ -50,6 +50,6 @@ record PemBlock(String label, String base64, boolean encrypted) {
   /** Omits the content, which may be a key. */
   @Override
   public String toString() {
-    return "Pem[" + label + "]";
+    return "PemBlock[" + label + "]";
   }
 }

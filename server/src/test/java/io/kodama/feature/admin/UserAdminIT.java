@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.core.store.Actor;
+import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.Sql;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -227,6 +230,30 @@ class UserAdminIT {
     }
     assertThat(api.admin().delete("/admin/users/1").status()).isEqualTo(404);
     assertThat(api.admin().delete("/admin/users/2?messages=some").status()).isEqualTo(422);
+  }
+
+  @Test
+  void shouldEraseDataOfFeaturesWithUser() {
+    ApiUser ann = api.createUser();
+    RoomId group = api.createGroup(ann);
+    ApiFixture.sendMessages(ann, group, 1);
+    ann.put("/saved/" + ann.get("/rooms/" + group + "/messages/1").text("message_id"), "");
+    ann.put("/users/me/notifications", Map.of("level", "mentions"));
+    new TwoFactorStore(api.database)
+        .enable(ann.userId(), "secret", 0, List.of(), Actor.OPERATOR, ApiFixture.now());
+    List<String> tables = List.of("saved_messages", "notification_settings", "second_steps");
+    assertThat(tables).allMatch(table -> hasRow(table, ann));
+
+    assertThat(api.admin().delete("/admin/users/" + ann.id()).status()).isEqualTo(204);
+
+    assertThat(tables).noneMatch(table -> hasRow(table, ann));
+  }
+
+  private boolean hasRow(String table, ApiUser user) {
+    return api.database
+        .query(Sql.parse("SELECT FROM " + table + " WHERE user_id = :user_id"))
+        .set("user_id", user.userId())
+        .exists();
   }
 
   @Test

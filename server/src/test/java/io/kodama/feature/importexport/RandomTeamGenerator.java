@@ -114,7 +114,11 @@ final class RandomTeamGenerator {
     }
     team.deactivate(team.account("Jo").userId());
     new UserAdminStore(stores.database())
-        .delete(team.account(any(List.of("ゆず", "dot."))).userId(), Actor.OPERATOR, team.now());
+        .delete(
+            team.account(any(List.of("ゆず", "dot."))).userId(),
+            List.of(),
+            Actor.OPERATOR,
+            team.now());
     stores.settings().update(settings(), Actor.OPERATOR, team.now());
   }
 

@@ -6,6 +6,6 @@ public record SimulatedUser(int number, String userId, String token) {
   /** Omits the token so that it never appears in a log. */
   @Override
   public String toString() {
-    return "Person[" + number + ", " + userId + "]";
+    return "SimulatedUser[" + number + ", " + userId + "]";
   }
 }

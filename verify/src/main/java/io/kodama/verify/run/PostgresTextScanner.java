@@ -93,6 +93,6 @@ record PostgresTextScanner(String jdbcUrl, String user, String password) {
   /** Omits the password. */
   @Override
   public String toString() {
-    return "StoreText[" + jdbcUrl + "]";
+    return "PostgresTextScanner[" + jdbcUrl + "]";
   }
 }

@@ -120,7 +120,8 @@ final class ImportAccountCreator {
       return;
     }
     if (sourceUser.isDeleted()) {
-      ports.people().delete(user.userId(), Actor.OPERATOR, now);
+      // The account is new, so no feature has data to erase.
+      ports.people().delete(user.userId(), List.of(), Actor.OPERATOR, now);
       return;
     }
     if (sourceUser.isAdmin()) {

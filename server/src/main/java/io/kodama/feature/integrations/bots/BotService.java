@@ -51,7 +51,7 @@ public final class BotService implements AccessTokens.TokenVerifier {
     /** Omits the token. */
     @Override
     public String toString() {
-      return "Added[" + bot.userId() + "]";
+      return "Created[" + bot.userId() + "]";
     }
   }
 

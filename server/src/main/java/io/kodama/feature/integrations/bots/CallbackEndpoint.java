@@ -10,6 +10,6 @@ public record CallbackEndpoint(String url, String secret) {
   /** Omits the secret. */
   @Override
   public String toString() {
-    return "Program[" + url + "]";
+    return "CallbackEndpoint[" + url + "]";
   }
 }

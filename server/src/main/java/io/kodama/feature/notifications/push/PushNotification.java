@@ -60,6 +60,6 @@ public record PushNotification(
   /** Omits the text. */
   @Override
   public String toString() {
-    return "Notification[room=%s, seq=%d, count=%d]".formatted(roomId, seq, count);
+    return "PushNotification[room=%s, seq=%d, count=%d]".formatted(roomId, seq, count);
   }
 }

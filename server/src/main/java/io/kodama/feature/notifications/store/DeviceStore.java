@@ -33,6 +33,8 @@ public record DeviceStore(ChatDatabase database) {
    */
   public static final int MAX_SUBSCRIPTIONS = 20;
 
+  public static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql LIST_DEVICES = Sql.of("list_devices");
   private static final Sql FREE_ADDRESS = Sql.of("delete_push_address");
   private static final Sql UPSERT_PUSH_DEVICE = Sql.of("upsert_push_device");

@@ -62,3 +62,6 @@ SELECT notify, muted_until FROM room_members WHERE room_id = :room_id AND user_i
 -- name: update_room_preferences
 UPDATE room_members SET notify = :notify, muted_until = :muted_until
   WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL
+
+-- name: erase_user
+DELETE FROM notification_settings WHERE user_id = :user_id

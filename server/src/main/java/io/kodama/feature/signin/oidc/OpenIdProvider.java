@@ -262,7 +262,7 @@ public final class OpenIdProvider {
     /** Omits the ticket. */
     @Override
     public String toString() {
-      return "Departure[" + url + "]";
+      return "AuthorizationRedirect[" + url + "]";
     }
   }
 
@@ -276,7 +276,7 @@ public final class OpenIdProvider {
     /** Omits the secrets. */
     @Override
     public String toString() {
-      return "Comeback[" + issuer + "]";
+      return "Callback[" + issuer + "]";
     }
   }
 

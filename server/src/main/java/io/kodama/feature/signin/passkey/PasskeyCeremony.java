@@ -11,6 +11,6 @@ public record PasskeyCeremony(String options, String ticket) {
   /** Omits the ticket. */
   @Override
   public String toString() {
-    return "Ceremony[" + options + "]";
+    return "PasskeyCeremony[" + options + "]";
   }
 }

@@ -40,7 +40,7 @@ public final class PasswordResetCodes {
     /** Omits the code. */
     @Override
     public String toString() {
-      return "Made[" + expiresAt + "]";
+      return "Created[" + expiresAt + "]";
     }
   }
 }

@@ -15,6 +15,6 @@ public record SessionTokens(
   /** Omits the tokens. */
   @Override
   public String toString() {
-    return "Grant[user=" + user.userId() + ", deviceId=" + deviceId + "]";
+    return "SessionTokens[user=" + user.userId() + ", deviceId=" + deviceId + "]";
   }
 }

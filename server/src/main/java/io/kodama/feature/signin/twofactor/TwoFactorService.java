@@ -184,7 +184,7 @@ public final class TwoFactorService {
     /** Omits the secrets. */
     @Override
     public String toString() {
-      return "Setup[]";
+      return "EnrollmentDetails[]";
     }
   }
 }

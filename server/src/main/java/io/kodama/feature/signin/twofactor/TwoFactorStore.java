@@ -114,7 +114,7 @@ public record TwoFactorStore(ChatDatabase database) {
     /** Omits the secret. */
     @Override
     public String toString() {
-      return "SecondStep[recoveryCodes=" + recoveryCodes + "]";
+      return "Enrollment[recoveryCodes=" + recoveryCodes + "]";
     }
   }
 }
