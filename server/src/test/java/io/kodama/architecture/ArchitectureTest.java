@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.rest.Routes;
+import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.nio.file.Path;
@@ -178,23 +179,23 @@ class ArchitectureTest {
   }
 
   @Test
-  void shouldKeepSqlOutOfClassesThatHandleHttp() {
+  void shouldNotRunSqlInClassesThatHandleHttp() {
     for (JavaClass type : CLASSES) {
       Set<JavaClass> used =
           type.getDirectDependenciesFromSelf().stream()
               .map(ArchitectureTest::target)
               .collect(toSet());
-      boolean usesSql =
+      boolean runsSql =
           used.stream()
               .anyMatch(
                   target ->
                       target.getPackageName().equals("java.sql")
-                          || target.isEquivalentTo(Sql.class)
+                          || target.isEquivalentTo(PooledQuery.class)
                           || target.isEquivalentTo(Query.class));
       boolean handlesHttp =
           used.stream().anyMatch(target -> target.getPackageName().equals(BASE + "core.rest"));
 
-      assertThat(usesSql && handlesHttp).as(type.getName()).isFalse();
+      assertThat(runsSql && handlesHttp).as(type.getName()).isFalse();
     }
   }
 
