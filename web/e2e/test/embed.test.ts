@@ -61,15 +61,14 @@ test("two users chat in a widget embedded in another application", async () => {
   expect([...seller.consoleErrors, ...customer.consoleErrors]).toEqual([]);
 });
 
-test("the README shows the code that the example runs", () => {
-  const readme = readFileSync(join(ROOT, "README.md"), "utf8");
+test("the embedding guide shows the code that the example runs", () => {
+  const guide = readFileSync(join(ROOT, "docs/develop/embedding.md"), "utf8");
   const example = ["backend.mjs", "widget.html", "page.html"]
     .map((name) => readFileSync(join(ROOT, "examples/embed", name), "utf8"))
     .join("\n");
-  const section = readme.slice(readme.indexOf("## Embed it"), readme.indexOf("## Operate it"));
-  const shown = [...section.matchAll(/```(?:js|html)\n([^`]+)```/g)].map(([, code]) => code ?? "");
+  const shown = [...guide.matchAll(/```(?:js|html)\n([^`]+)```/g)].map(([, code]) => code ?? "");
 
-  expect(shown).toHaveLength(2);
+  expect(shown).toHaveLength(3);
   for (const code of shown) {
     expect(example.replace(/^ +/gm, "")).toContain(code.replace(/^ +/gm, "").trim());
   }
